@@ -19,7 +19,7 @@ inputs:
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks who wrote a comment or started a diff. `close` reports a job that was rejected or has lost its runner."
+    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `wait` starts a sync when its maintenance window opens. `watch` reports a job that gets no runner. `admit` checks who wrote a comment or started a diff. `close` reports a job that was rejected or has lost its runner."
     required: false
     default: plan
   operation:
@@ -28,6 +28,10 @@ inputs:
     default: ""
   plan-digest:
     description: "Operate phase: the id of the approved plan."
+    required: false
+    default: ""
+  until:
+    description: "Wait phase: the plan phase's output `until`."
     required: false
     default: ""
   reports:
@@ -90,6 +94,8 @@ outputs:
     description: "Plan phase: `true` if there is an operation to execute."
   operations:
     description: "Plan phase: the operations to execute, as escaped JSON for a matrix. Empty if there are none."
+  until:
+    description: "Mode `sync`: when a waiting sync needs its next run. Empty unless its maintenance window is open or near."
   report:
     description: "Mode `sync` with `cluster`: whether that cluster has passed the commit. Empty if no other cluster waits for it."
   author:

@@ -63,6 +63,9 @@ export async function openCluster(
   const identified = await identifyNodes(cluster, await openRenderContext(files, { signal: options.signal, factory }));
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+  // Without a control plane node, the first call to Kubernetes would fail, and hide the cause.
+  const unidentified = identified.find((node) => "error" in node);
+  if (unidentified && !nodes.some(({ role }) => role === "controlplane")) throw unidentified.error;
 
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
   const snapshots = lazySnapshots(cluster, { ...options, signer: talos.signer });

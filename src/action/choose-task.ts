@@ -55,6 +55,7 @@ function choosePush(event: RunEvent): Task {
     kind: "commit",
     trigger: "push",
     sha: isSha(after) ? after : event.sha,
+    branch: event.ref.slice("refs/heads/".length),
     before: hasPreviousHead ? before : undefined,
     onDefaultBranch: isDefaultBranch(event),
   };

@@ -14,6 +14,12 @@ export async function reportTask(task: Task, failures: readonly SafeText[], job:
   const topic = topicOf(task, inputs.mode);
   if (topic === undefined) return;
 
+  // Without Issues, the failed run is the notice.
+  const unposted = publisher.problems.flatMap(({ code, message }) => (code === "issues_disabled" ? message : []));
+  const isTold = (failure: string) =>
+    unposted.includes(failure) || [...publisher.called].some((cluster) => failure.startsWith(`${cluster}: `));
+  if (failures.length > 0 && failures.every(isTold)) return markReported("task");
+
   const notice = describeTask({ topic, cluster: inputs.cluster, url: publisher.links.runUrl }, failures);
   const clusters = await findClusters(inputs.cluster, job);
   if (await tell({ notice, audience: { people: [] }, incident: topic, clusters }, publisher)) markReported("task");

@@ -36,8 +36,10 @@ type ActiveTask = Exclude<Task, { readonly kind: "ignored" }>;
 export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
   const log = createRunLog((text) => process.stdout.write(text));
   const cancel = listenForCancel(log);
-  // GitHub gives pull requests from forks and from Dependabot a read-only token.
-  const readOnly = task.kind === "pull-request" && (task.fork || runner.context.actor === "dependabot[bot]");
+  // GitHub gives pull requests from forks, and the branches of Dependabot, a read-only token.
+  const isOfBranch = task.kind === "pull-request" || (task.kind === "commit" && !task.onDefaultBranch);
+  const readOnly =
+    (task.kind === "pull-request" && task.fork) || (isOfBranch && runner.context.actor === "dependabot[bot]");
 
   try {
     const job = openJob(runner, { log, signal: cancel.signal, readOnly });
@@ -64,12 +66,27 @@ async function runJob(task: ActiveTask, runner: Runner, job: Job, cancel: Cancel
     if (!cancel.signal.aborted) await tellOfError(error, task, job).catch(ignoreUserError);
     throw error;
   } finally {
-    if (job.connector.opened.size > 0 && !cancel.signal.aborted) await showClusters(job);
+    if (job.connector.opened.size > 0 && !cancel.signal.aborted) {
+      await keepSchedule(task, job);
+      await showClusters(job);
+    }
   }
 
   if (inputs.phase === "plan" && task.kind === "commit") {
     const { reportTask } = await import("./report-task.ts");
     await reportTask(task, publisher.failures, job);
+  }
+}
+
+/** Gets a waiting sync its next run. The drift check looks at the schedule itself, because every schedule has that job. */
+async function keepSchedule(task: ActiveTask, job: Job): Promise<void> {
+  const { phase, mode } = job.inputs;
+  if (mode === "drift") {
+    const { checkSchedule } = await import("./schedule/check-schedule.ts");
+    await checkSchedule(job).catch(ignoreUserError);
+  } else if (mode === "sync" && (phase === "operate" || task.kind === "commit")) {
+    const { followWindows } = await import("./schedule/follow-windows.ts");
+    await followWindows(job);
   }
 }
 
@@ -104,6 +121,9 @@ async function routeTask(task: ActiveTask, runner: Runner, job: Job, cancel: Can
   if (phase === "watch") {
     const { watchRunner } = await import("./watch-runner.ts");
     await watchRunner(task, job, realClock);
+  } else if (phase === "wait") {
+    const { runWaitPhase } = await import("./schedule/run-wait-phase.ts");
+    await runWaitPhase(job, realClock);
   } else if (phase === "close") {
     const { closeRun } = await import("./close-run.ts");
     await closeRun(task, job);
@@ -152,7 +172,8 @@ async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> 
   const isPush = task.kind === "commit" && task.trigger === "push";
   const { planMerges } = await import("./plan-phase/plan-merges.ts");
   const startsSync = await planMerges(job);
-  if (isPush && !startsSync) await runDiff(task, job);
+  // A push with a workflow's token starts no run, so the run that syncs it shows its diff.
+  if (isPush || startsSync) await runDiff(task, job);
 }
 
 async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job, cancel: Cancel): Promise<void> {

@@ -1,7 +1,7 @@
 /** Recognizes comments that can't be commands. It imports no library, so that their runs end quickly. */
 
 import { readFileSync } from "node:fs";
-import { issueLabel } from "../shared/issue-label.ts";
+import { takesCommands } from "../shared/own-issue.ts";
 import { type Fields, fieldsOf, isBot } from "./payload.ts";
 
 /** Returns the reason to ignore the run's event, if it is a comment that can't be a command. */
@@ -13,15 +13,14 @@ export function screenRun(environment: NodeJS.ProcessEnv): string | undefined {
 
 /** Returns the reason to ignore an `issue_comment` payload, or undefined if it may hold a command. */
 export function screenComment(payload: Fields): string | undefined {
-  const { state, pull_request, labels } = fieldsOf(payload["issue"]);
+  const issue = fieldsOf(payload["issue"]);
   const { body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
 
   if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
   // An edit could change a command that was already answered.
   if (payload["action"] !== "created") return "only new comments are read";
-  const isOurs = Array.isArray(labels) && labels.some((label) => fieldsOf(label)["name"] === issueLabel);
-  if (pull_request === undefined && !isOurs) return "the comment is not on a pull request, or on one of our issues";
-  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return "the pull request or issue is closed";
+  if (!issue["pull_request"] && !takesCommands(issue))
+    return "the comment is not on a pull request, or on one of our issues";
   if (app || isBot(user) || isBot(payload["sender"])) return "a bot or an app wrote the comment";
   return undefined;
 }

@@ -1,7 +1,7 @@
 /** In a public repository, anyone can start a run, and all runs share 1,000 API calls an hour. */
-import { isAssociated } from "../adapters/github/people.ts";
 import { hasCallsToSpare } from "../adapters/github/rate-limit.ts";
 import { UserError } from "../shared/errors.ts";
+import { isAssociated } from "../shared/own-issue.ts";
 import type { JobRepository } from "./job/repository.ts";
 import { type Fields, fieldsOf, isBot } from "./payload.ts";
 

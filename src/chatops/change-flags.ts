@@ -23,7 +23,7 @@ type Flag = readonly [Word, ...Word[]];
  * @returns undefined if the result isn't a valid command, such as `upgrade-k8s` with `--now`
  */
 export function changeFlags(command: Command, { add = "", remove = "" }: FlagChange): Command | undefined {
-  const line = formatCommand({ ...command, commit: undefined });
+  const line = formatCommand({ ...command, commit: undefined, planId: undefined });
   const spec = findCommandOfLine(line);
   const specOf = ([name]: Flag) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name.text);
 
@@ -44,7 +44,7 @@ export function changeFlags(command: Command, { add = "", remove = "" }: FlagCha
   const unique = flags.filter((flag, index) => texts.indexOf(textOf(flag)) === index);
 
   const parsed = parseWords([...start, ...unique.filter(isNeeded).flat()]);
-  return parsed.kind === "problem" ? undefined : { ...parsed.command, commit: command.commit };
+  return parsed.kind === "problem" ? undefined : { ...parsed.command, commit: command.commit, planId: command.planId };
 }
 
 /** Splits a line in canonical form, where no argument follows a flag. */

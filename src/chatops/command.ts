@@ -133,6 +133,8 @@ export interface CommandScope {
   readonly cluster?: string;
   /** From `@3f9a1c2`. The command is refused unless the head commit starts with it. */
   readonly commit?: string;
+  /** From `@plan-5e1d07c3a9b4`. The command is refused unless its plan has this id. */
+  readonly planId?: string;
 }
 
 export type Command = (ReadCommand | OperationCommand | CredentialCommand | LockCommand | ApprovalCommand) &

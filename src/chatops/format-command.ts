@@ -7,8 +7,8 @@ export function formatCommand(command: Command): string {
   const entry = commandTable.find(({ name }) => name === command.name);
   const fields: Readonly<Record<string, unknown>> = { ...command };
   const flags = [...(entry?.flags ?? []), clusterFlag].flatMap((flag) => formatFlag(flag, fields[flag.field]));
-  const commit = command.commit === undefined ? [] : [`@${command.commit}`];
-  return [command.name, ...formatArguments(entry, fields), ...flags, ...commit].join(" ");
+  const pin = command.planId === undefined ? command.commit : `plan-${command.planId}`;
+  return [command.name, ...formatArguments(entry, fields), ...flags, ...(pin ? [`@${pin}`] : [])].join(" ");
 }
 
 function formatArguments(entry: CommandSpec | undefined, fields: Readonly<Record<string, unknown>>): readonly string[] {

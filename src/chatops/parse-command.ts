@@ -107,11 +107,15 @@ function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): 
   return checkConfirmation(command as DestroyCommand, selectors, span);
 }
 
-function readCommit({ name, usesCommit }: CommandSpec, [word, second]: readonly Word[]): { readonly commit?: string } {
+function readCommit(
+  { name, usesCommit }: CommandSpec,
+  [word, second]: readonly Word[],
+): Pick<Command, "commit" | "planId"> {
   if (word === undefined) return {};
   if (!usesCommit) throw new ParseError("argument_surplus", `${name} takes no commit`, word, { hint: "Remove it." });
   if (second !== undefined) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word.text)) return { commit: word.text.slice(1).toLowerCase() };
+  if (/^@plan-[0-9a-f]{12}$/.test(word.text)) return { planId: word.text.slice("@plan-".length) };
 
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
   throw new ParseError("value_invalid", "This isn't a commit SHA", word, { hint });

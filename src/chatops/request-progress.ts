@@ -34,6 +34,7 @@ export interface RequestEnd {
     | "failed"
     | "cancelled"
     | "paused"
+    | "scheduled"
     | "timed-out"
     | "rejected"
     | "expired";
@@ -101,7 +102,7 @@ function progressOfNote(note: RunNote | undefined, begun: boolean): RequestProgr
       if (note.operation === undefined) return undefined;
       return { kind: "handed-over", operation: note.operation, nextRun: note.nextRun };
     default:
-      return { kind: "ended", outcome: note.outcome, code: note.code, begun };
+      return { kind: "ended", outcome: note.isScheduled ? "scheduled" : note.outcome, code: note.code, begun };
   }
 }
 

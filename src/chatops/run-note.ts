@@ -21,6 +21,8 @@ const schema = z.object({
   ]),
   /** The error code of a refusal or failure. */
   code: z.optional(z.string().check(z.regex(/^[a-z][a-z0-9_-]{0,63}$/))),
+  /** The operation has paused for a maintenance window, and goes on by itself in that window. */
+  isScheduled: z.optional(z.boolean()),
   digest: z.optional(z.string().check(z.regex(/^[0-9a-f]{64}$/))),
   /** How the plan has to be approved. */
   approval: z.optional(z.enum(["environment", "comment", "none"])),

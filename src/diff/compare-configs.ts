@@ -2,6 +2,8 @@ import { canonicalSpelling, zeroSpelling } from "../talos/fields/canonical-spell
 import type { Field } from "../talos/fields/field.ts";
 import { childField, findField } from "../talos/fields/find-field.ts";
 import { parseNumber } from "../talos/fields/parse-scalar.ts";
+import { without } from "../talos/forms/values.ts";
+import { imagePlace, isProxyDisabled } from "../talos/images/kubernetes-images.ts";
 import {
   type ConfigNode,
   isEmpty,
@@ -80,8 +82,22 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
  * Rewrites a document so that what Talos reads as equal is equal text: one spelling for each value, and no field that
  * Talos can't tell from an absent one. A field that the table lacks counts as free YAML, so no change in it is hidden.
  */
-export function normaliseDocument({ id, root }: ConfigDocument): MapNode {
-  return normaliseMap(root, findField(id.kind) ?? freeYaml);
+export function normaliseDocument(document: ConfigDocument): MapNode {
+  return normaliseMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
+}
+
+const officialProxy = /^registry\.k8s\.io\/kube-proxy:v1\.\d\d\.\d\d?$/;
+
+/**
+ * Drops the image of a disabled kube-proxy, which each Kubernetes update raises although nothing reads it.
+ * Any other text than the official image stays, or it could carry a secret to the node unseen.
+ */
+function withoutUnusedImage(document: ConfigDocument): MapNode {
+  const config = { documents: [document] };
+  if (!isProxyDisabled(config)) return document.root;
+
+  const { node, path } = imagePlace(config, "kube-proxy");
+  return node && officialProxy.test(textOf(node)) ? without(document.root, path.join(".")) : document.root;
 }
 
 const freeYaml: Field = { kind: "any" };

@@ -13,17 +13,19 @@ import { compareConfigs } from "./compare-configs.ts";
 import { sideOf, touchedBy } from "./delayed-changes.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
-/** A setting that the node gets, loses or reads differently. It has no value, which may be a secret. */
+/** A setting that the node gets, loses or reads differently. */
 export interface Difference {
   readonly kind: "lost" | "turned-off" | "turned-on" | "new" | "different" | "version";
   /** In the form of documents. Of a lost setting, the name and the keys are the node's. */
   readonly id: DocumentId;
   /** Empty for a whole document. */
   readonly path: ConfigPath;
-  /** Its new state is a default of Talos, or its old state was one. No line of the diff shows that. */
+  /** Its new state is a default of Talos or of a generator, or its old state was one. Nobody has written it. */
   readonly isImplicit: boolean;
   /** The old config has a value for it, and the new one hasn't. */
   readonly isForgotten?: boolean;
+  /** The new value. It may be a secret. */
+  readonly value?: ConfigNode;
   readonly origin?: Origin;
 }
 
@@ -149,13 +151,13 @@ function settingOf({ kind }: DocumentId, path: ConfigPath): ConfigPath {
 function describe(id: DocumentId, change: Change): Difference {
   const { desired, live } = change;
   const path = settingOf(id, change.path);
-  const isImplicit = isDefault(desired ?? live);
+  const isImplicit = isDefault(desired ?? live) || desired?.origin?.basis === "default";
   // A set is sorted by its values, so the line of an item would tell how it compares with a secret.
   if (path.length < change.path.length) return { kind: "different", id, path, isImplicit };
 
   const origin = desired?.origin === byDefault ? undefined : desired?.origin;
   const isForgotten = live !== undefined && !isDefault(live) && (desired === undefined || isDefault(desired));
-  return { kind: classify(id, change), id, path, origin, isImplicit, isForgotten };
+  return { kind: classify(id, change), id, path, value: desired, origin, isImplicit, isForgotten };
 }
 
 function isDefault(node: ConfigNode | undefined): boolean {

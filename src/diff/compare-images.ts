@@ -7,11 +7,11 @@ import {
   readInstallImage,
 } from "../talos/images/image-reference.ts";
 import { hasFeature } from "../talos/releases.ts";
-import { compareSchematics } from "../talos/schematic/compare-schematics.ts";
+import { compareSchematics, runsSchematic } from "../talos/schematic/compare-schematics.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { rootDocument } from "../talos/tree/machine-config.ts";
 import { checkVersionPath } from "../talos/validation/version-path.ts";
-import { pendingInstall } from "./install-record.ts";
+import { pendingInstall, revertsUpgrade } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";
 import { runsVersion } from "./runs-version.ts";
@@ -24,7 +24,8 @@ export function compareImages(desired: DesiredState, live: LiveNode): ImageCompa
 
   const versionDiffers =
     desiredVersion !== undefined && !runsVersion(live, { version: desiredVersion, image: image?.reference });
-  const schematicDiffers = desiredSchematic !== undefined && desiredSchematic !== live.schematicId;
+  const text = desired.schematic?.id === desiredSchematic ? desired.schematic?.text : undefined;
+  const schematicDiffers = !runsSchematic(live, { schematicId: desiredSchematic, schematic: text });
   const isPending = image !== undefined && pendingInstall(live) !== undefined;
 
   return {
@@ -34,7 +35,7 @@ export function compareImages(desired: DesiredState, live: LiveNode): ImageCompa
     desiredSchematic,
     desiredImage: image?.reference,
     upgrade: nameUpgrade({ version: versionDiffers, schematic: schematicDiffers, isPending }),
-    reasons: schematicDiffers ? explainSchematics(desired, desiredSchematic, live) : [],
+    reasons: schematicDiffers ? explainSchematics(text, live) : [],
   };
 }
 
@@ -58,16 +59,15 @@ export function nameUpgrade({
 }
 
 /** Explains how the schematics differ. This needs the text of the desired schematic, not only its id. */
-function explainSchematics(desired: DesiredState, desiredId: string, live: LiveNode): readonly string[] {
+function explainSchematics(desired: string | undefined, live: LiveNode): readonly string[] {
   if (live.schematicId === undefined) return ["replaces one that isn't from an Image Factory"];
-  if (desired.schematic?.id !== desiredId) return [];
-  return compareSchematics(live.schematic, desired.schematic.text);
+  return desired === undefined ? [] : compareSchematics(live.schematic, desired);
 }
 
 /** Checks the step from a node's current Talos image to the desired one. */
 export function checkImageChange(
   desired: DesiredState,
-  current: Pick<LiveNode, "version" | "secureBoot">,
+  current: Pick<LiveNode, "version" | "secureBoot" | "schematicId" | "install">,
   { isOffline = false } = {},
 ): readonly Note[] {
   const { config } = desired;
@@ -81,7 +81,10 @@ export function checkImageChange(
       hint: "Use the installer whose name ends in -secureboot. Otherwise the command needs `--allow hardware`.",
     });
   }
-  if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag, { isOffline }));
+  if (image?.tag !== undefined) {
+    const isRevert = revertsUpgrade(current, image.tag);
+    notes.push(...checkVersionPath(current.version, image.tag, { isOffline, isRevert }));
+  }
 
   const kernelArgs = config && nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
   const usesInstallApi =

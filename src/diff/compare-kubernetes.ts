@@ -83,7 +83,7 @@ function tagAround(image: Secret): string | undefined {
   return prefix === undefined ? /:([^:\0]+)$/.exec(name)?.[1] : prefix + last;
 }
 
-/** Returns one warning for each pair of versions. */
+/** Returns one note for each pair of versions. Any step but an upgrade is a warning. */
 export function describeKubernetesChanges(
   changes: readonly KubernetesChange[],
   { hasConfig = true } = {},
@@ -92,7 +92,7 @@ export function describeKubernetesChanges(
     .filter((change) => change === changes.find((other) => changeText(other) === changeText(change)))
     .map((change) => ({
       code: "kubernetes_change",
-      severity: "warning",
+      severity: isUpgrade(change) ? "info" : "warning",
       message: changeText(change),
       subject: { kind: "version", product: "Kubernetes", to: change.desired },
       hint: nextStep(change, hasConfig),
@@ -105,9 +105,13 @@ export function changeText({ live, desired }: KubernetesChange): string {
   return `Kubernetes ${[live, desired].map((version) => version?.replace(/^v/, "") ?? "Talos default").join(" → ")}`;
 }
 
-function nextStep({ live, desired = "" }: KubernetesChange, hasConfig: boolean): string {
-  const isUpgrade = parseTalosVersion(desired) !== undefined && (live === undefined || atLeast(desired, live));
-  if (isUpgrade) return `Run \`sync\`, or \`upgrade-k8s ${desired}\`${hasConfig ? " before you apply" : ""}.`;
+function isUpgrade({ live, desired = "" }: KubernetesChange): boolean {
+  return parseTalosVersion(desired) !== undefined && (live === undefined || atLeast(desired, live));
+}
+
+function nextStep(change: KubernetesChange, hasConfig: boolean): string {
+  if (isUpgrade(change))
+    return `Run \`sync\`, or \`upgrade-k8s ${change.desired}\`${hasConfig ? " before you apply" : ""}.`;
   if (!hasConfig) return "Check that the repository isn't behind the cluster.";
   return "Set the images in the repository to the live version. To change the version, use `upgrade-k8s`.";
 }

@@ -10,9 +10,9 @@ import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/t
 import { compareConfigs } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges, type KubernetesChange } from "./compare-kubernetes.ts";
-import { describeDanger } from "./dangers/danger.ts";
+import { describeDanger, explainDangers } from "./dangers/danger.ts";
 import { findDesiredDangers } from "./dangers/find-dangers.ts";
-import { describeGrant } from "./dangers/find-grants.ts";
+import { describeGrant, explainGrant } from "./dangers/find-grants.ts";
 import { describeForms } from "./describe-forms.ts";
 import { describeInactive } from "./describe-inactive.ts";
 import { explainReboot, forecastReboot } from "./forecast-reboot.ts";
@@ -42,16 +42,18 @@ export function compareNode(
   const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
   const { dangers, grants } = findDesiredDangers(desired, { ...live, config: liveConfig.config }, differs, schematic);
 
+  // No consent lets an invalid config through.
+  const isInvalid = desired.notes.some(({ severity }) => severity === "error");
   const common = {
     node: desired.node,
     image,
     notes: [
       ...desired.notes,
-      ...grants.map(describeGrant),
+      ...grants.map(isInvalid ? explainGrant : describeGrant),
       ...(desired.config
         ? describeForms({ desired: desired.config, live: liveConfig.config }, documents, version)
         : []),
-      ...dangers.map(describeDanger),
+      ...(isInvalid ? explainDangers(dangers) : dangers.map(describeDanger)),
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
@@ -63,7 +65,13 @@ export function compareNode(
   };
 
   if (documents.length + versionNotes.length === 0) return { kind: "unchanged", ...common };
-  return { kind: "changed", documents, kubernetes, reboot: forecastReboot(documents, live.version), ...common };
+  return {
+    kind: "changed",
+    documents,
+    kubernetes,
+    reboot: forecastReboot(documents, live.version, live.etcdAddresses),
+    ...common,
+  };
 }
 
 /** Checks whether a component without an image gets another version. No config in Git would show that. */

@@ -15,8 +15,12 @@ export interface Delay {
 }
 
 /** Returns what the changes of a diff wait for. An added or removed branch counts with all its fields. */
-export function findDelays(documents: readonly DocumentDiff[], talosVersion: string): readonly Delay[] {
-  const transition = { live: sideOf(documents, "live"), desired: sideOf(documents, "desired") };
+export function findDelays(
+  documents: readonly DocumentDiff[],
+  talosVersion: string,
+  etcdAddresses?: readonly string[],
+): readonly Delay[] {
+  const transition = { live: sideOf(documents, "live"), desired: sideOf(documents, "desired"), etcdAddresses };
   const rules = delayRules
     .filter(({ until }) => until === undefined || !hasFeature(talosVersion, until))
     .filter(({ when }) => when === undefined || when(transition));
@@ -25,7 +29,8 @@ export function findDelays(documents: readonly DocumentDiff[], talosVersion: str
 
 function delaysOf(document: DocumentDiff, change: Change, rules: readonly DelayRule[]): readonly Delay[] {
   const touchesAny = touchedBy(document, change);
-  const applies = ({ fields, unlessNew }: DelayRule) => {
+  const applies = ({ fields, except, unlessNew }: DelayRule) => {
+    if (except?.some((field) => covers(field, change.path))) return false;
     // A volume whose document is removed is unmounted at once, too.
     if (unlessNew === "document") return document.kind === "changed";
     const isInField = fields.some((field) => change.path.includes(field.replace(/.*\./, "")));

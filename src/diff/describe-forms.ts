@@ -1,13 +1,17 @@
-/** The notes on a change of form. They name settings, and never their values. */
+/** The notes on a change of form. They name settings, and only the values that can't be secrets. */
 
 import type { Note } from "../shared/errors.ts";
 import { plural } from "../shared/plain-text.ts";
 import { formPairs } from "../talos/forms/effective-config.ts";
+import { byDefault } from "../talos/forms/values.ts";
 import { hasFeature } from "../talos/releases.ts";
-import { formatPath } from "../talos/tree/config-node.ts";
+import { childrenOf, formatPath, type ScalarNode } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
+import { Secret } from "../talos/tree/secret.ts";
 import { compareForms, type Difference, type FormChange } from "./compare-forms.ts";
 import type { DocumentDiff } from "./node-diff.ts";
+import { documentPlace, type Place, placeBelow } from "./redaction/classify-path.ts";
+import { namesSecret } from "./redaction/looks-secret.ts";
 
 /** The code of the notes that a plan shows first, one for each setting. */
 export const settingCode = "setting_changes";
@@ -51,7 +55,7 @@ function describeDifference(difference: Difference): Note {
   return {
     code: settingCode,
     severity: "warning",
-    message: `${verbs[kind]}: ${nameSetting(difference)}`,
+    message: `${verbs[kind]}: ${nameSetting(difference)}${kind === "new" || kind === "different" ? showValue(difference) : ""}`,
     location: origin,
     subject: isFromNode ? { kind: "live-setting", name } : undefined,
   };
@@ -63,6 +67,35 @@ export function nameSetting({ id: { kind = "", name }, path }: Pick<Difference, 
 
   const field = path.join() === "enabled" ? "" : formatPath(path);
   return `\`${[kind, name, field].filter(Boolean).join(" ").replaceAll("`", "'")}\``;
+}
+
+const maxValues = 3;
+
+/** Writes ` is 150` for a value, and ` with interval 168h` for a whole document. */
+function showValue({ id: { kind, name }, path, value }: Difference): string {
+  if (value === undefined) return "";
+
+  const place = path.reduce(placeBelow, documentPlace({ apiVersion: "v1alpha1", kind, name }));
+  if (value.kind === "scalar") return isPlain(value, place) ? ` is \`${value.text}\`` : "";
+
+  const values = [...childrenOf(value)].flatMap(([key, child]) => {
+    const below = placeBelow(place, key);
+    const isShown = child.kind === "scalar" && child.origin !== byDefault && isPlain(child, below);
+    return isShown && place.field?.kind === "object" && below.field && key !== "name"
+      ? `\`${key}: ${child.text}\``
+      : [];
+  });
+  return values.length === 0
+    ? ""
+    : ` with ${values.slice(0, maxValues).join(", ")}${values.length > maxValues ? " and more" : ""}`;
+}
+
+const plainValue = /^(true|false|(Prefer)?NoSchedule|NoExecute|\d{1,10}([KMGT]i?B?|%)?|(\d{1,5}(h|ms|m|s)){1,3})$/;
+
+/** Recognises a switch, a number, a duration or one of a field's choices, as Git has it. The diff shows other values. */
+function isPlain({ text, value }: ScalarNode, { class: shown, key, field }: Place): boolean {
+  if (value instanceof Secret || (shown !== undefined && shown !== "arguments") || namesSecret(key)) return false;
+  return field?.kind === "enum" ? field.values.includes(text) : plainValue.test(text);
 }
 
 function describeMove({ moved, differences }: FormChange, count: number, documents: readonly DocumentDiff[]) {

@@ -12,6 +12,8 @@ export interface NodeConfigs {
   readonly name: string;
   readonly desired?: DesiredState;
   readonly live?: LiveNode;
+  /** What the default branch wants. It is set in the plan of a pull request that a reviewer's merge can approve. */
+  readonly base?: DesiredState;
 }
 
 export interface DigestInput {
@@ -34,6 +36,27 @@ export function digestPlan({ revision, command, nodes, more = {} }: DigestInput)
     ...nodes.flatMap((node) => nodeParts(node, revision)),
   ]);
   return extendDigest(parts, more);
+}
+
+/**
+ * Identifies a plan by what Git wants and what the nodes run. Unlike a digest, it is the same at an unrelated commit.
+ *
+ * @param others identifies what else the plan writes
+ * @param proposal the commit, if it is a pull request's. Otherwise, two of them could compare a secret with a guess.
+ * @returns undefined for a command that doesn't compare the nodes with Git
+ */
+export function planIdOf(
+  configs: readonly NodeConfigs[],
+  others: readonly unknown[],
+  proposal = "",
+): string | undefined {
+  if (configs.length === 0) return undefined;
+  const nodes = configs.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const places = nodes.map(({ desired, live }) => [desired?.node.address, sha256(live?.persistentConfig ?? "")]);
+  return digestPlan({ revision: proposal, command: "", nodes, more: { others: [places, others].join() } }).value.slice(
+    0,
+    12,
+  );
 }
 
 /** Adds parts, given by name and text, to the parts of a digest. */

@@ -1,8 +1,10 @@
 /** Looks up what shows that the changes of a diff are in effect. */
 
 import { type EffectName, effectNames, effectTable } from "../talos/changes/effect-table.ts";
+import { isProxyDisabled } from "../talos/images/kubernetes-images.ts";
+import type { Role } from "../talos/role.ts";
 import { withoutPureMoves } from "./compare-forms.ts";
-import { findDelays, touchedBy } from "./delayed-changes.ts";
+import { findDelays, sideOf, touchedBy } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
 /** How a change can be verified on one node. */
@@ -17,6 +19,7 @@ export interface ExpectedEffects {
 export interface EffectOptions {
   readonly version: string;
   readonly platform: string;
+  readonly role?: Role;
   /** The repository has another image for the node, which it gets only after this config. */
   readonly awaitsImage: boolean;
 }
@@ -30,14 +33,21 @@ export function expectEffects(documents: readonly DocumentDiff[], options: Effec
   };
 
   const names = [...new Set(listRows(documents, version).map(({ name }) => name))];
+  const unused = listUnusedFields(documents, options);
   const unverified = listRows(withoutPureMoves(documents), version).filter(
-    ({ name, isInactive }) => !isAvailable(name) && !isInactive,
+    ({ name, field, isInactive }) => !isAvailable(name) && !isInactive && !unused.includes(field),
   );
   return {
     names: names.filter(isAvailable),
     excused: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
     unverified: [...new Set(unverified.map(({ field }) => field))],
   };
+}
+
+/** Lists the fields that have no effect to check. Only a control plane node deploys kube-proxy, unless it is disabled. */
+function listUnusedFields(documents: readonly DocumentDiff[], { role }: EffectOptions): readonly string[] {
+  const staysDisabled = isProxyDisabled(sideOf(documents, "live")) && isProxyDisabled(sideOf(documents, "desired"));
+  return role === "worker" || staysDisabled ? ["cluster.proxy", "KubeProxyConfig"] : [];
 }
 
 function listRows(documents: readonly DocumentDiff[], version: string) {

@@ -13,7 +13,7 @@ export interface IncomingConnection {
 /** Reads a config's firewall, and returns a test for whether it admits a new connection from another node. */
 export function readFirewall(config: MachineConfig): (connection: IncomingConnection) => boolean {
   // The firewall trusts KubeSpan's link, which carries all traffic between the nodes.
-  if (hasValue(config, "true", "machine.network.kubespan.enabled", "KubeSpanConfig:enabled")) return () => true;
+  if (hasValue(config, "true", "machine.network.kubespan.enabled")) return () => true;
 
   const blocks = hasValue(config, "block", "NetworkDefaultActionConfig:ingress");
   const rules = valuesAt(config, "NetworkRuleConfig:").map(readRule);

@@ -7,12 +7,16 @@ import { findDelays } from "./delayed-changes.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
 
 /** Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
-export function forecastReboot(documents: readonly DocumentDiff[], talosVersion: string): RebootForecast {
+export function forecastReboot(
+  documents: readonly DocumentDiff[],
+  talosVersion: string,
+  etcdAddresses?: readonly string[],
+): RebootForecast {
   const forced = hasFeature(talosVersion, "applies-without-reboot")
     ? []
     : pathsOf(documents, ({ id }, { path }) => forcesReboot(id.kind, path));
   const unmoved = withoutPureMoves(documents);
-  const delays = findDelays(unmoved, talosVersion).filter(({ waitsFor }) => waitsFor === "reboot");
+  const delays = findDelays(unmoved, talosVersion, etcdAddresses).filter(({ waitsFor }) => waitsFor === "reboot");
   const delayed = pathsOf(unmoved, (_, change) => delays.some((delay) => delay.change === change));
 
   const paths = [...new Set([...forced, ...delayed])];

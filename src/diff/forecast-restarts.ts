@@ -1,5 +1,6 @@
 /** The Kubernetes components that Talos restarts when it gets a config without a reboot. */
 
+import { withBothForms } from "../talos/forms/spellings.ts";
 import { type Component, staticPods } from "../talos/images/kubernetes-images.ts";
 import type { Role } from "../talos/role.ts";
 import { touchedBy } from "./delayed-changes.ts";
@@ -11,7 +12,7 @@ interface RestartRule {
   readonly fields: readonly string[];
 }
 
-const restartRules: readonly RestartRule[] = [
+const listedRules: readonly RestartRule[] = [
   { restarts: ["kubelet"], fields: ["machine.kubelet", "KubeletConfig", "KubeCredentialProviderConfig"] },
   {
     restarts: ["kube-apiserver"],
@@ -26,12 +27,17 @@ const restartRules: readonly RestartRule[] = [
   },
   {
     restarts: ["kube-controller-manager"],
-    fields: ["cluster.controllerManager", "machine.controlPlane.controllerManager", "KubeControllerManagerConfig"],
+    fields: ["cluster.controllerManager", "KubeControllerManagerConfig"],
+  },
+  // Talos writes these fields into flags.
+  {
+    restarts: ["kube-controller-manager"],
+    fields: ["podSubnets", "nodeCIDRMaskSizeIPv4", "nodeCIDRMaskSizeIPv6"].map((key) => `KubeNetworkConfig.${key}`),
   },
   // The API server's annotation `talos.dev/config-file-version` includes the version of the scheduler's config.
   {
     restarts: ["kube-apiserver", "kube-scheduler"],
-    fields: ["cluster.scheduler", "machine.controlPlane.scheduler", "KubeSchedulerConfig"],
+    fields: ["cluster.scheduler", "KubeSchedulerConfig"],
   },
   // The static pods share one `talos.dev/secrets-version`, which also follows the names in their certificates.
   {
@@ -51,12 +57,11 @@ const restartRules: readonly RestartRule[] = [
       "KubeAggregatorCAConfig",
       "KubeServiceAccountConfig",
       "KubeEtcdEncryptionConfig",
-      "KubeClusterConfig.endpoint",
-      "KubeNetworkConfig.dnsDomain",
-      "KubeNetworkConfig.serviceSubnets",
     ],
   },
 ];
+
+const restartRules = listedRules.map(withBothForms);
 
 /** Lists the components on a node that restart because of these changes. */
 export function forecastRestarts(documents: readonly DocumentDiff[], role: Role): readonly Component[] {

@@ -1,29 +1,12 @@
 /** Talos doesn't show its boot entries, so each install leaves a record in the node's META partition. */
 import { createHash } from "node:crypto";
+import type { Stored } from "../shared/stored-schema.ts";
 import { releaseOf } from "../talos/images/talos-version.ts";
+import type { installSchema, systemSchema } from "./install-schema.ts";
 
-export interface TalosSystem {
-  /** `v1.13.8` */
-  readonly version: string;
-  readonly schematicId?: string;
-  /** Its boot entry: `talos-v1.13.9~1.efi`. Talos shows it only with systemd-boot. */
-  readonly entry?: string;
-}
+export type TalosSystem = Stored<typeof systemSchema>;
 
-export interface InstallRecord extends TalosSystem {
-  /** SHA-256 of the installer's reference, which can come from a secret. */
-  readonly imageHash: string;
-  /** The system that ran the installer. It becomes the other boot entry. */
-  readonly previous: TalosSystem;
-  /** The boot in which the installer ran. */
-  readonly bootId: string;
-  /** Unix milliseconds. */
-  readonly startedAt: number;
-  /**
-   * `started`: the result is unknown. Even a failed installer may have changed the default entry.
-   * `at-once`: before Talos 1.13, the node installs only on its way down.
-   */
-  readonly state: "started" | "installed" | "at-once";
+export interface InstallRecord extends Stored<typeof installSchema> {
   /** The stored record can't be read, and this one stands in for it. */
   readonly isDamaged?: true;
 }
@@ -72,6 +55,23 @@ export function runsSystem(facts: TalosSystem & BootFacts, system: TalosSystem):
   const needsEntry = facts.install === undefined || mayLookAlike(facts.install, facts.install.previous);
   const isOtherEntry = needsEntry && differ(facts.entry, system.entry);
   return !isOtherEntry && facts.version === system.version && facts.schematicId === system.schematicId;
+}
+
+/** Returns the system before the node's last upgrade. Undefined if another tool made that upgrade. */
+export function previousSystem({ install, version, schematicId }: TalosSystem & BootFacts): TalosSystem | undefined {
+  if (install === undefined || releaseOf(install.version) !== releaseOf(version)) return undefined;
+  return (install.schematicId ?? schematicId) === schematicId ? install.previous : undefined;
+}
+
+/**
+ * Checks whether a step to this version takes back the node's last upgrade, which came from Git.
+ *
+ * Git goes from 1.13.2 to 1.13.3 and back: that is a revert. But if `upgrade --version` has installed 1.13.3, and Git
+ * still has 1.13.2, then Git is only behind, and nobody has asked to go back.
+ */
+export function revertsUpgrade(facts: TalosSystem & BootFacts, version: string): boolean {
+  const previous = facts.install?.isFromCommand ? undefined : previousSystem(facts);
+  return previous !== undefined && releaseOf(previous.version) === releaseOf(version);
 }
 
 function mayLookAlike(a: TalosSystem, b: TalosSystem): boolean {

@@ -27,6 +27,8 @@ export interface LiveNode extends BootFacts {
   readonly schematic?: string;
   readonly extensions: readonly LiveExtension[];
   readonly secureBoot: boolean;
+  /** What the active config makes etcd advertise. Undefined on a worker. */
+  readonly etcdAddresses?: readonly string[];
   /** Unix seconds; a changed value means that the node rebooted. */
   readonly bootTime?: number;
 }

@@ -86,4 +86,5 @@ export function describeAbsence({ name, reason }: Absence): GateFinding {
 }
 
 /** Checks whether `describeAbsence` made the finding. */
-export const isAbsence = ({ code }: GateFinding): boolean => code === "node_off" || code === "node_left_out";
+export const isAbsence = ({ code }: Pick<GateFinding, "code">): boolean =>
+  code === "node_off" || code === "node_left_out";

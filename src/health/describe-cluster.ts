@@ -1,3 +1,4 @@
+import { runsSchematic } from "../talos/schematic/compare-schematics.ts";
 import type { ClusterReport, EtcdReport, KubernetesReport, LockReport, NodeReport } from "./cluster-report.ts";
 import type { MismatchReport } from "./effects/describe-mismatches.ts";
 import { breaksBoot } from "./effects/judge-mismatches.ts";
@@ -49,7 +50,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
 
   return {
     cluster,
-    healthy: nodes.every(({ healthy }) => healthy) && findings.every(({ severity }) => severity === "warning"),
+    healthy: nodes.every(({ healthy }) => healthy) && findings.every(({ severity }) => severity !== "error"),
     nodes,
     etcd: describeEtcd(observation, members),
     kubernetes: describeKubernetes(observation),
@@ -93,7 +94,8 @@ function describeNode(
     role: node.role,
     address: node.address,
     desiredVersion: target?.version,
-    desiredSchematicId: target?.schematicId,
+    desiredSchematicId:
+      target?.schematicId && facts && runsSchematic(facts, target) ? facts.schematicId : target?.schematicId,
     kubernetesVersion: kubernetesNode?.kubeletVersion,
     etcd: node.role === "controlplane" ? etcdRole(node.name, members, nodes) : undefined,
     version: facts?.version,

@@ -13,8 +13,12 @@ export type { GateCode };
 
 export interface GateFinding extends Problem {
   readonly code: GateCode;
-  /** An error blocks the operation. A warning is shown to the approver. */
-  readonly severity: "error" | "warning";
+  /**
+   * - `error` blocks the operation.
+   * - `warning` is a risk for this change that the owner can do something about. A routine update has none.
+   * - `info` is a line of the plan: a normal part of the work, or a way to do it that the owner has chosen.
+   */
+  readonly severity: "error" | "warning" | "info";
   /** The observed facts, such as `talos-m01: 2 of 3 members`. */
   readonly evidence: readonly string[];
   readonly node?: string;
@@ -25,10 +29,12 @@ export interface GateFinding extends Problem {
 /** Returns the findings that block an operation. */
 export const errorsOf = (findings: readonly GateFinding[]) => findings.filter(({ severity }) => severity === "error");
 
-/** Puts errors before warnings, and keeps the order within each. */
+/** Puts errors before the other findings, and keeps the order within each. */
 export function errorsFirst(findings: readonly GateFinding[]): readonly GateFinding[] {
-  return [...errorsOf(findings), ...findings.filter(({ severity }) => severity === "warning")];
+  return [...errorsOf(findings), ...findings.filter(({ severity }) => severity !== "error")];
 }
 
-/** Returns a copy of the finding that doesn't block. */
-export const asWarning = (finding: GateFinding): GateFinding => ({ ...finding, severity: "warning" });
+/** Turns an error into a warning. Other findings stay as they are. */
+export function asWarning(finding: GateFinding): GateFinding {
+  return finding.severity === "error" ? { ...finding, severity: "warning" } : finding;
+}

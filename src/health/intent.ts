@@ -49,6 +49,8 @@ export interface OperationTraits {
   readonly runsHelmfile?: boolean;
   /** It applies the repository's config to running nodes, so it can repair damaged ones. */
   readonly appliesConfig?: boolean;
+  /** What it sets on running nodes. If it fails, a sync doesn't repeat those changes by itself. */
+  readonly setsParts?: readonly ("talos" | "kubernetes" | "config")[];
   /** Its approval is bound to all nodes, even if the command names one. */
   readonly bindsAllNodes?: boolean;
   /** It chooses the boot entry itself, so a pending install doesn't start by accident. */

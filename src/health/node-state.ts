@@ -1,4 +1,5 @@
 import { runsVersion } from "../diff/runs-version.ts";
+import { runsSchematic } from "../talos/schematic/compare-schematics.ts";
 import type { NodeTarget } from "./intent.ts";
 import type { Condition, ConditionType } from "./node-conditions.ts";
 import type { KubernetesNode, NodeFacts, NodeReading, ObservedNode } from "./observation.ts";
@@ -96,8 +97,7 @@ function phaseOf(reading: NodeReading): LiveState | undefined {
 function reachedState(facts: NodeFacts, target: NodeTarget): LiveState {
   const { version, image } = target;
   if (version !== undefined && !runsVersion(facts, { version, image })) return "running-old";
-  const isSchematic = target.schematicId === undefined || target.schematicId === facts.schematicId;
-  return isSchematic ? "running-target" : "running-target-wrong-schematic";
+  return runsSchematic(facts, target) ? "running-target" : "running-target-wrong-schematic";
 }
 
 /** Checks that the node runs the target's version and schematic, as far as the target names them. */

@@ -4,8 +4,10 @@ import type { Node } from "../desired/cluster/cluster.ts";
 import type { BootFacts } from "../diff/install-record.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
 import type { Problem, Product } from "../shared/errors.ts";
+import type { Stored } from "../shared/stored-schema.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
 import type { Role } from "../talos/role.ts";
+import type { cordonMarkSchema } from "./cordon-mark-schema.ts";
 
 export interface ClusterObservation {
   readonly nodes: readonly ObservedNode[];
@@ -206,13 +208,7 @@ export interface Taint {
   readonly effect: string;
 }
 
-/** Stored as JSON in the annotation `talos-chatops/cordon` of each Node that we cordon. */
-export interface CordonMark {
-  /** Id of the operation. */
-  readonly operation: string;
-  /** ISO 8601. */
-  readonly at: string;
-}
+export type CordonMark = Stored<typeof cordonMarkSchema>;
 
 export interface KubernetesPod {
   readonly namespace: string;

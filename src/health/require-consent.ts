@@ -1,5 +1,6 @@
 import type { ConsentName } from "../shared/consents.ts";
 import type { GateFinding } from "./gate.ts";
+import { errorsOf } from "./gate.ts";
 import type { Consents } from "./intent.ts";
 
 /**
@@ -15,6 +16,24 @@ export function requireConsent(
   const accepted = `Accepted with \`--allow ${consent}\`.`;
   if (allow.includes(consent)) return { ...finding, consent, severity: "warning", hint: accepted };
 
-  const accept = `To accept the risk, run \`<command> --allow ${consent}\`.`;
+  const accept = offerOf(consent);
   return { ...finding, consent, severity: "error", hint: hint === undefined ? accept : `${hint} ${accept}` };
+}
+
+const offerOf = (consent: ConsentName) => `To accept the risk, run \`<command> --allow ${consent}\`.`;
+
+/**
+ * Takes back each offer of a consent if the plan has an error that no consent lifts. The risks still refuse the plan.
+ *
+ * For example, a config without its keys is invalid, and changes the CA. `--allow keys` would be refused too, and
+ * would teach the reader to accept a risk that is only a consequence.
+ */
+export function withoutUselessOffers(findings: readonly GateFinding[]): readonly GateFinding[] {
+  if (errorsOf(findings).every(({ consent }) => consent)) return findings;
+
+  return findings.map((finding) => {
+    const { severity, consent, hint = "" } = finding;
+    if (severity !== "error" || consent === undefined) return finding;
+    return { ...finding, consent: undefined, hint: hint.replace(offerOf(consent), "").trim() || undefined };
+  });
 }

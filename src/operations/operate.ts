@@ -1,11 +1,14 @@
 /** The operate journey: acquires the lock, plans again, compares with the approved plan, and executes it. */
 
 import { createHash } from "node:crypto";
+import type { Command } from "../chatops/command.ts";
+import { planIdOf } from "../diff/digest-plan.ts";
+import { withoutUselessOffers } from "../health/require-consent.ts";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, openOperation, refuse } from "./engine/execute-plan.ts";
 import { passesPersonLock } from "./engine/gates/gate-lock.ts";
 import { beforeApproval } from "./engine/planning/before-approval.ts";
-import { changedParts, planChanged } from "./engine/planning/compare-digests.ts";
+import { changedParts, jobsPart, planChanged } from "./engine/planning/compare-digests.ts";
 import type {
   ApprovedPlan,
   OperateOptions,
@@ -20,6 +23,7 @@ import { prepare } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
 import { releaseUnused } from "./execution/journal.ts";
 import { withWayOn } from "./plan-way-on.ts";
+import { objectTitle } from "./state/object-change.ts";
 import { compactTime } from "./steps/take-snapshot.ts";
 import { definitionOf } from "./table.ts";
 
@@ -38,7 +42,26 @@ export async function prepareOperation(
 ): Promise<OperationPlan> {
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
   const { prepared } = await prepare(definitionOf(spec.command), spec, { ...ports, access }, { signal });
-  return withWayOn(prepared, spec, { ...ports, access }, { signal });
+  const plan = await withWayOn(prepared, spec, { ...ports, access }, { signal });
+  return withId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
+}
+
+/** Adds the plan's id, and an error if the command was offered below another plan. */
+function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
+  const command: Command = spec.command;
+  // The consent that the line adds can change what happens to an object, so only the names count.
+  const others = [plan.digest.parts[jobsPart], plan.objects?.map(objectTitle).sort()];
+  const id = planIdOf(plan.configs, others, spec.defaultBranch && spec.files.revision);
+  if (id !== undefined) plan.redactor.allow(id);
+  if (command.planId === undefined || command.planId === id) return { ...plan, id };
+
+  const message = "The plan has changed since this command was offered";
+  const hint = "Read the new plan, then run `<command>`.";
+  return {
+    ...plan,
+    id,
+    findings: [{ code: "plan_outdated", severity: "error", message, hint, evidence: [] }, ...plan.findings],
+  };
 }
 
 /**

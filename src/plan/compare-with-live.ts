@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
+import { isBranchApproval } from "../desired/cluster/follows-branch.ts";
 import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import { configsOf, type DesiredResult, desireStates, resolveDesired } from "../desired/layouts/desire-nodes.ts";
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
@@ -12,7 +13,7 @@ import { withImageForNode } from "../diff/image-for-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
-import { isUnseen, noteAbsent, noteUnseen } from "../diff/note-absent.ts";
+import { noteAbsent } from "../diff/note-absent.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { ignoreUserError, UserError } from "../shared/errors.ts";
 import { isSchematicId, parseImageReference } from "../talos/images/image-reference.ts";
@@ -22,6 +23,7 @@ import {
   type SchematicLookup,
 } from "../talos/schematic/create-schematic-lookup.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
+import { dropStandingNotes } from "./drop-standing-notes.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
@@ -50,12 +52,13 @@ export async function compareWithLive(
 
   const access = openAccess();
   try {
-    const [forGit, readings, trusted] = await Promise.all([
+    const [forGit, readings, base] = await Promise.all([
       building,
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
       access.then(({ stores }) => learnDefaultBranch(request, stores, ports, redactor, context.signal)),
     ]);
 
+    const trusted = request.defaultBranch && base;
     const built = followsNodes
       ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
       : forGit;
@@ -77,9 +80,14 @@ export async function compareWithLive(
     const schematics = await Promise.all(
       desired.map((result, index) => lookUpSchematic(result, readings[index], lookUp)),
     );
-    const compared = desired
+    const withAllNotes = desired
       .map((result, index) => compareLiveNode(result, readings[index], redactor, schematics[index]))
       .map(({ diff, configs }) => ({ diff: noteAbsent(diff, optional), configs }));
+    const compared = await dropStandingNotes(withAllNotes, {
+      heads: byName(forGit),
+      bases: base && byName(base.built),
+      isStepFromBase: request.marksPending === true || request.beforePush !== undefined,
+    });
     for (const config of configsOf(desired)) redactor.learnProposed(config);
     if (trusted && request.marksPending) return await withPending(compared, built, trusted, request, stores);
     return await noteNotInEffect(compared, await access, redactor, context);
@@ -122,7 +130,7 @@ function renderedTexts(result: DesiredResult): readonly string[] {
  * may be anywhere.
  */
 async function learnDefaultBranch(
-  { defaultBranch, ...request }: PlanRequest,
+  { beforePush, defaultBranch = beforePush, ...request }: PlanRequest,
   stores: readonly SecretStore[],
   ports: PlanPorts,
   redactor: Redactor,
@@ -167,19 +175,21 @@ async function withPending(
   const [headOf, baseOf] = [byName(heads), byName(bases)];
   const sides = compared.map(({ diff, configs }) => {
     const [head, base] = [headOf.get(configs.name), baseOf.get(configs.name)];
-    return { diff: head && base ? markPending(diff, head, base) : diff, configs, head, base };
+    return { diff: head && base ? markPending(diff, head, base) : diff, configs };
   });
-  if (!sides.some(isUnseen)) return sides;
+  const { cluster } = request;
+  if (cluster.onMerge !== "sync" || isBranchApproval(cluster)) return sides;
 
   // A pull request can change what a reference resolves to, such as a SOPS file.
   const { files, signal } = trusted.context;
   const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
-  return noteUnseen(
-    sides.map((side) => ({
-      ...side,
-      resolved: { head: side.configs.desired, base: resolved.get(side.configs.name) },
-    })),
-  );
+  return sides.map(({ diff, configs }) => {
+    const base = [...resolved.values()].find(({ node }) => node.address === configs.desired?.node.address);
+    return {
+      diff,
+      configs: { ...configs, base: base && configs.live && withImageForNode(base, configs.live, cluster.factory) },
+    };
+  });
 }
 
 function byName(desired: readonly DesiredResult[]) {

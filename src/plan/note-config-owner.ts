@@ -8,7 +8,7 @@ import type { Note, Product } from "../shared/errors.ts";
 
 export const configOwnerCode = "config_owner";
 
-type OwnerNote = Note & { readonly code: typeof configOwnerCode; readonly severity: "warning" };
+type OwnerNote = Note & { readonly code: typeof configOwnerCode; readonly severity: "info" };
 
 /** Returns one note for each product that is upgraded. It claims nothing of the tool's code, which isn't evaluated. */
 export async function noteConfigOwner(
@@ -26,12 +26,12 @@ export async function noteConfigOwner(
   const texts = {
     Talos: {
       message: `The Talos upgrade changes no machine config, so ${tool} finds the configs as it left them`,
-      hint: `Applying a config doesn't undo the upgrade. If ${tool} also installs Talos or creates machines, give it the same version.`,
+      hint: "Applying a config doesn't undo the upgrade.",
     },
     Kubernetes: {
       message: `The Kubernetes upgrade writes new images into the machine configs, and ${tool} can put the old ones back`,
       hint: `Check that ${tool} ${place}. Run it only after the upgrade, or it changes Kubernetes without our checks.`,
     },
   };
-  return upgraded.map((product) => ({ code: configOwnerCode, severity: "warning", ...texts[product] }));
+  return upgraded.map((product) => ({ code: configOwnerCode, severity: "info", ...texts[product] }));
 }

@@ -2,6 +2,7 @@ import { belongsToNeighbor } from "../desired/cluster/neighbors.ts";
 import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { mayBeTalosFile, talosFileKind } from "../desired/config/talos-files.ts";
 import { versionsOf } from "../diff/files/compare-file.ts";
+import { differsOnlyInVersions, findNewVersions, maySetVersion } from "../diff/files/find-version-changes.ts";
 import { noteVersionChange } from "../diff/note-version-change.ts";
 import { ignoreUserError, type Note } from "../shared/errors.ts";
 import { noteUpgrades } from "./note-upgrades.ts";
@@ -19,7 +20,7 @@ const leftToOwner = {
   hint: "Apply the change with the tool that builds your configs.",
 };
 
-/** Names the changed Talos files that a live plan hasn't read. They reach no node, unless tuppr reads them. */
+/** Names the changed Talos files and versions that a live plan hasn't read. They reach no node, unless tuppr reads them. */
 export async function noteUnusedFiles(
   { cluster, files, defaultBranch, selectors, changedPaths = [] }: PlanRequest,
   { nodes, built, read }: Coverage,
@@ -31,20 +32,29 @@ export async function noteUnusedFiles(
   const noteFile = async (file: string): Promise<readonly Note[]> => {
     // The path of an unreadable file can still show that it is a Talos file.
     const text = await files.read(file, { signal }).catch((error: unknown) => ignoreUserError(error) ?? "");
-    const kind = text === undefined ? undefined : talosFileKind(file, text);
-    if (text === undefined || kind === undefined) return [];
-    if (kind === "tuppr") {
-      const old = await defaultBranch?.read(file, { signal }).catch(ignoreUserError);
-      const change = { head: { path: file, text, kind }, base: { path: file, text: old ?? "", kind } };
-      const upgrades = await noteUpgrades([change], { cluster, nodes: built, files }, signal);
-      return [...versionsOf(change).flatMap(noteVersionChange), ...upgrades];
-    }
+    if (text === undefined) return [];
+
+    const kind = talosFileKind(file, text);
+    const hasVersion = findNewVersions(file, "", text).length > 0;
+    const old = hasVersion ? await defaultBranch?.read(file, { signal }).catch(ignoreUserError) : text;
+    const change = { head: { path: file, text, kind }, base: { path: file, text: old ?? "", kind } };
+    const upgrades = await noteUpgrades([change], { cluster, nodes: built, files, read, signal });
+    if (read.has(file)) return upgrades;
+    if (kind === "tuppr") return [...versionsOf(change).flatMap(noteVersionChange), ...upgrades];
+
+    const isExplained = upgrades.length > 0 && differsOnlyInVersions(change.base.text, text);
+    if (kind === undefined || isExplained) return upgrades;
 
     return [
+      ...upgrades,
       { code: "file_unused", severity: "warning", ...(hasConfigs(cluster) ? unused : leftToOwner), location: { file } },
     ];
   };
 
-  const unread = changedPaths.filter((path) => !read.has(path) && !belongsToNeighbor(cluster, path));
-  return (await Promise.all(unread.filter(mayBeTalosFile).map(noteFile))).flat();
+  // With versions only, a file is read for one key, and can have a version in another key too.
+  const isRendered = (path: string) => hasConfigs(cluster) && read.has(path);
+  const paths = changedPaths
+    .filter((path) => !isRendered(path) && !belongsToNeighbor(cluster, path))
+    .filter((path) => mayBeTalosFile(path) || maySetVersion(path));
+  return (await Promise.all(paths.map(noteFile))).flat();
 }

@@ -1,60 +1,40 @@
-/** Compares the versions in tuppr's objects and in programs with the configs. Git doesn't show whether tuppr runs. */
-import type { Cluster } from "../desired/cluster/cluster.ts";
+/** Compares the versions in changed files with those that the nodes follow. Git doesn't show whether tuppr runs. */
 import { ownerOf } from "../desired/cluster/neighbors.ts";
-import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import type { DesiredNode } from "../desired/config/desired-node.ts";
 import { findPrograms } from "../desired/layouts/programs/find-programs.ts";
 import { findTupprFiles } from "../desired/layouts/programs/tuppr.ts";
-import { readVersion } from "../diff/compare-kubernetes.ts";
 import type { FileChange } from "../diff/files/compare-file.ts";
 import { findNewVersions, type NewVersion } from "../diff/files/find-version-changes.ts";
-import type { NodeDiff } from "../diff/node-diff.ts";
-import { talosVersionOf } from "../diff/offline/compare-desired-images.ts";
 import type { Note, Product } from "../shared/errors.ts";
-import { imagePlace } from "../talos/images/kubernetes-images.ts";
-import { atLeast, parseTalosVersion } from "../talos/images/talos-version.ts";
+import { parseTalosVersion } from "../talos/images/talos-version.ts";
 import { kubernetesRange } from "../talos/releases.ts";
+import { type BuiltCluster, findStrayVersions, listVersions, noteStrayVersion } from "./followed-versions.ts";
 
-/** The head, and the nodes that were built from it. */
-export interface BuiltCluster {
-  readonly cluster: Cluster;
-  readonly files: RepositoryFiles;
-  readonly nodes: readonly DesiredNode[];
-  /** How those differ from the base, in an offline plan. */
-  readonly diffs?: readonly NodeDiff[];
-}
+/** Notes what tuppr's objects ask for, and warns if a changed file has a new version that the nodes don't follow. */
+export async function noteUpgrades(changes: readonly FileChange[], built: BuiltCluster): Promise<readonly Note[]> {
+  const strays = await Promise.all(changes.map((change) => findStrayVersions(change, built)));
+  const warnings = await Promise.all(strays.flat().map((stray) => noteStrayVersion(stray, built)));
+  const notes = [...changes.flatMap((change) => noteChangedTuppr(change, built)), ...warnings];
 
-/** Notes what tuppr's objects ask for, and warns if a changed file and the configs name different versions. */
-export async function noteUpgrades(
-  changes: readonly FileChange[],
-  built: BuiltCluster,
-  signal: AbortSignal,
-): Promise<readonly Note[]> {
-  const notes = changes.flatMap((change) => noteFile(change, built));
   const isTupprChanged = changes.some(({ head, base }) => (head ?? base)?.kind === "tuppr");
-  return isTupprChanged ? notes : [...notes, ...(await noteUnchangedTuppr(built, signal))];
+  return isTupprChanged ? notes : [...notes, ...(await noteUnchangedTuppr(built))];
 }
 
-function noteFile({ head, base }: FileChange, built: BuiltCluster): readonly Note[] {
-  if (head?.kind !== "tuppr" && head?.kind !== "program") return [];
+function noteChangedTuppr({ head, base }: FileChange, built: BuiltCluster): readonly Note[] {
+  if (head?.kind !== "tuppr") return [];
 
   const { path, text } = head;
   // A file that is as near to another cluster may be that cluster's.
   const nodes = ownerOf(built.cluster, path) === "own" ? built.nodes : [];
   const versions = findNewVersions(path, base?.text ?? "", text);
-  if (head.kind === "program") {
-    return versions.flatMap((version) => (version.from ? checkConfigs(version, nodes) : []));
-  }
 
   // A new object most often names the version that already runs.
   const isNews = ({ product, from, to }: NewVersion) => from || listVersions(product, nodes).some((one) => one !== to);
-  return versions
-    .filter(isNews)
-    .flatMap((version) => [noteTuppr(version), ...checkSupport(version, nodes), ...checkConfigs(version, nodes)]);
+  return versions.filter(isNews).flatMap((version) => [noteTuppr(version), ...checkSupport(version, nodes)]);
 }
 
 /** Warns if the configs get a new version, and tuppr's object asks for another one. */
-async function noteUnchangedTuppr({ cluster, files, nodes, diffs = [] }: BuiltCluster, signal: AbortSignal) {
+async function noteUnchangedTuppr({ cluster, files, nodes, diffs = [], signal }: BuiltCluster) {
   const isRaised = (product: Product) =>
     diffs.some((diff) =>
       product === "Talos"
@@ -80,14 +60,6 @@ function compareWithTuppr({ product, to, location }: NewVersion, nodes: readonly
   return [{ code: "version_differs", severity: "warning", message, hint, location }];
 }
 
-/** Lists the versions that the nodes' configs name, without a leading `v`. */
-export function listVersions(product: Product, nodes: readonly DesiredNode[]): readonly string[] {
-  const versionOf = (node: DesiredNode) =>
-    product === "Talos" ? talosVersionOf(node) : readVersion(imagePlace(node.config, "kubelet").node);
-  const versions = nodes.map((node) => versionOf(node) ?? "").filter(parseTalosVersion);
-  return [...new Set(versions.map((version) => version.replace(/^v/, "")))];
-}
-
 function noteTuppr({ product, to, location }: NewVersion): Note {
   return { code: "tuppr_version", severity: "info", message: `tuppr's object asks for ${product} ${to}`, location };
 }
@@ -103,15 +75,4 @@ function checkSupport({ product, to, location }: NewVersion, nodes: readonly Des
   const message = `Talos ${talos} supports Kubernetes 1.${range.oldest} to 1.${range.newest}, but not ${kubernetes}`;
   const hint = "Check which versions the nodes run, and upgrade in steps that both support.";
   return [{ code: "kubernetes_unsupported", severity: "warning", message, hint, location }];
-}
-
-function checkConfigs({ product, to }: NewVersion, nodes: readonly DesiredNode[]): readonly Note[] {
-  const [other] = listVersions(product, nodes).filter((version) => version !== to);
-  if (other === undefined) return [];
-
-  const message = `The configs ${atLeast(`v${other}`, `v${to}`) ? "name" : "still name"} ${product} ${other}`;
-  const effect = product === "Talos" ? "A node that you install from them gets" : "Applying them takes the nodes to";
-  return [
-    { code: "version_differs", severity: "warning", message, hint: `${effect} that version, so set ${to} there too.` },
-  ];
 }

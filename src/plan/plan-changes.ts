@@ -13,12 +13,15 @@ import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
 import { type Product, UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
+import { dropStandingTemplateNotes } from "./drop-standing-notes.ts";
+import { noteFollowedKeys } from "./followed-versions.ts";
 import { noteConfigOwner } from "./note-config-owner.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
 import { compareByFile, compareJobs, type FileComparison } from "./offline/compare-by-file.ts";
 import { compareVersions } from "./offline/compare-versions.ts";
 import { type BaseComparison, compareWithBase } from "./offline/compare-with-base.ts";
 import { noteUnreadable } from "./offline/note-unreadable.ts";
+import { findUnreadMoves, noteMoves, withMoves } from "./offline/unread-moves.ts";
 import {
   type Compared,
   chooseNodes,
@@ -59,18 +62,20 @@ export async function planChanges(
   const comparison = await (base === undefined ? compareLive(planning) : compareOffline(planning, base));
 
   const configs = comparison.compared.map((node) => node.configs);
+  const diffs = comparison.compared.map(({ diff }) => diff);
+  const onTemplates = await dropStandingTemplateNotes(templateNotes(cluster, head.context), request, diffs, { signal });
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
     command,
     mode: base === undefined ? "live" : "offline",
-    nodes: comparison.compared.map(({ diff }) => diff),
+    nodes: diffs,
     uncompared: comparison.uncompared,
     files: comparison.files,
     detected: cluster.detected && { isOnlyCluster: !cluster.neighborPaths?.length },
     isVersionsOnly: !hasConfigs(cluster) || undefined,
     digest: digestPlan({ revision: files.revision, command, nodes: configs }),
-    notes: [...templateNotes(cluster, head.context), ...comparison.notes],
+    notes: [...onTemplates, ...comparison.notes],
   };
 
   // They quote only Git. Redacting one would confirm a guess at a secret.
@@ -102,9 +107,12 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
 
   const coverage = coverageOf(compared, reads);
   const unused = await noteUnusedFiles(request, coverage, head.context);
-  const owner = await noteConfigOwner(request.cluster, listUpgraded(coverage.nodes), head.context);
+  const upgraded = listUpgraded(coverage.nodes);
+  const owner = await noteConfigOwner(request.cluster, upgraded, head.context);
+  const isExplained = upgraded.length > 0 || unused.some(({ code }) => code === "version_differs");
+  const followed = isExplained ? [] : noteFollowedKeys(request.cluster);
   const files = await compareJobs(request, head.context);
-  return { compared, files, notes: [...notes, ...unused, ...owner] };
+  return { compared, files, notes: [...notes, ...unused, ...owner, ...followed] };
 }
 
 function listUpgraded(diffs: readonly NodeDiff[]): readonly Product[] {
@@ -132,14 +140,14 @@ function readOptionalWorkers({ cluster }: PlanRequest, { nodes }: Revision) {
 }
 
 async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {
-  const { request, head, ports, redactor, reads } = planning;
+  const { request, head, reads } = planning;
   const {
     compared = [],
     notes,
     uncompared = 0,
     placeholders,
   }: Partial<BaseComparison> & Pick<Comparison, "notes"> = hasConfigs(request.cluster)
-    ? await compareWithBase({ ...request, base }, head, ports, redactor)
+    ? await compareConfigs(planning, base)
     : { notes: await compareVersions(request.cluster, { head: head.context.files, base }, head.context.signal) };
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
@@ -147,4 +155,18 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
   const revisions = { head: request.files, base: request.base ?? base };
   const unreadable = await noteUnreadable(coverage.built, revisions, head.context.signal);
   return { ...byFile, compared, uncompared, notes: [...unreadable, ...notes, ...byFile.notes] };
+}
+
+/** Only a first comparison shows which files the nodes read. If the base lacked patches that move, it is built again. */
+async function compareConfigs(
+  { request, head, ports, redactor, reads }: Planning,
+  base: RepositoryFiles,
+): Promise<BaseComparison> {
+  const first = await compareWithBase({ ...request, base }, head, ports, redactor);
+  const moves = await findUnreadMoves(request, new Set(reads.keys()), head.context);
+  if (moves.length === 0) return first;
+
+  const quiet = { ...ports, onProgress: undefined, allowNodes: undefined };
+  const second = await compareWithBase({ ...request, base: withMoves(base, moves) }, head, quiet, redactor);
+  return { ...second, notes: [...second.notes, noteMoves(moves)] };
 }

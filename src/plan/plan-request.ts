@@ -21,6 +21,8 @@ export interface PlanRequest {
   readonly baseCluster?: Cluster;
   /** The trusted revision, if `files` is another one. Live values are redacted wherever it has a secret reference. */
   readonly defaultBranch?: RepositoryFiles;
+  /** For the live diff of a push: the default branch before it. Its plain values may be shown, and its warnings are old. */
+  readonly beforePush?: RepositoryFiles;
   /** Marks the changes that `defaultBranch` would make too. */
   readonly marksPending?: boolean;
   /** The files that a pull request changes. A live plan names the Talos files among them that no node reads. */

@@ -159,6 +159,12 @@ export function withConsents(line: string, findings: readonly { readonly consent
   return changed ? formatCommand(changed) : line;
 }
 
+/** Binds a command to the plan that its reader sees, so that it can't apply what is pushed later. */
+export function withPlanId(line: string, plan: { readonly id?: string } | undefined): string {
+  const command = readLine(line);
+  return command && plan?.id ? formatCommand({ ...command, planId: plan.id }) : line;
+}
+
 /** The fields that lead to a hint in a plan, a progress, a report or an error. Diffs are large, and have none. */
 const hintHolders = new Set(["error", "findings", "nodes", "notes", "plan", "reason"]);
 

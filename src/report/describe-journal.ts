@@ -2,7 +2,7 @@
 
 import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
-import { approvalDays } from "../desired/settings/check-order.ts";
+import { expiryOf } from "../operations/state/approval.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -22,11 +22,9 @@ export interface JournalContext {
 export interface JournalSummary {
   /** `waiting`: it goes on without a person. `stopped`: only `continue` resumes it. */
   readonly kind: "running" | "waiting" | "stopped";
-  /** Plain text without a period, to follow the command and a colon: `approved, starts Saturday 02:00 (Europe/Berlin)`. */
+  /** Plain text without a period, to follow the command and a colon: `scheduled, starts Saturday 02:00 (Europe/Berlin)`. */
   readonly text: string;
 }
-
-const dayMs = 86_400_000;
 
 const waitsFor: Readonly<Record<string, string>> = {
   held: "an earlier cluster or another upgrader",
@@ -56,7 +54,7 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
 function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
   const { pausedFor = "", approval, nodes } = record;
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
-  const isApproved = approval !== undefined && (window?.opensAt ?? now) - approval.at <= approvalDays * dayMs;
+  const isApproved = approval !== undefined && (window?.opensAt ?? now) <= expiryOf(approval);
   const resumesByItself = isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
   if (!resumesByItself) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
@@ -64,7 +62,8 @@ function describePause(record: OperationRecord, { cluster, now }: JournalContext
 
   const hasBegun = nodes.some(({ steps = [], changedEarlier }) => steps.length > 0 || changedEarlier);
   const verb = hasBegun ? "continues" : "starts";
-  if (window) return { kind: "waiting", text: `approved, ${verb} ${openingText(window)}` };
+  if (window) return { kind: "waiting", text: `scheduled, ${verb} ${openingText(window)}` };
+  if (pausedFor === "outside_window") return { kind: "waiting", text: `scheduled, ${verb} with the next run` };
   if (pausedFor in waitsFor) return { kind: "waiting", text: `approved, waits for ${waitsFor[pausedFor]}` };
   return { kind: "waiting", text: `approved, ${verb} with the next scheduled run` };
 }

@@ -1,5 +1,6 @@
-/** Says how long a plan is expected to take. */
+/** Writes times for people, and says how long a plan is expected to take. */
 
+import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { TimeEstimate } from "../operations/state/estimate-time.ts";
 import { durationText } from "../shared/plain-text.ts";
 
@@ -15,4 +16,23 @@ export function describeTime({ estimate, runCount }: { readonly estimate?: TimeE
     runCount &&
     `It needs about ${runCount} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
   return [time, split].filter(Boolean).join(" ") || undefined;
+}
+
+/** Writes Unix milliseconds as `Sat 3 Jan, 02:05 (Europe/Berlin)`, in the time zone of the cluster's first window, or else in UTC. */
+export function timeText(at: number, { windows }: Pick<Cluster, "windows">): string {
+  if (Number.isNaN(at)) return "an unknown day";
+
+  const timeZone = windows[0]?.timezone ?? "UTC";
+  const date = { weekday: "short", day: "numeric", month: "short" } as const;
+  const format = new Intl.DateTimeFormat("en-US", {
+    ...date,
+    hour: "2-digit",
+    minute: "2-digit",
+    hourCycle: "h23",
+    timeZone,
+  });
+  const { weekday, day, month, hour, minute } = Object.fromEntries(
+    format.formatToParts(at).map(({ type, value }) => [type, value]),
+  );
+  return `${weekday} ${day} ${month}, ${hour}:${minute} (${timeZone})`;
 }

@@ -19,12 +19,21 @@ export function isBlocking({ severity }: Pick<GateFinding, "severity">): boolean
   return severity === "error";
 }
 
-/** Separates the findings that a plan shows before everything else. */
-export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest", Findings>> {
-  return { lead: findings.filter(isUpgraderConflict), rest: findings.filter((one) => !isUpgraderConflict(one)) };
+/** Checks whether a finding only says what the operation does. */
+export function isPlanLine({ severity }: Pick<GateFinding, "severity">): boolean {
+  return severity === "info";
 }
 
-/** Writes one alert for each finding. Of many with the same code, the later ones are folded. */
+/** Separates the findings that a plan shows before everything else, and the lines below its table. */
+export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" | "lines", Findings>> {
+  return {
+    lead: findings.filter(isUpgraderConflict),
+    rest: findings.filter((one) => !isUpgraderConflict(one) && !isPlanLine(one)),
+    lines: findings.filter(isPlanLine),
+  };
+}
+
+/** Writes one alert or plain paragraph for each finding. Of many with the same code, the later ones are folded. */
 export function composeFindings(findings: Findings): readonly Piece[] {
   const byCode = Map.groupBy(errorsFirst(findings), ({ code, severity }) => `${severity} ${code}`);
   const crowds = [...byCode.values()].filter(isLarge);
@@ -33,7 +42,7 @@ export function composeFindings(findings: Findings): readonly Piece[] {
   const open = errorsFirst(findings).filter((finding) => !folded.has(finding));
   return groupAlike(open).flatMap(({ finding, others }) => {
     const crowd = crowds.find(([first]) => first === finding) ?? [];
-    return [composeAlert(finding, others), ...foldFindings(finding, crowd.slice(1))];
+    return [composeFinding(finding, others), ...foldFindings(finding, crowd.slice(1))];
   });
 }
 
@@ -80,11 +89,15 @@ function groupAlike(findings: Findings) {
   });
 }
 
-function composeAlert(finding: Safe<GateFinding>, others: readonly string[]): Piece {
+function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): Piece {
   const { code, message, evidence, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
   const list = bulletList(firstLines(evidence, 12).map(escapeMarkdown));
   const sameFor = others.length === 0 ? "" : `The same for ${listNames(others, codeSpan)}`;
+  if (isPlanLine(finding)) {
+    const line = `${escapeMarkdown(message)}. ${hintText(hint)}`.trim();
+    return paragraph([line, list, sameFor].filter(Boolean).join("\n\n"), "the notes on the order");
+  }
   return paragraph(
     alertBlock(type, `${bold(message)} ${codeSpan(code)}`, sameFor, hintText(hint), list),
     "errors and warnings",
@@ -105,6 +118,8 @@ export function terminalFindings(
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
     if (others.length > 0) list.push(wrapText(`  The same for ${listNames(others, logText)}`, options.width, "    "));
+    if (isPlanLine(finding))
+      return [wrapText(logLine(`${message}. ${hint ?? ""}`.trim()), options.width), ...list].join("\n");
     return [title, ...list].join("\n") + hintLine(hint, options);
   });
 }

@@ -36,6 +36,7 @@ export type ErrorCode =
   | "helmfile_failed"
   | "helmfile_invalid"
   | "input_invalid"
+  | "issues_disabled"
   | "job_failed"
   | "kubernetes_failed"
   | "kubernetes_unreachable"

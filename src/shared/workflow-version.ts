@@ -4,7 +4,7 @@
  * Renovate and Dependabot move the action's pin, but leave the jobs as they are.
  * So raise this number whenever the action needs another job, trigger, permission or input than before.
  */
-export const workflowVersion = 3;
+export const workflowVersion = 4;
 
 /** The variable under a workflow's `env` that holds its version. Without it, the owner maintains the workflow. */
 export const versionVariable = "TALOS_CHATOPS_WORKFLOW_VERSION";

@@ -3,9 +3,8 @@
  * Only the run's own workflow can set those, and that comes from the default branch.
  */
 import { type Cluster, clustersAfter, type Settings } from "../../desired/cluster/cluster.ts";
-import { findLatestPush } from "../../operations/on-merge/find-push.ts";
+import { findPush, seemsOpen } from "../../operations/on-merge/find-push.ts";
 import type { FleetReport, OnMergeContext, ReadReport } from "../../operations/on-merge/merge-ports.ts";
-import { seemsOpen } from "../../operations/on-merge/on-merge.ts";
 import { reportOnCluster } from "../../operations/on-merge/report-on-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
@@ -72,8 +71,9 @@ export async function reportForOthers(cluster: Cluster, head: BranchHead, readRe
 /** This job can't read the other cluster's state. A forged check run only keeps a report from that cluster. */
 async function mayWait(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
   const history = openMergeHistory(cluster, job.repository, job.publisher);
-  const merge = await findLatestPush({ cluster, history, sha: head.sha });
-  if (merge && (await seemsOpen(merge, history))) return true;
+  const branch = { cluster, history, sha: head.sha };
+  const push = await findPush(branch);
+  if (push === undefined || (await seemsOpen(push, branch))) return true;
 
   for (const later of clustersAfter(cluster, head.settings.clusters)) if (await mayWait(later, head, job)) return true;
   return false;

@@ -3,7 +3,7 @@
 import type { DefaultBranch } from "../../adapters/github/commits.ts";
 import { isAncestor, readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
-import { readThread } from "../../adapters/github/thread.ts";
+import { readThread, threadClosed } from "../../adapters/github/thread.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { installsMachines, selectorsOf } from "../../chatops/command-table.ts";
@@ -138,9 +138,7 @@ export async function resolveTarget(
 
   const { github, signal } = repository;
   const pull = await readThread(github, pullRequest, { signal });
-  if (!pull.open && !pull.defaultSince) {
-    throw new UserError(`Cannot plan #${pullRequest}: it is closed`, { code: "input_invalid" });
-  }
+  if (!pull.open && !pull.defaultSince) throw threadClosed(pullRequest);
   if (sha !== undefined && sha !== pull.headSha && !(pull.isIssue && request)) throw headMoved(pullRequest);
   if (pull.defaultSince) {
     // An earlier request was for the pull request's own commit.
@@ -149,7 +147,7 @@ export async function resolveTarget(
     if (predatesMerge && handOver === undefined) throw headMoved(pullRequest);
 
     const target = await defaultBranchTarget(plannedSha, repository);
-    return { ...target, pullRequest, isMerged: true, isIssue: pull.isIssue, headRef: target.defaultBranch.name };
+    return { ...target, pullRequest, isMerged: true, headRef: target.defaultBranch.name };
   }
 
   const defaultBranch = await readDefaultBranch(github, { signal });

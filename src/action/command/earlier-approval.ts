@@ -10,9 +10,8 @@ import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { installsMachines, riskOf } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { approvalDays } from "../../desired/settings/check-order.ts";
-import { approvalMs, findWithdrawal, isAborted } from "../../operations/on-merge/read-approval.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
+import { describeLapse, findLapse, isFromGit } from "../../operations/state/approval.ts";
 import type { JournalApproval, OperationRecord } from "../../operations/state/operation-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -69,21 +68,21 @@ function whyNotResumable({ record, command }: ResumeSubject): string | undefined
 /** Says why an approval no longer counts for any run. */
 async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject, context: CommandContext) {
   const { state, command, cluster, lock } = subject;
-  const { at, kind, requester } = approval;
-  if (Date.now() - at > approvalMs) return `The approval has expired after ${approvalDays} days`;
-  // The CLI can resume an aborted operation, and leaves the old approval in its journal.
-  if (state.kind !== "person" && isAborted(at, state)) return "The operation was aborted after its approval";
 
   // Only the sync workflow has the reports of those clusters.
-  const earlier = kind === "merge" && cluster.after?.join(", ");
+  const earlier = isFromGit(approval) && cluster.after?.join(", ");
   if (earlier) return `A merge reaches ${cluster.name} only after ${earlier}`;
 
-  const withdrawal = findWithdrawal(approval, { cluster, ...(await lock.readMerges(context.repository)) });
-  // A reviewer also approves the merges of those who have no permission, such as Renovate.
-  if (withdrawal !== undefined || kind === "review") return withdrawal;
-
-  const decision = authorizeCommand(command, cluster, await context.rightsOf(requester, cluster));
-  return decision.kind === "allowed" ? undefined : `${requester.login} no longer has permission`;
+  const { handled } = await lock.readMerges(context.repository);
+  const rights = () => context.rightsOf(approval.requester, cluster);
+  const lapse = await findLapse(approval, {
+    cluster,
+    now: Date.now(),
+    abortedAt: state.abortedAt,
+    hasPushEnded: handled?.off?.length === 0,
+    isPermitted: async () => authorizeCommand(command, cluster, await rights()).kind === "allowed",
+  });
+  return lapse && describeLapse(lapse, approval);
 }
 
 /** From the pause to the dispatch, with the difference between the runner's clock and GitHub's. */

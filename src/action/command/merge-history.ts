@@ -1,7 +1,7 @@
 /** Connects the on-merge journey to GitHub. */
 
-import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
-import { awaitDefaultBranch, isAncestor, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
+import { listCheckRuns } from "../../adapters/github/check-run.ts";
+import { awaitDefaultBranch, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listPushes } from "../../adapters/github/merges.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
@@ -14,18 +14,16 @@ import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import {
   checkedSha,
   type MergeHistory,
-  type MergeOutcome,
   type OnMergeContext,
   type Reviewers,
 } from "../../operations/on-merge/merge-ports.ts";
-import { isCommit } from "../../report/text/markdown.ts";
-import { isAboutFiles } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { CurrentRun, JobRepository } from "../job/repository.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
+import { isOutcome, showOutcome, syncCheckOf } from "./sync-check.ts";
 import { verifyRun } from "./verify-command.ts";
 
 /**
@@ -35,7 +33,7 @@ import { verifyRun } from "./verify-command.ts";
  */
 export async function readBranch({ github, run, settingsAt, signal }: JobRepository) {
   const branch = await awaitDefaultBranch(github, run.sha, { signal });
-  verifyRun(run, branch);
+  verifyRun(run, branch, "To sync the nodes, comment `/talos sync` on the dashboard or on a merged pull request.");
   return { ...branch, settings: await settingsAt(branch.sha) };
 }
 
@@ -51,38 +49,28 @@ export function withMergeContext<T>(
   );
 }
 
-const checks = {
-  succeeded: { conclusion: "success", title: "The nodes match the default branch" },
-  "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
-  partial: { conclusion: "neutral", title: "Some workers were left out" },
-  waiting: { conclusion: "neutral", title: "Waiting for workers that are off" },
-  asked: { conclusion: "neutral", title: "The sync needs approval" },
-  failed: { conclusion: "failure", title: "The sync failed" },
-  cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
-  superseded: { conclusion: "neutral", title: "Part of a later sync" },
-  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so later clusters wait the full time again" },
-} as const satisfies Record<MergeOutcome, unknown>;
-
-const isOutcome = (id: string): id is MergeOutcome => Object.hasOwn(checks, id);
-
 /** Gives access to the pushes and merges that affect a cluster. The run must be on the default branch. */
-export function openMergeHistory(cluster: Cluster, repository: JobRepository, publisher: Publisher): MergeHistory {
+export function openMergeHistory(
+  cluster: Cluster,
+  repository: JobRepository,
+  publisher: Publisher,
+  { offersReview = false } = {},
+): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
-  const syncCheck = `talos sync / ${cluster.name}`;
+  const syncCheck = syncCheckOf(cluster);
   const listFrom = memoize((sha) => replayable(readPushes(sha, cluster, repository, publisher)));
 
   return {
     filesAt,
     list: (sha) => listFrom(sha)(),
-    clusterAt: (sha) => readCluster(sha, cluster, repository),
-    async showOutcome(push, outcome) {
-      const { conclusion, title } = checks[outcome];
-      const summary = push.pull
-        ? `See the comments on #${push.pull.number}.`
-        : `See [the run](${publisher.links.runUrl}).`;
-      const sha = checkedSha(push);
-      const check = { name: syncCheck, sha, externalId: outcome, conclusion, title, summary };
-      await recordCheckRun(github, check, { signal: publisher.finalSignal() });
+    async showOutcome(push, state) {
+      const details = push.pull ? `the comments on #${push.pull.number}` : `[the run](${publisher.links.runUrl})`;
+      const summary = `See ${details}. The check \`talos plan / ${cluster.name}\` has the diff.`;
+      await showOutcome(
+        github,
+        { cluster, sha: checkedSha(push), state, summary },
+        { signal: publisher.finalSignal() },
+      );
     },
     async listOutcomes(sha) {
       const found = await listCheckRuns(github, { name: syncCheck, sha }, { signal });
@@ -101,8 +89,6 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
       // Any writer can push with a workflow's token.
       return pushers.map((pusher) => (pusher && pusher.login !== actionsLogin ? pusher : undefined));
     },
-    predates: async (commit, { before }) =>
-      before !== undefined && isCommit(commit) && isAncestor(github, { commit, of: before }, { signal }),
     readReviewers: () => readReviewers(cluster, repository, publisher),
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {
@@ -116,7 +102,7 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
       });
       return authorizeCommand(command, cluster, rights).kind === "allowed";
     },
-    notify: (to, notice, plan) => postMergeNotice({ cluster, to, notice, plan }, repository, publisher),
+    notify: (to, notice, plan) => postMergeNotice({ cluster, to, notice, plan, offersReview }, repository, publisher),
   };
 }
 
@@ -153,15 +139,6 @@ async function readReviewers(
     return false;
   };
   return { preventsSelfReview: protection.preventsSelfReview, includes };
-}
-
-async function readCluster(sha: string, { name }: Cluster, { settingsAt }: JobRepository) {
-  try {
-    return (await settingsAt(sha)).clusters.find((cluster) => cluster.name === name);
-  } catch (error) {
-    if (isAboutFiles(error)) return undefined;
-    throw error;
-  }
 }
 
 /** Lets several loops iterate over one source from its start. Each item is read once. */

@@ -1,5 +1,6 @@
 /** Both phases plan an operation. They must do it in the same way, or the digests would differ. */
 
+import { recordCheckRun } from "../../adapters/github/check-run.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { hashPlan } from "../../chatops/run-note.ts";
@@ -9,8 +10,11 @@ import type { OperationSpec } from "../../operations/engine/planning/operation-s
 import { planIn } from "../../report/operation/command-status.ts";
 import type { OperationPlanView } from "../../report/operation/operation-plan.ts";
 import { renderOperationPlan, renderOperationPlanSummary } from "../../report/operation/render-operation-plan.ts";
+import { checkRunOutput } from "../../report/plan/check-run-output.ts";
+import { differs } from "../../report/plan/plan-facts.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import { UserError } from "../../shared/errors.ts";
+import { shorten } from "../../shared/plain-text.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
 import type { CommandContext } from "./command-context.ts";
@@ -29,7 +33,8 @@ export async function specOf(
     defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     otherBase,
     command,
-    commandText: formatCommand(command),
+    // Hints repeat this text, and the id of a plan is void once a node has changed.
+    commandText: formatCommand({ ...command, planId: undefined }),
     requester: context.event.author.login,
   };
 }
@@ -72,4 +77,14 @@ export async function postPlan(place: CommentPlace | undefined, parts: readonly 
   const comment = await publisher.comment(place, parts);
   const plan = parts.length === 1 ? planIn(parts.join()) : undefined;
   return comment === undefined || plan === undefined ? undefined : { comment, hash: hashPlan(plan) };
+}
+
+/** Shows the diff of a command that has no comment in a check on its commit. */
+export async function showPlanOnCommit({ command, plan }: OperationPlanView, redactor: Redactor, publisher: Publisher) {
+  const { title, summary, text } = checkRunOutput(plan, publisher.links);
+  if (!plan.nodes.some(differs) || !publisher.isClean([title, summary, text], redactor)) return;
+
+  const name = `talos plan / ${plan.cluster}: ${shorten(command, 60)}`;
+  const check = { name, sha: plan.revision, conclusion: "neutral", title, summary, text } as const;
+  await publisher.post((github, abortable) => recordCheckRun(github, check, abortable));
 }

@@ -1,6 +1,6 @@
-/** Posts the notice of a sync: on the merged pull request, or on the dashboard if a push needs a person. */
+/** Posts the notice of a sync: in the commit's check, and on the merged pull request. A push that needs a person gets it on the dashboard. */
 
-import { findDashboard } from "../../adapters/github/dashboard-issue.ts";
+import { findDashboard, openDashboard } from "../../adapters/github/dashboard-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
@@ -10,29 +10,35 @@ import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Recipient } from "../../operations/on-merge/merge-ports.ts";
-import { withConsents } from "../../report/complete-hint.ts";
+import { withConsents, withPlanId } from "../../report/complete-hint.ts";
 import { beforeChanges } from "../../report/notice/read-aftermath.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import {
   callPerson,
   describeNotice,
+  type MergeNoticeContext,
   mergeHeading,
   needsPerson,
   renderMergeNotice,
 } from "../../report/operation/render-merge-notice.ts";
+import { hintText } from "../../report/text/escape-markdown.ts";
+import { link } from "../../report/text/markdown.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { writeSummary } from "../job/outputs.ts";
-import { openForComments } from "../job/post-problem.ts";
+import { dashboardOf } from "../job/post-problem.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { problemOf } from "../job/tell.ts";
 import { publishPlan, requireWholePlan } from "./operation-plan.ts";
+import { showRemark } from "./sync-check.ts";
 
 interface Post {
   readonly cluster: Cluster;
   readonly to: Recipient;
   readonly notice: MergeNotice;
   readonly plan: OperationPlan | undefined;
+  /** The run gets a job that waits for the reviewers if the sync has to ask. */
+  readonly offersReview: boolean;
 }
 
 /**
@@ -41,67 +47,90 @@ interface Post {
  * @throws UserError if a call for approval wasn't posted, so that the next run tries again
  */
 export async function postMergeNotice(post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
-  const { cluster, to, notice } = post;
+  const { cluster, to, notice, plan } = post;
   const { kind } = notice;
   // The job that has executed the sync has reported these.
   if (kind === "succeeded" || kind === "failed") return;
-  if (to.pull !== undefined) return postOn(to.pull.number, post, repository, publisher);
-
-  if (needsPerson(notice)) {
-    const number = await openThread(cluster, repository, publisher);
-    return postOn(number, post, repository, publisher);
+  const context = await describeContext(post, repository, publisher);
+  const isRepeat = await showOnCommit(post, context, publisher);
+  if (to.pull === undefined && !needsPerson(notice)) {
+    if (kind === "unchanged" || kind === "cancelled") await removeMergeNotice(undefined, cluster, publisher);
+    return;
   }
-  if (kind === "unchanged" || kind === "cancelled") await removeMergeNotice(undefined, cluster, publisher);
-}
 
-async function postOn(number: number, post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
-  const { cluster, to, notice, plan } = post;
-  const { kind } = notice;
-  const { links, problems } = publisher;
-  const redactor = plan?.redactor ?? publisher.redactor;
-  const environment = kind === "asked" ? await findReviewers(cluster, repository) : undefined;
-  const command = withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []);
-  const context = {
-    ...links,
-    cluster: cluster.name,
-    hasNeighbors: hasNeighbors(cluster),
-    mention: to.by.login,
-    pushed: to.pull ? undefined : to.sha,
-    command,
-    environment,
-    redactor,
-  };
-
-  const earlierProblems = problems.length;
-  const text = renderMergeNotice(notice, context);
-  const place = mergeNoticePlace(number, cluster);
+  const earlierProblems = publisher.problems.length;
+  const number = to.pull?.number ?? (await publisher.post(() => openThread(cluster, repository, publisher)));
+  const place = number === undefined ? undefined : mergeNoticePlace(number, cluster);
   const known = plan && { ...beforeChanges(plan, cluster), findings: plan.findings };
   const call = callPerson(notice, { ...context, pullRequest: number }, known);
-  const isNews = call !== undefined && (await makeRoom(place, mergeHeading(notice, context), publisher));
-  if (plan === undefined || kind === "unchanged" || kind === "partial") {
-    await publisher.comment(place, [text]);
-  } else {
-    const next = { kind: "notice", ...describeNotice(notice, context) } as const;
-    const view = describePreparation(plan, { commandText: "sync", requester: to.by.login, risk: "change", next });
-    if (environment) requireWholePlan(view, redactor, publisher);
-    await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
-  }
-  if (isNews) await publisher.notify(call, [cluster]);
+  const isNews = call && (place ? await makeRoom(place, mergeHeading(notice, context), publisher) : !isRepeat);
 
-  // A failed sync must get its outcome in any case, or it would be retried.
-  if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);
+  await writeNotice(place, post, context, publisher);
+  if (isNews) await publisher.notify(call, [cluster]);
+  if (call) publisher.called.add(cluster.name);
+
+  // A failed sync must get its outcome in any case, or it would be retried. Without Issues, no later run could do better.
+  const problem = publisher.problems.slice(earlierProblems).findLast(({ code }) => code !== "issues_disabled");
+  if (kind === "asked" && problem) throw problem;
+}
+
+async function describeContext(
+  post: Post,
+  repository: JobRepository,
+  publisher: Publisher,
+): Promise<MergeNoticeContext> {
+  const { cluster, to, notice, plan, offersReview } = post;
+  return {
+    ...publisher.links,
+    cluster: cluster.name,
+    hasNeighbors: hasNeighbors(cluster),
+    mention: needsPerson(notice) ? (await publisher.whomToCall([to.by.login]))[0] : undefined,
+    pushed: to.pull ? undefined : to.sha,
+    command: withPlanId(withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []), plan),
+    environment: notice.kind === "asked" && offersReview ? await findReviewers(cluster, repository) : undefined,
+    redactor: plan?.redactor ?? publisher.redactor,
+  };
+}
+
+/** Shows why a sync hasn't started. The other notices come with an outcome. Returns true if the check has said so before. */
+async function showOnCommit({ cluster, to, notice }: Post, context: MergeNoticeContext, { links, post }: Publisher) {
+  const sha = to.pull?.headSha ?? to.sha;
+  if (sha === undefined || !["blocked", "waiting", "held"].includes(notice.kind)) return false;
+
+  const state = needsPerson(notice) ? "blocked" : "delayed";
+  const reason = "reason" in notice ? `${hintText(context.redactor.text(notice.reason ?? ""))}. ` : "";
+  const summary = `${reason}See ${link("the run", links.runUrl)}.`;
+  return (await post((github, abortable) => showRemark(github, { cluster, sha, state, summary }, abortable))) === false;
+}
+
+async function writeNotice(
+  place: CommentPlace | undefined,
+  post: Post,
+  context: MergeNoticeContext,
+  publisher: Publisher,
+) {
+  const { to, notice, plan } = post;
+  if (plan === undefined || notice.kind === "unchanged" || notice.kind === "partial") {
+    const text = renderMergeNotice(notice, context);
+    return void (await (place ? publisher.comment(place, [text]) : writeSummary(text)));
+  }
+
+  const { redactor } = plan;
+  const next = { kind: "notice", ...describeNotice(notice, context) } as const;
+  const view = describePreparation(plan, { commandText: "sync", requester: to.by.login, risk: "change", next });
+  if (context.environment) requireWholePlan(view, redactor, publisher);
+  await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
 }
 
 /** Finds where to tell of a push. Without a dashboard, that is an issue, which the next success closes. */
 async function openThread(cluster: Cluster, repository: JobRepository, publisher: Publisher): Promise<number> {
   const { github } = repository;
-  const dashboard = await openForComments(cluster, github, publisher, repository);
-  if (dashboard !== undefined) return dashboard;
+  if (cluster.dashboard) return (await openDashboard(github, dashboardOf(cluster, {}, publisher), repository)).number;
 
   const title = `The sync of ${cluster.name} needs you`;
   const problem = problemOf({ topic: "operation", cluster: cluster.name, title }, [cluster]);
   const [known] = await listOwnIssues(github, problem.key, repository);
-  if (known?.state === "open") return known.number;
+  if (known) return known.number;
 
   const body = "The comments have the plan, and take your commands.";
   return (await publishStickyIssue(github, { ...problem, body }, repository)).number ?? 0;

@@ -23,9 +23,9 @@ import type { CommandComment, CommandEvent } from "./command-event.ts";
  *
  * @throws UserError `rerun_refused`, `ref_refused`
  */
-export function verifyRun({ attempt, ref }: CurrentRun, defaultBranch: DefaultBranch): void {
+export function verifyRun({ attempt, ref }: CurrentRun, defaultBranch: DefaultBranch, rerunHint = retryHint): void {
   if (attempt !== "1") {
-    throw new UserError("Command not run: workflow re-runs aren't allowed", { code: "rerun_refused", hint: retryHint });
+    throw new UserError("Command not run: workflow re-runs aren't allowed", { code: "rerun_refused", hint: rerunHint });
   }
   if (ref !== `refs/heads/${defaultBranch.name}`) {
     throw new UserError("Command not run: the workflow isn't running on the default branch", {
@@ -80,15 +80,13 @@ export async function refuseLaterPush({ event, repository, target }: CommandCont
   if (changedAt >= commentedAt) throw headMoved(event.pullRequest);
 }
 
-/** Finds when the default branch last changed the cluster's files, in Unix milliseconds. */
+/** Finds the latest time at which the default branch may have changed the cluster's files, in Unix milliseconds. */
 async function findLastChange(head: Pick<DefaultBranch, "name" | "sha">, cluster: Cluster, repository: JobRepository) {
   const { github, filesAt, settingsPath } = repository;
   const paths = await watchedPaths(cluster, filesAt(head.sha), settingsPath);
 
-  let isComplete = true;
-  const search = { ...head, paths, warn: () => (isComplete = false) };
-  for await (const { at } of listPushes(github, search, repository)) return at;
-  return isComplete ? 0 : Number.POSITIVE_INFINITY;
+  const { done, value } = await listPushes(github, { ...head, paths, warn: () => undefined }, repository).next();
+  return done ? (value ?? Number.POSITIVE_INFINITY) : value.at;
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Notes what only some jobs know, for the dashboard's update at the job's end. */
 
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import {
@@ -10,34 +11,45 @@ import {
   type SectionContext,
 } from "../../report/dashboard/compose-sections.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
+import { composeTold } from "../../report/dashboard/render-dashboard.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 
 type Noting = Pick<Job, "publisher">;
 
 /** Notes a live diff of all nodes with the default branch. */
-export function noteDiff(plan: SafePlan, drift: Drift, job: Noting): void {
-  note(plan.cluster, { git: composeGit(plan, drift, sectionContext(job)) }, job);
+export function noteDiff(cluster: Cluster, plan: SafePlan, drift: Drift, job: Noting): void {
+  note(cluster, { git: composeGit(plan, drift, sectionContext(cluster, job)) }, job);
 }
 
 /** Notes why there is no such diff. */
-export function noteFailedDiff(cluster: string, error: unknown, job: Noting): void {
+export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): void {
   const { redactor } = job.publisher;
+  const reason = redactor.text(describeError(error, redactor).message);
   note(
     cluster,
-    { git: composeUnread(redactor.text(describeError(error, redactor).message), sectionContext(job)) },
+    { git: composeUnread("⚪ The last comparison with Git has failed.", reason, sectionContext(cluster, job)) },
     job,
   );
 }
 
-export function noteSnapshot(cluster: string, snapshot: KeptSnapshot, job: Noting): void {
-  note(cluster, { snapshot: composeSnapshot(job.publisher.redactor.data(snapshot), sectionContext(job)) }, job);
+/** Notes the silent nodes that need no further alarm. */
+export function noteTold(cluster: Cluster, nodes: readonly string[], job: Noting): void {
+  note(cluster, { told: composeTold(nodes) }, job);
 }
 
-function note(cluster: string, sections: Sections, { publisher: { news } }: Noting): void {
-  news.set(cluster, { ...news.get(cluster), ...sections });
+export function noteSnapshot(cluster: Cluster, snapshot: KeptSnapshot, job: Noting): void {
+  note(
+    cluster,
+    { snapshot: composeSnapshot(job.publisher.redactor.data(snapshot), sectionContext(cluster, job)) },
+    job,
+  );
 }
 
-export function sectionContext({ publisher }: Noting): SectionContext {
-  return { ...publisher.links, isPublished: publisher.isPublished, now: Date.now() };
+function note({ name }: Cluster, sections: Sections, { publisher: { news } }: Noting): void {
+  news.set(name, { ...news.get(name), ...sections });
+}
+
+export function sectionContext(cluster: Cluster, { publisher }: Noting): SectionContext {
+  return { ...publisher.links, cluster, isPublished: publisher.isPublished, now: Date.now() };
 }

@@ -22,5 +22,5 @@ export async function readReviews(cluster: Cluster, branch: string, job: Job): P
     .filter((operation) => operation.cluster === cluster.name && operation.environment !== "")
     .map(({ command }) => ({ name: command, runUrl: publisher.links.runUrl }));
   const reviews = [...own, ...waiting].map(({ name, runUrl }) => ({ command: publisher.redactor.text(name), runUrl }));
-  return composeReviews(reviews, sectionContext(job));
+  return composeReviews(reviews, sectionContext(cluster, job));
 }

@@ -2,38 +2,33 @@
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { openInspectAccess, readClientCertificate } from "../../open-cluster.ts";
-import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
-import {
-  composeAccess,
-  composeNodes,
-  composeOperations,
-  composeUnread,
-} from "../../report/dashboard/compose-sections.ts";
+import { composeNodes } from "../../report/dashboard/compose-nodes.ts";
+import { composeAccess, composeOperations, composeUnread } from "../../report/dashboard/compose-sections.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
+import { signs } from "../../report/dashboard/render-dashboard.ts";
 import { inspectCluster } from "../../report/inspect/inspect-cluster.ts";
 import { readHistory } from "../../report/inspect/read-history.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
+import { readSyncState } from "../command/read-sync-state.ts";
 import type { Job } from "../job/open-job.ts";
-import { findWaiting } from "./find-waiting.ts";
 import { sectionContext } from "./note-news.ts";
 
 /** Reads the nodes, the last operations and the talosconfig. A section that can't be read says so. */
 export async function readSections(cluster: Cluster, sha: string, job: Job): Promise<Sections> {
   const { connector, publisher, repository } = job;
   const { redactor } = publisher;
-  const context = sectionContext(job);
+  const context = sectionContext(cluster, job);
   const request = { cluster, files: repository.filesAt(sha), selectors: [] };
   const openAccess = (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
   const ports = { openAccess, redactor, now: Date.now() };
 
   const readNodes = async () => {
-    const subject = aboutCluster(cluster);
-    const [report, waiting] = await Promise.all([
+    const [report, sync] = await Promise.all([
       inspectCluster({ ...request, selectors: ["all"], runsChecks: false }, ports, repository),
-      findWaiting(cluster, sha, job),
+      readSyncState(cluster, sha, job),
     ]);
-    return composeNodes(completeHints(report, subject, inComment), { ...subject, waiting: waiting.push }, context);
+    return composeNodes(report, sync, { ...context, redactor });
   };
   const readOperations = async () => composeOperations(await readHistory(request, ports, repository), context);
   const readAccess = async () => {
@@ -41,12 +36,15 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
     return composeAccess({ ...certificate, isDue: isDueForRenewal(certificate) }, context.now);
   };
 
-  const explain = (error: unknown) => {
+  const explain = (lead: string) => (error: unknown) => {
     if (!(error instanceof UserError)) throw error;
-    return composeUnread(redactor.text(error.message), context);
+    publisher.log.info(`For the dashboard: ${error.message}`);
+    return composeUnread(lead, redactor.text(error.message), context);
   };
-  const [nodes, operations, talosconfig] = await Promise.all(
-    [readNodes, readOperations, readAccess].map((read) => read().catch(explain)),
-  );
+  const [nodes, operations, talosconfig] = await Promise.all([
+    readNodes().catch(explain(`${signs.needsPerson} The nodes can't be read.`)),
+    readOperations().catch(explain("⚪ The history can't be read.")),
+    readAccess().catch(explain("⚪ The talosconfig can't be read.")),
+  ]);
   return { nodes, operations, talosconfig };
 }

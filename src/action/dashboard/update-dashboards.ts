@@ -47,7 +47,8 @@ async function update(
   } catch (error) {
     if (signal.aborted) return;
     if (!(error instanceof UserError)) throw error;
-    publisher.log.warn(`The dashboard isn't up to date. ${error.message}`);
+    const level = error.code === "issues_disabled" ? "info" : "warn";
+    publisher.log[level](`The dashboard isn't up to date. ${error.message}`);
   }
 }
 

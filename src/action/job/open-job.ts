@@ -2,7 +2,9 @@
 
 import type { context } from "@actions/github";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { connectToolkit } from "../../adapters/github/connect-toolkit.ts";
+import { findLastPusher } from "../../adapters/github/last-pusher.ts";
 import { isPerson } from "../../report/text/markdown.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 import type { Connector } from "./connector.ts";
@@ -56,15 +58,24 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const connector = createConnector(inputs, environment, { ...options, isPublished, openArtifacts, workflow });
   const notify: Publisher["notify"] = (notice, clusters) =>
     connector.notify(notice, clusters, repository.filesAt(run.sha));
-  // The actor of a scheduled run is the person who has last changed the schedule.
-  const caretaker = isPerson(context.actor) ? context.actor : repo.owner;
+  const whomToCall: Publisher["whomToCall"] = async (involved = []) =>
+    involved.some(isPerson) ? involved.filter(isPerson) : [await findCaretaker(context, github)];
 
   return {
     inputs,
     repository,
     connector,
-    publisher: createPublisher(github, links, { ...options, caretaker, isPublished, notify }),
+    publisher: createPublisher(github, links, { ...options, whomToCall, isPublished, notify }),
   };
+}
+
+/** The actor of a scheduled run is whoever has last changed the schedule. A mention of an organization notifies nobody. */
+async function findCaretaker({ actor, payload, ref, repo }: Runner["context"], github: GitHub): Promise<string> {
+  if (actor && isPerson(actor)) return actor;
+  if (payload.repository?.owner?.["type"] === "User") return repo.owner;
+
+  const pusher = await findLastPusher(github, ref, { signal: AbortSignal.timeout(10_000) }).catch(() => undefined);
+  return pusher ?? repo.owner;
 }
 
 function redactCredentials({ token, teamToken, talosconfig = "" }: Inputs, log: RunLog): void {

@@ -16,6 +16,7 @@ export const outputNames = [
   "result",
   "operate",
   "operations",
+  "until",
   "report",
   "author",
   "outcome",

@@ -30,8 +30,10 @@ export interface Publisher {
   readonly planned: { readonly cluster: string; readonly command: string; readonly environment: string }[];
   /** Anyone can read what the job posts. */
   readonly isPublished: boolean;
-  /** The login to mention if no person has asked for the work. */
-  readonly caretaker: string;
+  /** The clusters for which this job has called a person. Their errors need no second notice. */
+  readonly called: Set<string>;
+  /** Returns the logins to mention: the people among those involved, or else someone who looks after the repository. */
+  whomToCall(involved?: readonly string[]): Promise<readonly string[]>;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
   notify(notice: Notice, clusters: readonly Cluster[]): Promise<void>;
   /** @returns undefined after a `UserError` */
@@ -60,7 +62,7 @@ export interface PublisherOptions {
   readonly readOnly?: boolean;
 }
 
-type Recipients = Pick<Publisher, "caretaker" | "isPublished" | "notify">;
+type Recipients = Pick<Publisher, "whomToCall" | "isPublished" | "notify">;
 
 /** Published in place of a text that isn't clean. */
 export const redactionFailed = "> [!CAUTION]\n> Details are omitted because their secrets couldn't be redacted.\n";
@@ -71,7 +73,7 @@ export function createPublisher(
   links: Publisher["links"],
   options: PublisherOptions & Recipients,
 ): Publisher {
-  const { log, readOnly, caretaker, notify } = options;
+  const { log, readOnly, whomToCall, notify } = options;
   const { redactor } = log;
   const problems: UserError[] = [];
   const failures: SafeText[] = [];
@@ -102,7 +104,8 @@ export function createPublisher(
     news: new Map(),
     planned: [],
     isPublished: options.isPublished,
-    caretaker,
+    called: new Set(),
+    whomToCall,
     notify,
     post,
     async comment(place, parts, signal) {

@@ -58,7 +58,6 @@ export interface Target {
   readonly otherBase?: string;
   /** Commands on a merged pull request or on an issue use the default branch. */
   readonly isMerged?: boolean;
-  readonly isIssue?: boolean;
   /** False for forks, which never reach secrets or nodes. */
   readonly trusted: boolean;
   /** The commit that an offline diff compares with. */

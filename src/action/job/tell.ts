@@ -8,11 +8,10 @@ import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import { withoutAddresses } from "../../report/dashboard/hide-addresses.ts";
 import { needsPerson } from "../../report/notice/describe-ending.ts";
 import { renderNotice } from "../../report/notice/render-notice.ts";
-import { isPerson } from "../../report/text/markdown.ts";
 import { UserError } from "../../shared/errors.ts";
+import { writeSummary } from "./outputs.ts";
 import { postProblem } from "./post-problem.ts";
 import type { Publisher } from "./publisher.ts";
 import type { JobRepository } from "./repository.ts";
@@ -48,6 +47,8 @@ export async function tell(message: Message, publisher: Publisher): Promise<bool
   const posted = needsPerson(notice)
     ? await publisher.post(post, publisher.finalSignal())
     : { isNew: true, url: undefined };
+  if (posted === undefined) await writeSummary(renderNotice(notice, { people: [] }));
+  if (needsPerson(notice) && posted?.isNew !== false && notice.cluster) publisher.called.add(notice.cluster);
   const isNew = posted?.isNew;
 
   const threadUrl = posted?.url ?? threadOf(message.audience, publisher);
@@ -71,17 +72,11 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
 async function postNotice(
   { notice, audience, incident, clusters, detailsUrl }: Message,
   github: GitHub,
-  { caretaker, isPublished, links, log }: Publisher,
+  { whomToCall, links, log }: Publisher,
   abortable: Abortable,
 ): Promise<{ readonly isNew: boolean; readonly url: string | undefined }> {
-  const people = audience.people.some(isPerson) ? audience.people : [caretaker];
-  const { url: runUrl, ...texts } = notice;
-  const shown = withoutAddresses(
-    texts,
-    { isPublished: isPublished && audience.pullRequest === undefined },
-    clusters[0]?.nodes,
-  );
-  const body = renderNotice({ ...shown, url: runUrl }, { people, detailsUrl, docsUrl: links.docsUrl });
+  const people = await whomToCall(audience.people);
+  const body = renderNotice(notice, { people, detailsUrl, docsUrl: links.docsUrl });
 
   if (audience.pullRequest !== undefined) {
     const comment = { number: audience.pullRequest, key: `notice ${incident}`, parts: [body] };

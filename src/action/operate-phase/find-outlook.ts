@@ -3,8 +3,8 @@
 import { riskOf } from "../../chatops/command-table.ts";
 import { type Cluster, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
-import { approvalMs } from "../../operations/on-merge/read-approval.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import { expiryOf } from "../../operations/state/approval.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import { isScheduled, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
@@ -36,5 +36,5 @@ export function outlookOf(
   if (approval === undefined || riskOf(recordedCommand(record)) === "destroy") return { kind: "needs-approval" };
 
   const kind = isScheduled(record) && usesSyncWorkflow(cluster) ? "scheduled" : "by-command";
-  return { kind, approvedUntil: approval.at + approvalMs };
+  return { kind, approvedUntil: expiryOf(approval) };
 }

@@ -1,7 +1,8 @@
 /** An operation may occupy the only runner, where the job of `/talos abort` would wait for its end. So it reads that comment itself. */
 import { type CommentCursor, listNewComments, type NewComment } from "../../adapters/github/comments.ts";
+import { isIssueFor } from "../../adapters/github/dashboard-issue.ts";
 import { hasCallsToSpare } from "../../adapters/github/rate-limit.ts";
-import { listJobs } from "../../adapters/github/workflow-run.ts";
+import { isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
@@ -18,6 +19,8 @@ interface Relay {
   readonly context: Pick<CommandContext, "repository">;
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
+  /** The job has waited for a reviewer, whose approval overrules an earlier abort. */
+  readonly wasReviewed?: boolean;
   /** The journal, if the job continues the operation of an earlier one. */
   readonly paused?: Pick<OperationRecord, "pausedAt" | "approval">;
 }
@@ -31,8 +34,8 @@ const maxFreeLookups = 10;
 /** What the polls have found so far. */
 interface Inbox {
   cursor?: CommentCursor;
-  /** The aborts that are neither denied nor delivered, by the id of their author. */
-  readonly waiting: Map<number, Abort>;
+  /** The aborts that are neither denied nor delivered, by their author and their issue. */
+  readonly waiting: Map<string, Abort>;
   /** The ids of the people who may not abort. Each is looked up once, however often they ask. */
   readonly denied: Set<number>;
 }
@@ -41,7 +44,7 @@ interface Abort extends Omit<NewComment, "body"> {
   readonly command: Command;
 }
 
-/** Passes the first permitted abort since the job's start to the cluster lock. It ends with `signal`, and never throws. */
+/** Passes the first permitted abort to the cluster lock. It ends with `signal`, and never throws. */
 export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promise<void> {
   const inbox: Inbox = { waiting: new Map(), denied: new Set() };
 
@@ -59,7 +62,7 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
 
 /** Adds the aborts in new comments to the inbox. */
 async function readAborts(inbox: Inbox, relay: Relay, signal: AbortSignal): Promise<void> {
-  const since = inbox.cursor?.since ?? (relay.paused ? findGapStart(relay.paused) : await readJobStart(relay, signal));
+  const since = inbox.cursor?.since ?? (relay.paused ? findGapStart(relay.paused) : await readStart(relay, signal));
   if (since === undefined) return;
 
   const { github } = relay.context.repository;
@@ -68,7 +71,7 @@ async function readAborts(inbox: Inbox, relay: Relay, signal: AbortSignal): Prom
 
   for (const { body, ...comment } of comments.filter(({ author }) => !inbox.denied.has(author.id))) {
     const command = findAbort(body, relay.cluster);
-    if (command !== undefined) inbox.waiting.set(comment.author.id, { ...comment, command });
+    if (command !== undefined) inbox.waiting.set(keyOf(comment), { ...comment, command });
   }
 }
 
@@ -78,10 +81,15 @@ function findGapStart({ pausedAt = 0, approval }: NonNullable<Relay["paused"]>):
   return new Date(Math.max(lastReadAt, approval?.at ?? 0)).toISOString();
 }
 
-/** Reads when the running job started, by GitHub's clock, which also dates the comments. */
-async function readJobStart({ context: { repository } }: Relay, signal: AbortSignal): Promise<string | undefined> {
+/**
+ * Reads since when an abort counts, by GitHub's clock, which also dates the comments.
+ *
+ * The job of an abort that is posted during the plan may get the runner only after this job. So that time counts too.
+ */
+async function readStart({ context: { repository }, wasReviewed }: Relay, signal: AbortSignal) {
   const jobs = await listJobs(repository.github, Number(repository.run.id), { signal });
-  return jobs.find(({ status }) => status === "in_progress")?.startedAt;
+  const plan = wasReviewed ? undefined : jobs.find(isPlanJob);
+  return (plan ?? jobs.find(({ status }) => status === "in_progress"))?.startedAt;
 }
 
 function findAbort(body: string, cluster: Cluster): Command | undefined {
@@ -95,18 +103,37 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: R
   const isKnown = ({ author, isAssociated }: Abort) => isAssociated || named.includes(author.login.toLowerCase());
 
   for (const abort of [...waiting.values()].toSorted((a, b) => Number(isKnown(b)) - Number(isKnown(a)))) {
+    if (denied.has(abort.author.id)) continue;
+
     const mayBeFlood = !isKnown(abort) && denied.size >= maxFreeLookups;
     if (mayBeFlood && !(await hasCallsToSpare(context.repository.github, { signal }))) break;
 
     // A new context, because one remembers a failed lookup.
     const { author, command } = abort;
     const rights = await openCommand({ author, lines: [] }, context.repository).rightsOf(author, cluster);
-    if (authorizeCommand(command, cluster, rights).kind === "allowed") return abort;
+    const isAllowed = authorizeCommand(command, cluster, rights).kind === "allowed";
+    if (isAllowed && (await isInPlace(abort, { cluster, context }, signal))) return abort;
 
-    waiting.delete(author.id);
-    denied.add(author.id);
+    waiting.delete(keyOf(abort));
+    if (!isAllowed) denied.add(author.id);
   }
   return undefined;
+}
+
+const keyOf = ({ author, issue }: Pick<Abort, "author" | "issue">) => `${author.id} ${issue}`;
+
+/** On the dashboard of another cluster, an abort has to name this one. */
+async function isInPlace(
+  { command, issue }: Abort,
+  { cluster, context }: Pick<Relay, "cluster" | "context">,
+  signal: AbortSignal,
+) {
+  if (issue === undefined) return true;
+  return isIssueFor(
+    context.repository.github,
+    { number: issue, cluster: command.cluster ? undefined : cluster.name },
+    { signal },
+  );
 }
 
 /** Writes the abort to the lock. Returns false if the operation doesn't hold the lock yet. */

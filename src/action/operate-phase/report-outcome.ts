@@ -1,8 +1,11 @@
 /** Reports how the operate phase ended: on the pull request, to the workflow and to the bot. */
 
+import { type CheckResult, recordCheckRun } from "../../adapters/github/check-run.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
+import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
+import type { OperationState } from "../../operations/state/operation.ts";
 import { type JournalApproval, noNextRunCode, timeLimitCode } from "../../operations/state/operation-record.ts";
 import { completeHints, inComment } from "../../report/complete-hint.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
@@ -11,12 +14,15 @@ import { operationJson } from "../../report/operation/operation-json.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import { completeProgress } from "../../report/operation/progress-events.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
+import { shownState } from "../../report/operation/shown-state.ts";
 import { renderRefusal } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
 import type { UserError } from "../../shared/errors.ts";
+import { shorten } from "../../shared/plain-text.ts";
 import { replyPlace } from "../command/command-context.ts";
 import { publishPlan } from "../command/operation-plan.ts";
 import { showStatus, writeStatus } from "../command/show-status.ts";
+import { operationCheckOf } from "../command/sync-check.ts";
 import type { PhaseOutcome } from "../job/outputs.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
@@ -53,13 +59,15 @@ export async function reportResult(
     suggestion: suggestedChange,
     outlook,
   };
-  await writeSummary(await display.finish(progress, notes, redactor));
+  const report = await display.finish(progress, notes, redactor);
+  await writeSummary(report);
+  if (context.event.pullRequest === undefined) await showOnCommit(progress, report, publisher);
 
   const { state, reason } = progress;
   if (state === "running") throw new Error("the operation returned while it was still running");
 
   const view = describePreparation(prepared, {
-    commandText: operation.command,
+    commandText: operation.command.replace(/ @plan-\w+$/, ""),
     requester: context.event.author.login,
     risk: riskOf(prepared.command),
     next: { kind: "changed" },
@@ -82,20 +90,35 @@ export async function reportResult(
   };
 }
 
+const conclusions: Partial<Record<OperationState, CheckResult["conclusion"]>> = {
+  succeeded: "success",
+  failed: "failure",
+  cancelled: "cancelled",
+};
+
+/** An operation without a comment gets a check. For the sync of a push, the check with its outcome follows. */
+async function showOnCommit(progress: SafeProgress, summary: string, publisher: Publisher): Promise<void> {
+  const { cluster, command, revision: sha, state } = progress;
+  const name = operationCheckOf(recordedCommand(progress), cluster);
+  const title = shorten(`${command}: ${operationStates[shownState(progress)]}`, 200);
+  const check = { name, sha, title, summary, conclusion: conclusions[state] ?? "neutral" };
+  await publisher.post((github, abortable) => recordCheckRun(github, check, abortable), publisher.finalSignal());
+}
+
 /**
  * Shows the outcome of `unlock` or `continue` in that command's comment.
  *
  * `unlock` has no progress, and `continue` shows it in the comment of the operation that it resumes.
  */
 export async function reportLockCommand(
-  { state, commentUrl }: OperateOutcome,
+  { state, progress, commentUrl }: OperateOutcome,
   verified: VerifiedOperation,
   publisher: Publisher,
 ) {
   const isUnlock = verified.command.name === "unlock";
   const result = commentUrl ? link("the operation's comment", commentUrl) : link("the run", publisher.links.runUrl);
   const text = isUnlock ? "The lock is released." : `See ${result}.`;
-  await showStatus(verified, operationStates[state], text, publisher);
+  await showStatus(verified, operationStates[shownState({ state, reason: progress?.reason })], text, publisher);
 }
 
 /** Explains why a command didn't run, in the job summary and in the command's comment. */
@@ -130,7 +153,7 @@ export function outcomeOfOperate({ state, progress, error, nextRun }: OperateOut
   const code = state === "succeeded" ? undefined : (progress?.reason?.code ?? error?.code);
   // The bot keeps the request open, and follows the next run.
   const outcome = code === timeLimitCode ? "handed-over" : state;
-  return { outcome, digest, code, operation: progress?.id, nextRun };
+  return { outcome, digest, code, operation: progress?.id, nextRun, isScheduled: progress?.reason?.isScheduled };
 }
 
 /** Checks whether this job did its part: the operation succeeded, paused or was handed over. */

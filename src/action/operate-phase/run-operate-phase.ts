@@ -6,10 +6,10 @@ import { continueOperation } from "../../operations/continue-operation.ts";
 import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { reasonToYield } from "../../operations/on-merge/on-merge.ts";
-import { rulesOf } from "../../operations/on-merge/read-approval.ts";
 import { withDesired } from "../../operations/on-merge/signatures.ts";
 import { operate } from "../../operations/operate.ts";
 import type { ClusterLock, LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
+import { rulesOf } from "../../operations/state/approval.ts";
 import {
   isBetweenJobs,
   isScheduled,
@@ -135,7 +135,8 @@ export async function executeCommand(
   const { cluster, command, context, operation } = verified;
   const { connector, publisher } = job;
   const { settingsSha, isMerged, pullRequest } = await context.target();
-  const syncsAll = command.name === "sync" && selectorsOf(command).every((selector) => selector === "all");
+  const isAll = (selector: string) => selector === "all" || selector === `${cluster.name}/all`;
+  const syncsAll = command.name === "sync" && selectorsOf(command).every(isAll);
   if ((isMerged || pullRequest === undefined) && (syncsAll || command.name === "continue")) {
     await removeMergeNotice(pullRequest, cluster, publisher);
   }
@@ -195,12 +196,14 @@ async function executeOperation(
     lockState === undefined ? start(verified, announced, options) : resume(lockState, verified, announced, options);
 
   const ended = new AbortController();
-  const relay = { cluster, context, publisher, lock, paused: isBetweenJobs(continued) ? continued : undefined };
+  const paused = isBetweenJobs(continued) ? continued : undefined;
+  const wasReviewed = parseOperation(job.inputs.operation).environment !== "";
+  const relay = { cluster, context, publisher, lock, paused, wasReviewed };
   const relaying = relayAbort(relay, { clock: opened.clock, signal: ended.signal });
 
   try {
     const result = await announceOperation(ports, announcerOf(approved, continued, opened, publisher), execute);
-    if (result.snapshot) noteSnapshot(cluster.name, result.snapshot, job);
+    if (result.snapshot) noteSnapshot(cluster, result.snapshot, job);
     const outlook = await findOutlook(result.progress, lock, cluster);
     const outcome = await reportResult({ ...result, outlook }, verified, display, publisher);
     const aftermath = await readAftermath(result, { ...opened, cluster, reader: inComment, signal: options.stop });

@@ -75,7 +75,7 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, job: Job) {
       operate(spec, { ...ports, holder, onOperation: () => undefined }, undefined, { signal, stop: signal }),
     );
     if (snapshot === undefined) return failure(progress.reason ?? { message: progress.state });
-    noteSnapshot(cluster.name, snapshot, job);
+    noteSnapshot(cluster, snapshot, job);
     // Nobody reads the warnings of a run that passes.
     return { isSuccess: !snapshot.temporary && !snapshot.warning, text: describeSnapshot(snapshot) };
   } catch (error) {

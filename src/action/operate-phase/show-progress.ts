@@ -12,6 +12,7 @@ import { keepFailure, replaceStatus } from "../../report/operation/command-statu
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
+import { shownState } from "../../report/operation/shown-state.ts";
 import { audienceOfCommand } from "../command/audience.ts";
 import { commandPlace } from "../command/command-context.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
@@ -81,7 +82,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     const commentUrl = await comment.finish(id, text);
     await updateDeployment(
       await deployment,
-      { state, description: `${state}: /talos ${command}`, commentUrl },
+      { state, description: `${shownState(progress)}: /talos ${command}`, commentUrl },
       publisher,
     );
 

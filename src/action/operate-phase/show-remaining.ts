@@ -1,18 +1,23 @@
-/** After a command on an open pull request, shows what the nodes still lack of that pull request. */
+/** After a command on an open pull request, shows its result there, and what the nodes still lack. */
 
+import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
+import { recordedCommand } from "../../operations/continue-operation.ts";
+import { definitionOf } from "../../operations/table.ts";
 import { differs } from "../../report/plan/plan-facts.ts";
 import { resolveTarget } from "../command/command-context.ts";
+import { syncCheckOf } from "../command/sync-check.ts";
 import type { Job } from "../job/open-job.ts";
 import type { Target } from "../job/repository.ts";
 import type { OperateOutcome } from "./report-outcome.ts";
+import type { SafeProgress } from "./saved-state.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 /** Replaces the pull request's plan comment, if it has one, and returns the new plan. */
 export type RefreshPlan = (cluster: Cluster, target: Target, job: Job) => Promise<SafePlan | undefined>;
 
-/** Updates the plan comment, and names the remaining nodes in the operation's comment. A failure is only logged. */
+/** Updates the check and the plan comment, and names the remaining nodes in the operation's comment. A failure is only logged. */
 export async function showRemaining(
   { progress, showRemainingNodes }: OperateOutcome,
   { cluster, context }: VerifiedOperation,
@@ -21,19 +26,39 @@ export async function showRemaining(
 ): Promise<void> {
   const { pullRequest } = context.event;
   const hasChangedNodes = progress?.state === "succeeded" && progress.nodes.some(({ state }) => state === "done");
-  if (pullRequest === undefined || !hasChangedNodes) return;
+  const hasFailed = progress?.state === "failed" && definitionOf(recordedCommand(progress)).traits.setsParts;
+  if (pullRequest === undefined || !progress || !(hasChangedNodes || hasFailed)) return;
 
   try {
     // The pull request may have moved on meanwhile. A newer commit gets its own plan.
     const target = await resolveTarget({ ...context.event, sha: undefined, request: undefined }, job.repository);
     if (target.isMerged || target.sha !== progress.revision) return;
 
+    await showTrial(progress, cluster, job);
     const plan = await refreshPlan(cluster, target, job);
     const remaining = plan?.nodes.filter(differs) ?? [];
-    if (remaining.length > 0) await showRemainingNodes?.(remaining);
+    if (hasChangedNodes && remaining.length > 0) await showRemainingNodes?.(remaining);
   } catch (error) {
-    // The operation has succeeded, so not even a cancel may change the job's outcome.
+    // The operation has ended, so not even a cancel may change the job's outcome.
     const safe = job.publisher.redactor.error(error);
     job.publisher.log.warn(`Cannot update the plan comment${safe.kind === "user" ? `. ${safe.message}` : ""}`);
   }
+}
+
+/** Turns the commit's check red if its change has failed, so that no bot merges it. A success of the same kind ends that. */
+async function showTrial({ command, revision: sha, state }: SafeProgress, cluster: Cluster, job: Job): Promise<void> {
+  const { publisher, repository } = job;
+  const place = { name: syncCheckOf(cluster), sha };
+  const parts = definitionOf(recordedCommand({ command })).traits.setsParts ?? [];
+  const hasFailed = state === "failed";
+  if (!hasFailed) {
+    const earlier = (await listCheckRuns(repository.github, place, repository)).flatMap(({ externalId }) =>
+      externalId.split(" "),
+    );
+    if (earlier.length === 0 || !earlier.every((part) => parts.some((own) => own === part))) return;
+  }
+
+  const title = `${command} has ${hasFailed ? "failed" : "succeeded"} with this commit`;
+  const check = { ...place, externalId: parts.join(" "), title, summary: `See [the run](${publisher.links.runUrl}).` };
+  await recordCheckRun(repository.github, { ...check, conclusion: hasFailed ? "failure" : "success" }, repository);
 }

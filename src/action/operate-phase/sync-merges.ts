@@ -9,10 +9,10 @@ import { clustersAfter } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { ApprovedSync } from "../../operations/on-merge/decide-sync.ts";
 import { isCurrent } from "../../operations/on-merge/find-hold.ts";
-import { findLatestPush } from "../../operations/on-merge/find-push.ts";
-import type { Branch } from "../../operations/on-merge/merge-ports.ts";
-import { concludeSync, findApprovedSync, syncPorts } from "../../operations/on-merge/on-merge.ts";
-import { rulesOf } from "../../operations/on-merge/read-approval.ts";
+import { readPushes } from "../../operations/on-merge/find-push.ts";
+import type { Branch, StoredBranch } from "../../operations/on-merge/merge-ports.ts";
+import { concludeSync, followMerges, mayPass, syncPorts } from "../../operations/on-merge/on-merge.ts";
+import { rulesOf } from "../../operations/state/approval.ts";
 import { UserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";
@@ -30,7 +30,7 @@ import { executeCommand } from "./run-operate-phase.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 /** Executes a cluster's approved sync, records its outcome, and starts the workflow again if more is due. */
-export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
+export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promise<void> {
   const { connector, inputs, publisher, repository } = job;
   const planned = parseOperation(inputs.operation);
   const { sha, settings } = await readBranch(repository);
@@ -38,9 +38,11 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: givenReports(planned.reports), signal: repository.signal };
   const isReviewed = planned.environment !== "";
-  let sync: ApprovedSync | undefined;
-  if (isReviewed) sync = await verifyReview(planned, branch, repository);
-  else sync = await withMergeContext(branch, connector, findApprovedSync);
+  const verifyAt = (sha: string) =>
+    withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));
+  const decision = isReviewed ? undefined : await withMergeContext(branch, connector, followMerges);
+  const due = decision?.kind === "execute" ? decision.sync : undefined;
+  const sync = isReviewed ? await verifyAt(sha) : due;
   if (sync === undefined) {
     publisher.log.info("Nothing to do: the sync is no longer due");
     // A commit that changes other files starts no run by itself.
@@ -50,14 +52,23 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   }
 
   const ports = syncPorts(sync, branch);
-  const verified = { ...toOperation(sync, planned, branch, repository), ports, runAgain: () => runAgain(repository) };
+  const verified = {
+    ...toOperation(sync, planned, branch, repository),
+    ports,
+    runAgain: () => runAgain(repository),
+    // Only a reviewed sync queues for the lock.
+    verifyAgain: async () => void (await verifyAt((await readBranch(repository)).sha)),
+  };
   cancel.enableGracePeriod();
 
   const outcome = await executeCommand(verified, job, cancel).catch(toRefusal);
-  writeOperateOutputs(outcome, publisher);
-
   const { state, progress, error } = outcome;
   const end = progress ?? { state, nodes: [], reason: error };
+  // A hiccup or another run can come between the decision and the start. A new decision deals with both.
+  const isHiccup = state === "refused" && !isReviewed && end.reason !== undefined && mayPass(end.reason);
+  if (isHiccup && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
+
+  writeOperateOutputs(outcome, publisher);
   const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, end, opened));
   if (state === "refused") markReported(planned.number);
 
@@ -68,12 +79,12 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
 /** Checks that the sync is still for the latest push, and that a reviewer approved this run. */
 async function verifyReview(
   planned: PlannedOperation,
-  branch: Branch,
+  branch: StoredBranch,
   repository: JobRepository,
 ): Promise<ApprovedSync> {
   const { environment, digest, sha } = planned;
   const { cluster } = branch;
-  const push = await findLatestPush(branch);
+  const [push] = (await readPushes(branch)).recent;
   if (push === undefined || push.id !== planned.push) {
     throw planChangedError("this is no longer the latest push");
   }
@@ -100,7 +111,7 @@ function toOperation(
   planned: PlannedOperation,
   branch: Branch,
   repository: JobRepository,
-): VerifiedOperation {
+): Omit<VerifiedOperation, "verifyAgain"> {
   const { cluster } = branch;
   const { command, digest, sha, resumes, origin } = sync;
   const { requester: author, pullRequest, approvedBy } = origin;
@@ -119,11 +130,6 @@ function toOperation(
     cluster,
     approvedBy,
     resumes,
-    // Only a reviewed sync queues for the lock.
-    verifyAgain: async () => {
-      const head = await readBranch(repository);
-      await verifyReview(planned, { ...branch, sha: head.sha }, repository);
-    },
   };
 }
 

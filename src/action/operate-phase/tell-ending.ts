@@ -42,7 +42,7 @@ export async function tellEnding(
   }
 }
 
-/** A scheduled run resumes a paused operation every hour. Its pause is news only if the operation has got further. */
+/** Each scheduled run resumes a paused operation. Its pause is news only if the operation has got further. */
 function pauseOf(ending: Ending, { isContinued }: EndingContext): string | undefined {
   if (ending.state !== "paused" || !("id" in ending) || isContinued) return undefined;
 

@@ -1,6 +1,6 @@
-import { coveredCode } from "../../diff/note-absent.ts";
+import { absentCode } from "../../diff/note-absent.ts";
 import type { SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
-import { formatReceipt, openSigner } from "../../operations/on-merge/signatures.ts";
+import { formatReceipt, listShown, openSigner } from "../../operations/on-merge/signatures.ts";
 import { isInvalid } from "../../report/plan/plan-facts.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { Target } from "../job/repository.ts";
@@ -17,17 +17,21 @@ export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly
   if (!signer) return diff;
 
   const subject = { cluster: safe.cluster, pullRequest, headSha };
-  const receipt = formatReceipt({ at: Date.now(), base, writeIds }, subject, signer);
+  const receipt = formatReceipt(
+    { at: Date.now(), base, ids: [...listShown(configs, signer), ...writeIds] },
+    subject,
+    signer,
+  );
   return { ...diff, check: { ...diff.check, summary: `${diff.check.summary}\n${receipt}` } };
 }
 
 /**
  * Lists the nodes whose changes a plan doesn't show reliably: invalid, unreachable or withheld ones.
  *
- * An absent worker doesn't count if the other nodes show all that the pull request changes for it.
+ * An absent worker doesn't count: the merge approves nothing for it, and the sync leaves it out.
  */
 export function findUncompared({ nodes }: SafePlan): SafePlan["nodes"] {
   const isUnseen = ({ kind, notes }: SafeNodeDiff) =>
-    kind === "unreachable" && !notes.some(({ code }) => code === coveredCode);
+    kind === "unreachable" && !notes.some(({ code }) => code === absentCode);
   return nodes.filter((node) => isInvalid(node) || isUnseen(node) || node.kind === "withheld");
 }

@@ -4,6 +4,7 @@ import type { ClientCertificate } from "../../adapters/talos/talosconfig/read-cr
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { readClientCertificate } from "../../open-cluster.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
+import { mention } from "../../report/text/markdown.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
 import type { Job } from "../job/open-job.ts";
@@ -25,13 +26,14 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
   const command = terminalCommand(repository.run, "renew");
   const hasExpired = certificate.daysLeft < 0;
   const title = `The talosconfig of ${cluster.name} ${hasExpired ? "expired" : "expires"} on ${day}`;
+  const headline = isDue && `${mention(await publisher.whomToCall())} **${escapeMarkdown(title)}.**`;
   const problem = {
     cluster,
     key: `talosconfig of ${cluster.name}`,
     title,
     // The expiry itself then gets a comment, so people are told again.
     incident: `${hasExpired ? "expired" : "due"}-${day}`,
-    body: isDue ? `**${escapeMarkdown(title)}.** ${explainRenewal(certificate, day, command)}` : undefined,
+    body: headline ? `${headline} ${explainRenewal(certificate, day, command)}` : undefined,
     farewell: "The talosconfig was renewed.",
   };
 

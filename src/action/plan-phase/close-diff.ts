@@ -1,6 +1,6 @@
 /** The post step of a diff that was cancelled, or has exceeded its limit. */
 
-import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
+import { beginCheckRun, findRunningCheck, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { readOpenDiff } from "../job/open-diff.ts";
 import { openJob, type Runner } from "../job/open-job.ts";
 import { createRunLog } from "../job/run-log.ts";
@@ -19,11 +19,15 @@ export async function closeDiff(runner: Runner): Promise<void> {
   const log = createRunLog((text) => process.stdout.write(text));
   const { publisher } = openJob(runner, { log, signal: AbortSignal.timeout(60_000) });
   if (overrun) await publisher.comment(diff.comment, [overrun]);
+  if (diff.check === undefined) return;
 
+  const { runUrl } = publisher.links;
+  const place = { ...diff.check, detailsUrl: runUrl, externalId: runUrl };
   const result = overrun ? ({ conclusion: "failure", title: "Planning failed", summary: overrun } as const) : cancelled;
   await publisher.post(async (github, abortable) => {
-    const missing = overrun && diff.check ? { ...diff.check, detailsUrl: publisher.links.runUrl } : undefined;
-    const check = diff.started ?? (missing && (await beginCheckRun(github, missing, abortable)));
+    // A cancel can come after GitHub has created the check run, and before the main step has learned its id.
+    const running = diff.started ?? (await findRunningCheck(github, place, abortable));
+    const check = running ?? (overrun && (await beginCheckRun(github, place, abortable)));
     if (check) await finishCheckRun(github, check, { ...result, annotations: [] }, abortable);
   });
 }

@@ -47,9 +47,11 @@ export async function diffCluster(
   const mayBeRendered = files.revision === "working-tree";
   const ports = { isPublished: connector.isPublished, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
+    const before = sha === settingsSha ? await target.readBase() : undefined;
     const live = {
       ...request,
       changedPaths,
+      beforePush: before === undefined ? undefined : filesAt(before),
       marksPending: target.pullRequest !== undefined,
       defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     };

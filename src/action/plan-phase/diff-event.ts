@@ -4,12 +4,13 @@ import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapte
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
 import { differs } from "../../report/plan/plan-facts.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
@@ -26,7 +27,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces } from "./publish-diff.ts";
 import { publishDiff } from "./publish-diff.ts";
-import { screenPullRequest } from "./screen-pull-request.ts";
+import { type Screening, screenChanges } from "./screen-changes.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
 export type DiffTask = CommitTask | (PullRequestCommits & { readonly kind: "pull-request" });
@@ -35,6 +36,8 @@ interface CommitTask {
   readonly kind: "commit";
   readonly trigger: "push" | "schedule" | "workflow_dispatch";
   readonly sha: string;
+  /** Set for a push. */
+  readonly branch?: string;
   /** The head of the branch before a push. */
   readonly before?: string;
   readonly onDefaultBranch: boolean;
@@ -46,6 +49,9 @@ interface CommitTask {
  * @throws UserError `github_failed` if the commits can't be resolved. Later failures are posted like diffs.
  */
 export function diffEvent(task: DiffTask, job: Job): Promise<void> {
+  // The limit ends the whole job, and these files have just been planned without it.
+  if (job.publisher.planned.length > 0) return showDiffs(task, job);
+
   const pull = task.kind === "pull-request" ? { sha: task.headSha, pullRequest: task.number } : undefined;
   const places = pull ? defaultPlaces(pull, undefined, { ...job.inputs, isDrift: false }) : {};
   return limitDiff(() => showDiffs(task, job), places, job.repository);
@@ -53,21 +59,23 @@ export function diffEvent(task: DiffTask, job: Job): Promise<void> {
 
 async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
-  const screening = task.kind === "pull-request" ? await screenPullRequest(task, job) : undefined;
-  if (screening?.kind === "answered") return;
+  const screening = await screenTask(task, job);
+  if (screening.kind === "answered") return;
 
-  const target = await pinCommits(task, repository, screening?.defaultSha);
+  const target = await pinCommits(task, repository, screening.defaultSha);
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
   const isDrift = inputs.mode === "drift" || (inputs.mode === "auto" && isScheduled);
 
   const placesOf = (cluster?: string) => ({
     ...defaultPlaces(target, cluster, { ...inputs, isDrift }),
     isUnasked: true,
+    // Only the live diff of the push itself shows all that the commit does to the nodes.
+    keepsCheck: task.kind === "commit" && !isDrift && (task.trigger !== "push" || isOfflinePush(task, job)),
   });
 
   let diffs: readonly ClusterDiff[];
   try {
-    const options = { mayDetect: task.kind === "pull-request" };
+    const options = { mayDetect: task.kind === "pull-request" || isOfflinePush(task, job) };
     const selection = await repository.select(target, inputs.selectors, options);
     if (isDrift) for (const cluster of selection.clusters) await announceExpiry(cluster, job);
     diffs = await diffClusters(selection, placesOf, job);
@@ -80,7 +88,39 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
 
   await writeSummary(summaryOf(diffs));
   writeDiffOutputs(diffs, publisher);
-  publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
+  // A failed plan job would skip the syncs that have passed their own gates.
+  if (publisher.planned.length === 0) publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
+}
+
+function isOfflinePush(task: CommitTask, { connector }: Job): boolean {
+  return task.trigger === "push" && !connector.hasTalosconfig;
+}
+
+/** Finds out cheaply whether the diff is needless. In a home repository, most commits are about apps. */
+async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
+  if (task.kind === "pull-request") return screenChanges(task, job);
+  if (!isOfflinePush(task, job)) return { kind: "needs-diff" };
+
+  const { github, signal } = job.repository;
+  const { branch = "", sha: headSha, onDefaultBranch } = task;
+  const [pull] = onDefaultBranch
+    ? []
+    : ((await listBranchPulls(github, branch, { signal }).catch(ignoreUserError)) ?? []);
+  if (pull !== undefined) {
+    job.publisher.log.info(`Nothing to do: #${pull.number} gets the diff of this branch`);
+    return { kind: "answered" };
+  }
+
+  const baseSha = onDefaultBranch ? task.before : (await readDefaultBranch(github, { signal })).sha;
+  if (baseSha === undefined) {
+    job.publisher.log.info("Nothing to do: the first push has nothing to be compared with");
+    return { kind: "answered" };
+  }
+
+  // A comparison leaves out what a force push has taken off the default branch.
+  const isPlain =
+    !onDefaultBranch || (await readMergeBase(github, { base: baseSha, head: headSha }, { signal })) === baseSha;
+  return isPlain ? screenChanges({ baseSha, headSha }, job) : { kind: "needs-diff" };
 }
 
 /** Posts the diff of each open pull request from the branch, at the head that GitHub reports now. */
@@ -97,7 +137,8 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
   const { selectors, target } = selection;
   const placesOf = (cluster: string): DiffPlaces => {
     const places = defaultPlaces(target, cluster, { check: job.inputs.check, comment: true, isDrift: false });
-    if (!target.isMerged && selectors.every((selector) => selector === "all")) return places;
+    const isWhole = !target.isMerged && selectors.every((selector) => selector === "all");
+    if (isWhole) return { ...places, keepsCheck: target.pullRequest === undefined };
 
     // It must not replace the diff of all nodes.
     const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
@@ -115,8 +156,8 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
   if (task.kind === "pull-request") return pullRequestTarget(task, settingsSha, repository);
 
   const readBase = async () => {
-    if (task.before !== undefined) return task.before;
-    if (isDefaultHead) return undefined;
+    if (isDefaultHead) return task.before;
+    // A branch gets the diff that its pull request would get, because a branch rule takes either check.
     return readMergeBase(github, { base: settingsSha, head: task.sha }, { signal });
   };
 
@@ -164,7 +205,7 @@ async function openDiffs(selection: Selection, job: Job) {
       const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
       const review = isPlanComment ? await prepareReview(result, request, job) : {};
       const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
-      if (cluster.onMerge !== "sync" || !isPlanComment) return shown;
+      if (cluster.onMerge !== "sync" || isBranchApproval(cluster) || !isPlanComment) return shown;
 
       const { addReceipt } = await import("./add-receipt.ts");
       return addReceipt(shown, selection.target, review.forecast?.writeIds);

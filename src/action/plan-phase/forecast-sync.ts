@@ -5,12 +5,14 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
+import { compareStates } from "../../operations/on-merge/compare-states.ts";
+import { describeConflicts } from "../../operations/on-merge/merge-notice.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
-import { withConsents } from "../../report/complete-hint.ts";
+import { withConsents, withPlanId } from "../../report/complete-hint.ts";
 import type { SyncForecast } from "../../report/plan/compose-forecast.ts";
 import { isBlocking } from "../../report/render-findings.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -68,6 +70,7 @@ export async function forecastSync(
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
 
+  if (onMerge === "sync" && planned.asksBecause) onMerge = "ask";
   // A merge never gives consent.
   const needsConsent = planned.command !== undefined && planned.command !== commandText;
   return diff.redactor.data({ ...known, ...planned, onMerge: needsConsent ? "plan" : onMerge });
@@ -83,10 +86,14 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
   try {
     return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
       const plan = await prepareOperation(spec, ports, abortable);
-      const command = withConsents(spec.commandText, plan.findings);
+      const consenting = withConsents(spec.commandText, plan.findings);
+      const command = consenting === spec.commandText ? consenting : withPlanId(consenting, plan);
       // Without Kubernetes, the lock can't be read. The gates report that.
       const state = plan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
-      return { command, ...describePlan(plan, state) };
+      const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
+      const conflicts = stored ? compareStates(plan, stored.applied).conflicts : [];
+      const asksBecause = conflicts.length === 0 ? undefined : describeConflicts(conflicts, plan);
+      return { command, asksBecause, ...describePlan(plan, state) };
     });
   } catch (error) {
     repository.signal.throwIfAborted();

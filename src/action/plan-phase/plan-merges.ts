@@ -15,7 +15,7 @@ import { findReviewers } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 
-/** Plans the syncs that are due, and returns whether there is one. */
+/** Plans the syncs that are due, and returns whether a new one is among them. */
 export async function planMerges(job: Job): Promise<boolean> {
   const { inputs, publisher, repository } = job;
   const { name, sha, settings } = await readBranch(repository);
@@ -29,9 +29,11 @@ export async function planMerges(job: Job): Promise<boolean> {
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];
 
+  let startsSync = false;
   for (const cluster of inOrder(clusters.filter(usesSyncWorkflow))) {
     try {
-      const operation = await planCluster(cluster, sha, readReport, job);
+      const { operation, isNew = false } = (await planCluster(cluster, sha, readReport, job)) ?? {};
+      startsSync ||= isNew;
       const place = { number: operations.length + 1, cluster: cluster.name, runner: cluster.runner };
       if (operation) operations.push({ ...operation, ...place });
       await serveLaterClusters(cluster, { sha, settings }, readReport, job);
@@ -47,7 +49,7 @@ export async function planMerges(job: Job): Promise<boolean> {
   // A failed plan job would skip the syncs of the other clusters.
   if (operations.length === 0) publisher.conclude(failures);
   else publisher.failures.push(...publisher.redactor.data(failures));
-  return operations.length > 0;
+  return startsSync;
 }
 
 /** Puts each cluster behind those under its `after`, whose merges may need only an outcome. */
@@ -78,7 +80,7 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
     return report;
   };
 
-  const history = openMergeHistory(cluster, repository, publisher);
+  const history = openMergeHistory(cluster, repository, publisher, { offersReview: true });
   const branch = { cluster, sha, history, readReport, signal: repository.signal };
   const decision = await withMergeContext(branch, connector, followMerges);
   if (decision.kind === "idle") {
@@ -87,8 +89,9 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   }
 
   if (decision.kind === "execute") {
-    const { command, digest, origin } = decision.sync;
-    return { command, digest, sha: decision.sync.sha, environment: "", reports, audience: audienceOfApproval(origin) };
+    const { command, digest, origin, resumes, sha } = decision.sync;
+    const operation = { command, digest, sha, environment: "", reports, audience: audienceOfApproval(origin) };
+    return { operation, isNew: resumes === undefined };
   }
 
   const { notice, plan, to } = decision;
@@ -97,5 +100,5 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
 
   const { value: digest, parts } = plan.digest;
   const audience = { pullRequest: to.pull?.number, people: [to.by.login] };
-  return { command: "sync", digest, parts, sha, environment, push: to.id, audience };
+  return { operation: { command: "sync", digest, parts, sha, environment, push: to.id, audience }, isNew: true };
 }

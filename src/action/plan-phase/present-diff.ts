@@ -1,17 +1,11 @@
 /** Renders a cluster's diff, or the reason why there is none, for every place that shows it. */
 
 import type { CheckResult } from "../../adapters/github/check-run.ts";
-import { absentCode } from "../../diff/note-absent.ts";
-import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { PlanResult } from "../../plan/plan-request.ts";
 import type { Drift } from "../../report/dashboard/compose-sections.ts";
 import { checkRunOutput } from "../../report/plan/check-run-output.ts";
-import {
-  type ReviewContext,
-  renderComment,
-  renderDriftIssue,
-  renderSummary,
-} from "../../report/plan/render-comment.ts";
+import { hasDrifted, isMissing } from "../../report/plan/plan-facts.ts";
+import { type ReviewContext, renderComment, renderSummary } from "../../report/plan/render-comment.ts";
 import { isBroken, summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { renderErrorComment } from "../../report/render-error.ts";
 import type { Inputs } from "../job/inputs.ts";
@@ -37,6 +31,7 @@ interface DiffTexts {
   readonly comment: readonly string[];
   readonly check: CheckResult;
   readonly summary: string;
+  /** The comment in one part, for a report of drift. */
   readonly issue: string;
 }
 
@@ -56,7 +51,7 @@ export function presentDiff(
     comment,
     check: mustFail ? { ...check, conclusion: "failure" } : check,
     summary: renderSummary(safe, { ...links, ...review }),
-    issue: renderDriftIssue(safe, links),
+    issue: renderComment(safe, { ...links, maxParts: 1 }).join(""),
   };
 
   const showsDetails = isClean(listTexts(texts), redactor);
@@ -64,7 +59,7 @@ export function presentDiff(
   const shownTexts = showsDetails ? texts : countsOnly;
 
   let drift: ClusterDiff["drift"] = "clean";
-  if (differs || hasNote(safe, "config_not_in_effect")) drift = "drifted";
+  if (differs || safe.nodes.some(hasDrifted)) drift = "drifted";
   else if (unreachable + invalid > 0 || hasNote(safe, "effect_unreadable")) drift = "unknown";
 
   const failure = mustFail || isBroken(safe) ? `${safe.cluster}: ${headline}` : undefined;
@@ -73,11 +68,6 @@ export function presentDiff(
 
 const hasNote = ({ nodes }: PlanResult["safe"], code: string) =>
   nodes.some(({ notes }) => notes.some((note) => note.code === code));
-
-/** Checks for a node that doesn't answer, and that a sync can't do without. */
-function isMissing({ kind, notes }: SafeNodeDiff): boolean {
-  return kind === "unreachable" && !notes.some(({ code }) => code === absentCode);
-}
 
 /** Logs why there is no diff, and renders that reason in its place. */
 export function presentFailure(error: unknown, { links, log, redactor }: Publisher, cluster?: string): ClusterDiff {

@@ -13,7 +13,7 @@ import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import { audienceOfCommand } from "../command/audience.ts";
 import type { CommandContext, CommandTarget } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
-import { publishPlan, requireWholePlan, specOf } from "../command/operation-plan.ts";
+import { publishPlan, requireWholePlan, showPlanOnCommit, specOf } from "../command/operation-plan.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
@@ -39,8 +39,8 @@ export async function proposeOperation(
   const { signal } = context.repository;
   const { cluster, policy, sha } = await admit(command, context);
   const spec = await specOf(command, cluster, context);
-  const { commandText, files } = spec;
-  const operation = { number, command: commandText, cluster: cluster.name, runner: cluster.runner, sha };
+  const { files } = spec;
+  const operation = { number, command: formatCommand(command), cluster: cluster.name, runner: cluster.runner, sha };
   const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster }, context));
   if (approval) {
     // The operate phase plans again and compares the digests.
@@ -91,7 +91,7 @@ export async function proposePlan(
   publisher: Publisher,
 ): Promise<CommandResult> {
   const { command } = plan;
-  const commandText = formatCommand(command);
+  const commandText = formatCommand({ ...command, planId: undefined });
   const requester = context.event.author.login;
   const next = await chooseNextStep(plan, policy, context.repository);
   const view = describePreparation(plan, { commandText, requester, risk: riskOf(command), next, approvalNote });
@@ -100,6 +100,8 @@ export async function proposePlan(
 
   const place = commandPlace(context, operation.number);
   const { summary, copy } = await publishPlan(view, { place, redactor: plan.redactor }, publisher);
+  if (place === undefined && isScheduled) await showPlanOnCommit(view, plan.redactor, publisher);
+
   const { value: digest, parts } = plan.digest;
   if (isScheduled) return { summary, ...scheduled({ ...operation, digest, parts }, policy) };
   return { summary, ...(next.kind === "comment-approval" ? awaitingComment(digest, copy) : unscheduled(plan, next)) };

@@ -1,7 +1,8 @@
 /** Shows a diff in a check run or a comment. */
 
 import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
-import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
+import { beginCheckRun, finishCheckRun, listCheckRuns } from "../../adapters/github/check-run.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
 import { saysMoreThanGit } from "../../report/plan/summarize-plan.ts";
 import { saveOpenDiff } from "../job/open-diff.ts";
@@ -12,6 +13,8 @@ import type { ClusterDiff } from "./present-diff.ts";
 export interface DiffPlaces {
   readonly check?: { readonly name: string; readonly sha: string } | undefined;
   readonly comment?: CommentPlace;
+  /** If the commit has a diff in this check already, that one stays. After a sync, a new one would be empty. */
+  readonly keepsCheck?: boolean;
   /** No command asked for this diff. */
   readonly isUnasked?: boolean;
   /** It is the scheduled diff, which reports drift. */
@@ -36,8 +39,11 @@ export async function publishDiff(
   const start = () => {
     if (started !== undefined) return;
 
-    const check = places.check && { ...places.check, detailsUrl: publisher.links.runUrl };
+    const { runUrl } = publisher.links;
+    const check = places.check && { ...places.check, detailsUrl: runUrl, externalId: runUrl };
     started = publisher.post(async () => {
+      if (check && places.keepsCheck && (await hasDiff(github, check, signal))) return undefined;
+
       const run = check && (await beginCheckRun(github, check, { signal }));
       saveOpenDiff({ ...places, started: run });
       return run;
@@ -62,6 +68,10 @@ export async function publishDiff(
     await finish(failed).catch(() => undefined);
     throw error;
   }
+}
+
+async function hasDiff(github: GitHub, check: NonNullable<DiffPlaces["check"]>, signal: AbortSignal): Promise<boolean> {
+  return (await listCheckRuns(github, check, { signal })).some(({ conclusion }) => conclusion === "success");
 }
 
 /**

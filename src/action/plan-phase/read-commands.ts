@@ -14,7 +14,6 @@ import { answerRights } from "../../report/answers/answer-permission.ts";
 import { composeHistory } from "../../report/answers/history-list.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
-import { withoutAddresses } from "../../report/dashboard/hide-addresses.ts";
 import { composeEtcd, composeHealth, composeStatus } from "../../report/health/compose-health.ts";
 import { inspectCluster } from "../../report/inspect/inspect-cluster.ts";
 import { readHistory } from "../../report/inspect/read-history.ts";
@@ -93,7 +92,7 @@ export async function inspect(
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
 
-  const { sha, settingsSha, trusted, isIssue } = await context.target();
+  const { sha, settingsSha, trusted } = await context.target();
   // A fork can't change the addresses of nodes.
   const files = filesAt(trusted ? sha : settingsSha);
   const request = { cluster, files, selectors: nodesOf(command), runsChecks: command.name === "health" };
@@ -103,8 +102,7 @@ export async function inspect(
   const ports = { openAccess, factory, redactor, now: Date.now() };
   const subject = aboutCluster(cluster);
   const report = completeHints(await inspectCluster(request, ports, { signal }), subject, inComment);
-  const shown = withoutAddresses(report, { isPublished: isIssue === true && connector.isPublished }, report.nodes);
-  return { kind: "pieces", pieces: compose[command.name](shown, subject) };
+  return { kind: "pieces", pieces: compose[command.name](report, subject) };
 }
 
 /** Answers `history`. It uses only the default branch. */

@@ -72,7 +72,7 @@ interface CheckPlace {
   readonly sha: string;
 }
 
-interface EndedCheck extends CheckPlace, Pick<CheckResult, "conclusion" | "title" | "summary"> {
+interface EndedCheck extends CheckPlace, Pick<CheckResult, "conclusion" | "title" | "summary" | "text"> {
   /** For code that reads the check run later. GitHub doesn't show it. */
   readonly externalId?: string;
 }
@@ -131,14 +131,30 @@ async function createAll(github: GitHub, inputs: readonly object[], options: Git
   return (await call?.catch(() => options.signal?.throwIfAborted())) !== undefined;
 }
 
-/** Lists all the commit's finished check runs with this name, from any App. `at` is in Unix milliseconds. */
-export async function listCheckRuns(github: GitHub, { name, sha }: CheckPlace, options: GitHubCallOptions) {
+/** Lists all the commit's finished check runs with this name, from any App, newest first. `at` is in Unix milliseconds. */
+export async function listCheckRuns(github: GitHub, place: CheckPlace, options: GitHubCallOptions) {
+  return (await readCheckRuns(github, place, options))
+    .toSorted((a, b) => b.id - a.id)
+    .flatMap(({ conclusion, completed_at: at, external_id: externalId, output: { summary } }) =>
+      at ? { at: Date.parse(at), conclusion, externalId: externalId ?? "", summary: summary ?? "" } : [],
+    );
+}
+
+/** Finds the unfinished check run that was begun with this external id. */
+export async function findRunningCheck(
+  github: GitHub,
+  place: CheckPlace & { readonly externalId: string | undefined },
+  options: GitHubCallOptions,
+): Promise<CheckRun | undefined> {
+  const checks = await readCheckRuns(github, place, options);
+  const found = checks.find(({ status, external_id: id }) => status !== "completed" && id === place.externalId);
+  return found && { id: found.id, url: found.html_url ?? "" };
+}
+
+async function readCheckRuns(github: GitHub, { name, sha }: CheckPlace, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, check_name: name, filter: "all", per_page: 100 });
-  const checks = await awaitApi(call, "read the check runs", "checks: read");
-  return checks.flatMap(({ completed_at: at, external_id: externalId, output: { summary } }) =>
-    at ? { at: Date.parse(at), externalId: externalId ?? "", summary: summary ?? "" } : [],
-  );
+  return awaitApi(call, "read the check runs", "checks: read");
 }
 
 function toApi(annotation: CheckAnnotation) {

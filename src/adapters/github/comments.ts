@@ -1,8 +1,9 @@
+import { isAssociated } from "../../shared/own-issue.ts";
 import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { isLockError } from "./despite-lock.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { commentMarker } from "./own-comments.ts";
-import { isAssociated } from "./people.ts";
 import { hasCallsToSpare } from "./rate-limit.ts";
 
 export interface ReadComment {
@@ -77,6 +78,8 @@ export async function listRecentComments(
 
 export interface NewComment extends Pick<ReadComment, "id" | "body" | "author"> {
   readonly isAssociated: boolean;
+  /** Undefined on a pull request. */
+  readonly issue: number | undefined;
 }
 
 /** Where a reader of the repository's comments has stopped. */
@@ -90,7 +93,7 @@ export interface CommentCursor {
 }
 
 /**
- * Lists the unedited comments that people wrote on any pull request after the cursor, newest first.
+ * Lists the unedited comments that people wrote on any issue or pull request after the cursor, newest first.
  *
  * The newest hundred cost one call, however many older ones were edited. It reads on only while the token has calls to
  * spare. Otherwise the cursor stays, so that a later call reads the rest.
@@ -115,10 +118,11 @@ export async function listNewComments(github: GitHub, cursor: CommentCursor, opt
     for (const { id, body = "", user, performed_via_github_app: app, ...comment } of data.filter(isNew)) {
       lastId = Math.max(lastId, id);
       const isByPerson = user?.type === "User" && !app;
-      if (!isByPerson || comment.updated_at !== comment.created_at || !/\/pull\/\d+#/.test(comment.html_url)) continue;
+      if (!isByPerson || comment.updated_at !== comment.created_at) continue;
 
       const author = { login: user.login, id: user.id };
-      comments.push({ id, body, author, isAssociated: isAssociated(comment.author_association) });
+      const issue = Number(/\/issues\/(\d+)#/.exec(comment.html_url)?.[1]) || undefined;
+      comments.push({ id, body, author, issue, isAssociated: isAssociated(comment.author_association) });
     }
 
     const isComplete = data.length < query.per_page || !data.every(isNew);
@@ -156,7 +160,7 @@ export async function editBotComment(
 
 export type Reaction = "eyes" | "rocket" | "+1" | "-1" | "confused";
 
-/** Adds a reaction, unless GitHub doesn't find the comment. Nothing depends on a reaction, so it doesn't wait. */
+/** Adds a reaction, unless the comment is missing or locked. Nothing depends on a reaction, so it doesn't wait. */
 export async function reactToComment(
   github: GitHub,
   { commentId, content }: { readonly commentId: number; readonly content: Reaction },
@@ -165,6 +169,6 @@ export async function reactToComment(
   const { rest, repo } = await openApi(github, options);
   const call = rest.reactions
     .createForIssueComment({ ...repo, comment_id: commentId, content })
-    .catch(ignoreStatus(404));
+    .catch((error: unknown) => (isLockError(error) ? undefined : ignoreStatus(404)(error)));
   await awaitApi(call, "react to the comment", "pull-requests: write");
 }

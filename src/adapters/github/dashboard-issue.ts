@@ -1,33 +1,42 @@
 /** Keeps the issue that shows a cluster, and the comments on it that call a person. */
 
-import { issueLabel } from "../../shared/issue-label.ts";
+import { issueMarker, takesCommands } from "../../shared/own-issue.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi } from "./github-error.ts";
-import { listOwnComments } from "./own-comments.ts";
+import { awaitApi, ignoreStatus } from "./github-error.ts";
+import { listComments, listOwnComments, markedKey } from "./own-comments.ts";
 import { publishStickyComment, retireStickyComment } from "./sticky-comment.ts";
-import { issueMarker, listOwnIssues, type PublishedIssue, type StickyIssue } from "./sticky-issue.ts";
+import {
+  createIssue,
+  hasSpread,
+  listOwnIssues,
+  mayLast,
+  nodesMarker,
+  type PublishedIssue,
+  type StickyIssue,
+} from "./sticky-issue.ts";
 
 export interface Dashboard {
   /** The name of the cluster. */
   readonly cluster: string;
   readonly title: string;
-  /** Returns the issue's text, given the one that it has. A new issue has an empty one. */
-  render(earlier: string): string;
+  /** Returns the issue's text, given the one that it has, and the comments on problems that last. */
+  render(earlier: string, problems: readonly { readonly body: string; readonly url: string }[]): string;
 }
 
 interface OpenIssue {
   readonly number: number;
   readonly body: string;
-  readonly isLocked?: boolean;
 }
 
 const keyOf = ({ cluster }: Pick<Dashboard, "cluster">) => `dashboard ${cluster}`;
 
-/** Writes the issue's text. It opens the issue if it is missing or closed. */
+/** Writes the issue's text. It opens a new issue if none is open. */
 export async function updateDashboard(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<void> {
   const { rest, repo, onceFound } = await openApi(github, options);
   const { number, body: earlier } = await openDashboard(github, wanted, options);
-  const body = `${issueMarker(keyOf(wanted))}\n${wanted.render(earlier)}`;
+  const comments = await listComments(github, number, options);
+  const problems = comments.filter(({ body }) => markedKey(body)?.startsWith("problem "));
+  const body = `${issueMarker(keyOf(wanted))}\n${wanted.render(earlier, problems)}`;
   if (body === earlier) return;
 
   const call = onceFound(() => rest.issues.update({ ...repo, issue_number: number, title: wanted.title, body }));
@@ -37,30 +46,32 @@ export async function updateDashboard(github: GitHub, wanted: Dashboard, options
 /** By key. GitHub may not list an issue that was just opened. */
 const opened = new WeakMap<GitHub, Map<string, OpenIssue>>();
 
-/** Finds the issue, and opens it if it is missing or closed. */
+/** Finds the issue, or opens a new one. */
 export function openDashboard(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
   return awaitApi(findOrOpen(github, wanted, options), "open the dashboard", "issues: write");
 }
 
+/** GitHub takes no more than 2,500 comments, so a stranger could silence us by filling the issue. */
+const maxComments = 2400;
+
 async function findOrOpen(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
   const { rest, repo } = await openApi(github, options);
-  const [oldest, ...others] = await listOwnIssues(github, keyOf(wanted), options);
-  if (oldest === undefined) return opened.get(github)?.get(keyOf(wanted)) ?? create(github, wanted, options);
+  const issues = await listOwnIssues(github, keyOf(wanted), options);
+  const oldest = issues.find(({ comments }) => comments < maxComments);
 
-  // Two runs have opened one at the same time.
-  for (const { number } of others.filter(({ state }) => state === "open")) {
+  // The others are full, or two runs have opened one at the same time.
+  for (const { number } of issues.filter((issue) => issue !== oldest)) {
     await rest.issues.update({ ...repo, issue_number: number, state: "closed", state_reason: "not_planned" });
   }
-  if (oldest.state !== "open") await rest.issues.update({ ...repo, issue_number: oldest.number, state: "open" });
-  return { number: oldest.number, body: oldest.body ?? "", isLocked: oldest.locked };
+  if (oldest === undefined) return opened.get(github)?.get(keyOf(wanted)) ?? create(github, wanted, options);
+  return { number: oldest.number, body: oldest.body ?? "" };
 }
 
 async function create(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
-  const { rest, repoWithoutRetry } = await openApi(github, options);
-  const body = `${issueMarker(keyOf(wanted))}\n${wanted.render("")}`;
-  const { data } = await rest.issues.create({ ...repoWithoutRetry, title: wanted.title, body, labels: [issueLabel] });
+  const body = `${issueMarker(keyOf(wanted))}\n${wanted.render("", [])}`;
+  const { number } = await createIssue(github, { title: wanted.title, body }, options);
 
-  const issue = { number: data.number, body };
+  const issue = { number, body };
   opened.set(github, new Map(opened.get(github)).set(keyOf(wanted), issue));
   return issue;
 }
@@ -71,6 +82,26 @@ export async function findDashboard(github: GitHub, cluster: string, options: Gi
   return oldest?.number ?? opened.get(github)?.get(keyOf({ cluster }))?.number;
 }
 
+/** Returns the text of the cluster's issue, or an empty one. */
+export async function readDashboard(github: GitHub, cluster: string, options: GitHubCallOptions): Promise<string> {
+  return (await listOwnIssues(github, keyOf({ cluster }), options))[0]?.body ?? "";
+}
+
+/** Checks whether an issue takes commands, and isn't the dashboard of another cluster than this one, if one is given. */
+export async function isIssueFor(
+  github: GitHub,
+  { number, cluster }: { readonly number: number; readonly cluster: string | undefined },
+  options: GitHubCallOptions,
+): Promise<boolean> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.issues.get({ ...repo, issue_number: number }).catch(ignoreStatus(410));
+  const issue = (await awaitApi(call, `read issue ${number}`, "issues: read"))?.data;
+  if (issue === undefined || !takesCommands(issue)) return false;
+
+  const [marker = ""] = (issue.body ?? "").split(/\r?\n/);
+  return cluster === undefined || !marker.includes(" dashboard%20") || marker === issueMarker(keyOf({ cluster }));
+}
+
 /** Keeps one comment for a lasting problem, as `publishStickyIssue` keeps one issue. A new incident gets a new one. */
 export async function publishProblem(
   github: GitHub,
@@ -79,18 +110,24 @@ export async function publishProblem(
 ): Promise<PublishedIssue> {
   const { key, body, incident = "", farewell } = problem;
   const target = { number, key: `problem ${key}` };
+  const [earlier] = await listOwnComments(github, target, options);
   if (body === undefined) {
+    if (earlier === undefined || mayLast(problem, earlier.body)) return { action: "untouched", number };
+
     const fold = (text: string) =>
       `✅ ${farewell}\n\n<details><summary>What it said</summary>\n\n${text}\n\n</details>`;
     return { action: (await retireStickyComment(github, target, fold, options)) ? "closed" : "untouched", number };
   }
 
   const marker = issueMarker(incident);
-  const [earlier] = await listOwnComments(github, target, options);
-  const isKnown = earlier?.body.includes(marker) === true;
+  const isKnown = earlier?.body.includes(marker) === true && !hasSpread(problem, earlier.body);
   if (isKnown && incident !== "") return { action: "untouched", number, url: earlier?.url };
 
   if (earlier && !isKnown) await retireStickyComment(github, target, (text) => text, options);
-  const { url } = await publishStickyComment(github, { ...target, parts: [`${marker}\n${body}`] }, options);
+  const { url } = await publishStickyComment(
+    github,
+    { ...target, parts: [`${marker}\n${nodesMarker(problem)}${body}`] },
+    options,
+  );
   return { action: isKnown ? "updated" : "opened", number, url };
 }

@@ -34,7 +34,8 @@ export async function findOwnKeys(
   return comments.flatMap(({ body }) => (matches(body) ? (markedKey(body) ?? []) : []));
 }
 
-async function listComments(github: GitHub, number: number, options: GitHubCallOptions) {
+/** Lists all our comments on an issue or pull request, oldest first. */
+export async function listComments(github: GitHub, number: number, options: GitHubCallOptions) {
   const { rest, repo, paginate, onceFound } = await openApi(github, options);
   const identity = await readIdentity(github, options);
 

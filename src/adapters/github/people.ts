@@ -28,15 +28,6 @@ export async function readRole(github: GitHub, person: Identity, options: GitHub
   return roles.find((role) => role === data.role_name) ?? roles.find((role) => role === data.permission) ?? "none";
 }
 
-/**
- * Checks a comment's `author_association` for someone who was let into the repository or its organization.
- *
- * It says nothing about their role, and a private member of an organization looks like a stranger.
- */
-export function isAssociated(association: unknown): boolean {
-  return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
-}
-
 /** Returns the ID of the user with this login, or undefined if there is none. */
 export async function findUserId(
   github: GitHub,

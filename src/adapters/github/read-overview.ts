@@ -1,9 +1,10 @@
-/** Reads in one call what it takes to tell whether a pull request needs a diff. */
+/** Reads in one call what it takes to tell whether a push or pull request needs a diff. */
 import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
 import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
 
 export interface OverviewRequest {
-  readonly number: number;
+  /** The pull request. */
+  readonly number?: number;
   readonly settingsPath: string;
   /** Files to read, as `<commit>:<path>`. */
   readonly files: readonly string[];
@@ -27,7 +28,7 @@ interface Answer {
   readonly id: string;
   readonly defaultBranchRef: { readonly target: { readonly oid: string } };
   readonly settings: QueriedBlob;
-  readonly pullRequest: { readonly comments: { readonly totalCount: number; readonly nodes: { body: string }[] } };
+  readonly pullRequest?: { readonly comments: { readonly totalCount: number; readonly nodes: { body: string }[] } };
 }
 
 /** Reads the default branch, the comments and some files. Returns undefined if one call can't tell all of it. */
@@ -41,7 +42,7 @@ export async function readOverview(
   const fields = [
     "id",
     "defaultBranchRef { target { oid } }",
-    `pullRequest(number: ${number}) { comments(first: 100) { totalCount nodes { body } } }`,
+    ...(number ? [`pullRequest(number: ${number}) { comments(first: 100) { totalCount nodes { body } } }`] : []),
     blob("settings", `HEAD:${settingsPath}`),
     ...files.map((file, index) => blob(`f${index}`, file)),
   ];
@@ -49,7 +50,7 @@ export async function readOverview(
   const answer = await queryRepository<Answer>(github, fields, options);
   if (answer === undefined) return undefined;
 
-  const { totalCount, nodes } = answer.pullRequest.comments;
+  const { totalCount, nodes } = answer.pullRequest?.comments ?? { totalCount: 0, nodes: [] };
   const settings = exactText(answer.settings);
   if (nodes.length < totalCount || (answer.settings !== null && settings === undefined)) return undefined;
 

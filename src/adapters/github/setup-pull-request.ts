@@ -41,14 +41,6 @@ export async function findOpenProposal(
   return pull && { branch: pull.head.ref, url: pull.html_url };
 }
 
-/** Finds who has opened the latest pull request from a branch of this repository whose name starts with the prefix. */
-export async function findLatestAuthor(github: GitHub, prefix: string, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.pulls.list({ ...repo, state: "all", per_page: 100 });
-  const { data } = await awaitApi(call, "list the pull requests", "pull-requests: read");
-  return data.find(({ head, base }) => head.ref.startsWith(prefix) && head.repo?.id === base.repo.id)?.user?.login;
-}
-
 /** Proposes the files as one commit on top of `base`. */
 export async function proposeFiles(
   github: GitHub,

@@ -2,6 +2,7 @@
 
 import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { despiteLock } from "./despite-lock.ts";
 import { awaitApi, ignoreStatus, mayHaveHappened } from "./github-error.ts";
 import { type CommentTarget, commentMarker, listOwnComments, markedPart, type OwnComment } from "./own-comments.ts";
 
@@ -45,7 +46,7 @@ export async function publishStickyComment(
   });
 
   for (const { id, body } of stale) {
-    await awaitApi(update(github, id, body, options), "post the comment", "pull-requests: write");
+    await awaitApi(update(github, { ...comment, id }, body, options), "post the comment", "pull-requests: write");
   }
   for (const posted of surplus) await remove(github, posted, options);
 
@@ -81,7 +82,7 @@ export async function retireStickyComment(
   const comments = await listOwnComments(github, target, options);
   for (const { id, body } of comments) {
     const retired = `${commentMarker("retired", 1)}\n${edit(body.replace(/^.*\r?\n/, ""))}`;
-    await awaitApi(update(github, id, retired, options), "update the comment", "issues: write");
+    await awaitApi(update(github, { ...target, id }, retired, options), "update the comment", "issues: write");
   }
   return comments.length > 0;
 }
@@ -96,7 +97,8 @@ async function createOnce(
   const { rest, repo, request, onceFound } = await openApi(github, options);
   const create = async (retries: number) => {
     const comment = { ...repo, issue_number: target.number, body, request: { ...request, retries } };
-    const { data } = await onceFound(() => rest.issues.createComment(comment));
+    const post = () => onceFound(() => rest.issues.createComment(comment));
+    const { data } = await despiteLock(github, target.number, post, options);
     return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
   };
 
@@ -126,9 +128,15 @@ async function listWith(
   return [...listed, ...unlisted(listed)];
 }
 
-async function update(github: GitHub, id: number, body: string, options: GitHubCallOptions) {
+async function update(
+  github: GitHub,
+  { number, id }: Record<"number" | "id", number>,
+  body: string,
+  options: GitHubCallOptions,
+) {
   const { rest, repo, onceFound } = await openApi(github, options);
-  return onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id, body }));
+  const edit = () => onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id, body }));
+  return despiteLock(github, number, edit, options);
 }
 
 async function remove(github: GitHub, { id }: OwnComment, options: GitHubCallOptions): Promise<void> {
@@ -163,7 +171,11 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
   const compose = (edit: (found: string) => string) =>
     `${commentMarker(target.key, 1)}\n${edit(known?.body.replace(/^.*\r?\n/, "") ?? "")}`;
   const replace = ({ id }: OwnComment, body: string, options: GitHubCallOptions) =>
-    awaitApi(update(github, id, body, options).catch(ignoreStatus(404)), "update the comment", "pull-requests: write");
+    awaitApi(
+      update(github, { ...target, id }, body, options).catch(ignoreStatus(404)),
+      "update the comment",
+      "pull-requests: write",
+    );
 
   return {
     get url() {

@@ -1,8 +1,10 @@
 /** Keeps one issue for each lasting problem, if it has no dashboard. It is open while the problem lasts. */
 
-import { issueLabel } from "../../shared/issue-label.ts";
+import { UserError } from "../../shared/errors.ts";
+import { issueLabel, issueMarker } from "../../shared/own-issue.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi } from "./github-error.ts";
+import { despiteLock } from "./despite-lock.ts";
+import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { isAuthor, readIdentity } from "./own-comments.ts";
 
 export interface StickyIssue {
@@ -15,15 +17,20 @@ export interface StickyIssue {
   readonly farewell?: string;
   /** Names what has happened. An open issue that is about it stays as it is, and any other gets it as a comment too. */
   readonly incident?: string;
+  /**
+   * The nodes that have the problem. A further one gets a new comment. Without a `body`, these are the nodes that may
+   * still have it: the problem ends only if it was about none of them.
+   */
+  readonly nodes?: readonly string[];
 }
 
 export interface PublishedIssue {
-  readonly action: "opened" | "updated" | "reopened" | "closed" | "untouched";
+  readonly action: "opened" | "updated" | "closed" | "untouched";
   readonly number?: number;
   readonly url?: string;
 }
 
-/** Opens, updates, reopens or closes the issue with this key, so that it is open while there is a `body`. */
+/** Opens, updates or closes the issue with this key, so that it is open while there is a `body`. */
 export function publishStickyIssue(
   github: GitHub,
   wanted: StickyIssue,
@@ -33,39 +40,64 @@ export function publishStickyIssue(
 }
 
 async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
-  const { rest, repo, repoWithoutRetry } = await openApi(github, options);
+  const { rest, repo } = await openApi(github, options);
   const [issue] = await listOwnIssues(github, wanted.key, options);
-  const isOpen = issue?.state === "open";
-  if (wanted.body === undefined) return isOpen ? close(github, issue.number, wanted, options) : { action: "untouched" };
+  if (wanted.body === undefined)
+    return issue && !mayLast(wanted, issue.body)
+      ? close(github, issue.number, wanted, options)
+      : { action: "untouched" };
 
   const markers = [wanted.key, wanted.incident]
     .flatMap((key) => (key === undefined ? [] : `${issueMarker(key)}\n`))
     .join("");
-  const text = { title: wanted.title, body: markers + wanted.body };
-  if (issue === undefined) {
-    // A retry could open two issues. If this call fails, the next run opens one.
-    const { data } = await rest.issues.create({ ...repoWithoutRetry, ...text, labels: [issueLabel] });
-    return { action: "opened", number: data.number, url: data.html_url };
-  }
+  const text = { title: wanted.title, body: markers + nodesMarker(wanted) + wanted.body };
+  if (issue === undefined) return { action: "opened", ...(await createIssue(github, text, options)) };
 
   const { number, html_url: url } = issue;
   const isSame = issue.body === text.body && issue.title === text.title;
   const isKnown = wanted.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
-  if (isOpen && (isSame || isKnown)) return { action: "untouched", number, url };
+  if (isSame || isKnown) return { action: "untouched", number, url };
 
   // GitHub tells nobody about an edit.
-  if (wanted.incident)
-    await rest.issues.createComment({ ...repoWithoutRetry, issue_number: number, body: wanted.body });
-  await rest.issues.update({ ...repo, issue_number: number, ...text, state: "open" });
-  return { action: isOpen ? "updated" : "reopened", number, url };
+  if (wanted.incident || hasSpread(wanted, issue.body)) await comment(github, number, wanted.body, options);
+  await rest.issues.update({ ...repo, issue_number: number, ...text });
+  return { action: "updated", number, url };
 }
 
-/** Lists our issues with this key, oldest first. GitHub lists pull requests as issues too. */
+/**
+ * Opens an issue. A retry could open two, so after a failure only the next run tries again.
+ *
+ * @throws UserError `issues_disabled`, `github_failed`
+ */
+export async function createIssue(
+  github: GitHub,
+  text: { readonly title: string; readonly body: string },
+  options: GitHubCallOptions,
+) {
+  const { rest, repoWithoutRetry } = await openApi(github, options);
+  const call = rest.issues.create({ ...repoWithoutRetry, ...text, labels: [issueLabel] }).catch(ignoreStatus(410));
+  const created = await awaitApi(call, "open an issue", "issues: write");
+  if (created) return { number: created.data.number, url: created.data.html_url };
+
+  throw new UserError(`Cannot open the issue "${text.title}": Issues are turned off in this repository`, {
+    code: "issues_disabled",
+    hint: "Turn them on under Settings, Features. Until then, read this run's summary, and give commands with Run workflow.",
+  });
+}
+
+/**
+ * Lists our open issues with this key, oldest first. They are known by their author and their marker.
+ *
+ * A closed issue is replaced and never reopened, so that its owner can get rid of it.
+ */
 export async function listOwnIssues(github: GitHub, key: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
-  const call = paginate(rest.issues.listForRepo, { ...repo, labels: issueLabel, state: "all", per_page: 100 });
-  return (await awaitApi(call, "find our issues", "issues: write"))
+  const call = paginate(rest.issues.listForRepo, { ...repo, creator: identity.login, per_page: 100 });
+  const listed = (await awaitApi(call.catch(ignoreStatus(410)), "find our issues", "issues: write")) ?? [];
+
+  // GitHub lists pull requests as issues too.
+  return listed
     .toSorted((a, b) => a.number - b.number)
     .filter(
       ({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(issueMarker(key)),
@@ -78,14 +110,39 @@ async function close(
   { farewell = "This is resolved." }: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
-  const { rest, repo, repoWithoutRetry } = await openApi(github, options);
-  const issue = { issue_number: number };
-  await rest.issues.createComment({ ...repoWithoutRetry, ...issue, body: farewell });
-  const { data } = await rest.issues.update({ ...repo, ...issue, state: "closed", state_reason: "completed" });
+  const { rest, repo } = await openApi(github, options);
+  await comment(github, number, farewell, options);
+  const { data } = await rest.issues.update({
+    ...repo,
+    issue_number: number,
+    state: "closed",
+    state_reason: "completed",
+  });
   return { action: "closed", number, url: data.html_url };
 }
 
-/** Returns the hidden line by which we find an issue again. */
-export function issueMarker(key: string): string {
-  return `<!-- talos-chatops issue ${encodeURIComponent(key)} -->`;
+async function comment(github: GitHub, number: number, body: string, options: GitHubCallOptions): Promise<void> {
+  const { rest, repoWithoutRetry } = await openApi(github, options);
+  const create = () => rest.issues.createComment({ ...repoWithoutRetry, issue_number: number, body });
+  await despiteLock(github, number, create, options);
+}
+
+/** The list must leave room for the text, also in a fleet. */
+const listedNodes = ({ nodes = [] }: StickyIssue) => nodes.slice(0, 50).map(encodeURIComponent);
+
+const nodesIn = (text?: string | null) => /^<!-- nodes (.*) -->/m.exec(text ?? "")?.[1]?.split(" ") ?? [];
+
+/** Returns the hidden line that lists a problem's nodes, if it has any. */
+export function nodesMarker(problem: StickyIssue): string {
+  return problem.nodes ? `<!-- nodes ${listedNodes(problem).join(" ")} -->\n` : "";
+}
+
+/** Checks whether the problem has a node that its earlier text doesn't list. */
+export function hasSpread(problem: StickyIssue, earlier?: string | null): boolean {
+  return listedNodes(problem).some((node) => !nodesIn(earlier).includes(node));
+}
+
+/** Checks whether the earlier text lists a node that may still have the problem. */
+export function mayLast({ nodes = [] }: StickyIssue, earlier?: string | null): boolean {
+  return nodes.some((node) => nodesIn(earlier).includes(encodeURIComponent(node)));
 }

@@ -1,5 +1,6 @@
 /** A command is a comment on a pull request, or on one of our issues. */
 
+import { UserError } from "../../shared/errors.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, failureStatus, ignoreStatus } from "./github-error.ts";
@@ -42,4 +43,12 @@ async function readIssue(github: GitHub, number: number, options: GitHubCallOpti
   const { name, sha } = await readDefaultBranch(github, options);
   const head = { headRef: name, headSha: sha, baseSha: sha };
   return { number, ...head, open: false, fork: false, isIssue: true, defaultSince: new Date(0).toISOString() };
+}
+
+/** Builds the answer to a command on a pull request that takes none any more. */
+export function threadClosed(number: number): UserError {
+  return new UserError(`Command not run: #${number} is closed`, {
+    code: "input_invalid",
+    hint: "Post the command on an open pull request, or on the dashboard.",
+  });
 }

@@ -39,8 +39,7 @@ const ignoreMs = 60_000;
 /**
  * Creates the handler for the commands of a comment or label.
  *
- * It doesn't reply to people without access, on pull requests that were closed without a merge, or if the settings
- * name another App.
+ * It doesn't reply to people without access, or if the settings name another App.
  */
 export function createCommandHandler(
   services: Services,
@@ -58,7 +57,6 @@ export function createCommandHandler(
       return skip(repo, "ignored", metrics);
     }
 
-    if (!context.pull.open && !context.pull.defaultSince) return skip(repo, "closed", metrics);
     const configuredAppId = botOf(context)?.appId ?? repo.appId;
     if (configuredAppId !== repo.appId) return skip(repo, "other_app", metrics);
 

@@ -3,7 +3,7 @@
 import * as z from "zod/mini";
 import { type CommandLine, findCommandLines } from "../../chatops/find-command-lines.ts";
 import type { Identity } from "../../chatops/permission.ts";
-import { issueLabel } from "../../shared/issue-label.ts";
+import { takesCommands } from "../../shared/own-issue.ts";
 
 export interface CommentPayload {
   readonly kind: "comment";
@@ -34,7 +34,7 @@ export interface NewLabel {
 
 export interface Ignored {
   readonly kind: "ignored";
-  readonly code: "bot_author" | "closed" | "no_command" | "no_pull_request" | "not_for_us" | "own_text" | "unreadable";
+  readonly code: "bot_author" | "no_command" | "no_pull_request" | "not_for_us" | "own_text" | "unreadable";
 }
 
 const id = z.int().check(z.positive());
@@ -45,9 +45,10 @@ const commentEvent = z.object({
   action: z.string(),
   issue: z.object({
     number: id,
-    state: z.string(),
-    labels: z.optional(z.array(z.object({ name: z.string() }))),
-    pull_request: z.nullish(z.object({ merged_at: z.nullish(z.string()) })),
+    body: z.nullish(z.string()),
+    user: z.nullish(user),
+    author_association: z.optional(z.string()),
+    pull_request: z.nullish(z.object({})),
   }),
   comment: z.object({
     id,
@@ -69,14 +70,13 @@ export function readCommentPayload(payload: unknown): CommentPayload | ChangedCo
   if (!result.success) return ignored("unreadable");
 
   const { action, issue, comment, sender } = result.data;
-  if (!issue.pull_request && !issue.labels?.some(({ name }) => name === issueLabel)) return ignored("no_pull_request");
+  if (!issue.pull_request && !takesCommands(issue)) return ignored("no_pull_request");
 
   const place = { number: issue.number, commentId: comment.id };
   if (action === "edited" || action === "deleted") {
     return { kind: action, ...place, createdAt: comment.created_at };
   }
   if (action !== "created") return ignored("not_for_us");
-  if (issue.state !== "open" && !issue.pull_request?.merged_at) return ignored("closed");
   if (comment.body.startsWith(botCommentMarker)) return ignored("own_text");
 
   const author = comment.user;
@@ -114,20 +114,18 @@ const labelEvent = z.object({
   label: z.object({ name: z.string() }),
   pull_request: z.object({
     number: id,
-    state: z.string(),
     updated_at: z.iso.datetime(),
     head: z.object({ sha }),
   }),
   sender: user,
 });
 
-/** Reads a label that a person added to an open pull request. It may not be a command. */
+/** Reads a label that a person added to a pull request. It may not be a command. */
 export function readLabelPayload(payload: unknown): NewLabel | Ignored {
   const result = z.safeParse(labelEvent, payload);
   if (!result.success) return ignored("unreadable");
 
   const { label, pull_request: pull, sender } = result.data;
-  if (pull.state !== "open") return ignored("closed");
   if (isMachine(sender)) return ignored("bot_author");
 
   return {

@@ -3,6 +3,7 @@
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { listRecentComments, type RecentComment } from "../../adapters/github/comments.ts";
 import type { Thread } from "../../adapters/github/thread.ts";
+import { threadClosed } from "../../adapters/github/thread.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { notAllowedAnything, retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
@@ -66,6 +67,9 @@ export function screenEvent(
   if (mismatch === "forged" || earlier > limit.commands) return "silent";
   if (earlier + event.lines.length > limit.commands) return tooMany();
   if (access === "denied") return notAllowedAnything();
+  // A label is for the head of a pull request, and a comment on a merged one is for the default branch.
+  const takesIt = pull.open || (pull.defaultSince !== undefined && event.commentId !== undefined);
+  if (!takesIt) return threadClosed(pull.number);
   if (mismatch !== undefined) return mismatch;
 
   const ageMs = now - Date.parse(event.requestedAt);

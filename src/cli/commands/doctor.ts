@@ -1,3 +1,4 @@
+import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
@@ -11,7 +12,6 @@ import { examineRepository, examineSettings } from "../doctor/examine-repository
 import { examineTalos } from "../doctor/examine-talos.ts";
 import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../doctor/finding.ts";
 import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
-import { readWorkflows } from "../doctor/read-workflow.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";

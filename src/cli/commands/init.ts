@@ -62,7 +62,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   for (const warning of warnings) output.say(formatNote(warning, output.color.stderr));
   for (const question of questions) output.say(`todo: ${logText(question)}`);
 
-  output.say(describeStart(start));
+  if (!start.hasConfigs) output.say(describeStart(start));
 
   if (!complete) output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
   else
@@ -75,18 +75,13 @@ function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: bo
   return `${lead}. To let Renovate update it, see docs/guides/renovate.md.\n${logText(text)}`;
 }
 
-/** Says what works now, and shows the other way to describe the clusters. */
-function describeStart({ hasConfigs, alternative }: Start): string {
-  const files = alternative?.newFiles.map(({ path, text }) => `\n# ${path}\n${text}`).join("") ?? "";
-  const settings = logText((alternative?.text.replace(/^(#.*\n|\n)+/, "") ?? "") + files);
-  if (hasConfigs) {
-    return `\nTo start with upgrades only, which need no secret store, use these settings instead:\n${settings}`;
-  }
-
+/** Says what works with versions only, and how to add the configs. */
+function describeStart({ alternative }: Start): string {
   const works = "With versions only, you can use diff, status, upgrade, upgrade-k8s, sync, reboot and etcd snapshot.";
   const next =
     "apply and new nodes need the configs. For talosctl gen config, use the setting config.generate: see docs/guides/versions.md#add-configs.";
-  const draft = `\nThis draft has your configs, but they can't be built yet. Complete it, and check it with validate:\n${logText(alternative?.text ?? "")}`;
+  const draft =
+    "\ninit found configs, but can't build them yet. For a draft of their settings, run: talos-chatops init --config draft.yaml --dry-run --json | jq -r .alternative.text";
   return `\n${works}\n${next}${alternative ? draft : ""}`;
 }
 

@@ -1,9 +1,9 @@
 import type { BranchRules } from "../../adapters/github/branch-rules.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { botsThatSync } from "./check-settings.ts";
 import { ownersOf, parseOwnerRules, readCodeOwners } from "./code-owners.ts";
 import { type Finding, findingsOf } from "./finding.ts";
 
@@ -14,18 +14,20 @@ interface Subject extends Settings {
   readonly files: RepositoryFiles;
 }
 
-/** Warns of a bot whose merges would sync a cluster, but wait for a review. Its updates then never start by themselves. */
+/** https://docs.renovatebot.com/configuration-options/ */
+const renovateConfig = /^(\.github\/)?(renovate\.json5?|\.renovaterc(\.json5?)?)$/;
+
+/** Warns if Renovate's merges would sync a cluster, but wait for a review. Its updates then never start by themselves. */
 export async function checkBotMerges(rules: Rules, subject: Subject, options: Abortable): Promise<readonly Finding[]> {
   // A ruleset names an App only by its ID, so any App on the bypass list may be the bot.
   if (rules.kind === "reviewed" && rules.exempt?.some((actor) => /^(App|Integration) /.test(actor))) return [];
 
   const findings: Finding[] = [];
-  for (const cluster of subject.clusters) {
-    const bots = botsThatSync(cluster);
-    const isUnattended = bots.length > 0 && cluster.onMerge === "sync" && cluster.approvals.change === "none";
-    if (!isUnattended || !(await needsReview(cluster, rules, subject, options))) continue;
+  for (const cluster of subject.clusters.filter(isBranchApproval)) {
+    if (!(await needsReview(cluster, rules, subject, options))) continue;
+    if (!(await usesRenovate(subject.files, options))) continue;
 
-    const message = `${bots.join(", ")} may sync the cluster ${cluster.name}, but can't merge: the branch ${subject.defaultBranch} requires a review of the cluster's files`;
+    const message = `Renovate can't merge updates for the cluster ${cluster.name}: the branch ${subject.defaultBranch} requires a review of the cluster's files`;
     const hint =
       "Run talos-chatops setup, which removes its own rule if you work alone. Change any other rule in Settings, Rules or Branches.";
     findings.push(findingsOf("credentials").warning("bot_cannot_merge", message, hint));
@@ -42,4 +44,9 @@ async function needsReview(cluster: Cluster, rules: Rules, { files, path: settin
   const isWatched = (file: string) => watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
   const clusterFiles = (await files.list("", options)).filter(isWatched);
   return clusterFiles.some((file) => ownersOf(file, owners).flat().length > 0);
+}
+
+async function usesRenovate(files: RepositoryFiles, options: Abortable): Promise<boolean> {
+  const paths = await files.list("", options);
+  return paths.some((path) => renovateConfig.test(path));
 }

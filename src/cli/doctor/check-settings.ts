@@ -1,5 +1,7 @@
-import { type PermissionRule, ruleMatches } from "../../chatops/permission.ts";
+import { decidePermission } from "../../chatops/decide-permission.ts";
+import { type PermissionRule, type Person, ruleMatches } from "../../chatops/permission.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { type Findings, findingsOf } from "./finding.ts";
 
@@ -11,7 +13,10 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
   const facts = [plural(clusters.length, "cluster"), plural(nodes.length, "node"), bot ? `App ${bot.appId}` : "no bot"];
   yield ok("settings_valid", `${path} is valid: ${facts.join(", ")}`);
 
-  for (const cluster of clusters) yield* checkApprovals(cluster, bot !== undefined);
+  for (const cluster of clusters) {
+    yield* checkApprovals(cluster, bot !== undefined);
+    yield* checkSyncRules(cluster);
+  }
 
   for (const [environment, group] of Map.groupBy(clusters, (cluster) => cluster.environment)) {
     if (environment === undefined || group.length === 1) continue;
@@ -28,14 +33,6 @@ export function reviewedEnvironment({ approvals, environment }: Cluster): string
 /** Finds the permission rule that decides who may sync all nodes. */
 export function ruleForSync({ permissions }: Cluster): PermissionRule | undefined {
   return permissions.find((rule) => ruleMatches(rule, { name: "sync", risk: "change" }, "controlplane"));
-}
-
-/** Tells whether the login is that of a GitHub App. */
-export const isBot = (login: string): boolean => login.endsWith("[bot]");
-
-/** Lists the Apps, such as Renovate, that may sync the cluster. */
-export function botsThatSync(cluster: Cluster): readonly string[] {
-  return ruleForSync(cluster)?.users?.filter(isBot) ?? [];
 }
 
 /** Tells whether the cluster's snapshots outlive the job that takes them. */
@@ -74,6 +71,19 @@ function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: bool
     const fix = "Set `approvals.change` to `environment` or `comment`.";
     yield warning("approval_none", `Changes to the cluster ${name} need no approval`, fix);
   }
+}
+
+/** Warns of permission rules that seem to keep a writer from syncing, although the writer's push starts a sync. */
+function* checkSyncRules(cluster: Cluster): Findings {
+  if (!isBranchApproval(cluster)) return;
+
+  const unlistedWriter: Person = { id: 0, login: "", role: "write", teams: [] };
+  const decision = decidePermission({ name: "sync" }, unlistedWriter, cluster.permissions, ["controlplane", "worker"]);
+  if (decision.kind === "allowed") return;
+
+  const message = `\`permissions\` limit who may run sync on the cluster ${cluster.name}, but don't apply to pushes and merges. Anyone who can write to the default branch controls the nodes, bots included`;
+  const fix = "Add a reviewer, or set `onMerge: ask`. If you trust every writer, let them all run sync.";
+  yield warning("permissions_bypassed", message, fix);
 }
 
 /** A user or team from the permission rules. */

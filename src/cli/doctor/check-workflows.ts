@@ -1,9 +1,10 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
-import { type BotSettings, type Cluster, syncFrequency } from "../../desired/cluster/cluster.ts";
+import { isOurs, isSelfHosted, type Workflow } from "../../adapters/github/read-workflow.ts";
+import type { BotSettings, Cluster } from "../../desired/cluster/cluster.ts";
+import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
-import { isOurs, isSelfHosted, type Workflow } from "./read-workflow.ts";
 
 const { ok, unknown, warning, error } = findingsOf("workflow");
 
@@ -147,15 +148,14 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
   }
 }
 
-/** Warns if maintenance windows, `after` or checks were added after `setup` wrote the daily schedule. */
+/** Warns if maintenance windows, `after` or checks have changed since `setup` wrote the schedule. */
 export function* checkSchedules(workflows: readonly Workflow[], clusters: readonly Cluster[]): Findings {
   const schedules = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap((workflow) => workflow.schedules);
-  const isHourly = schedules.some((cron) => cron.split(" ")[1] === "*");
-  if (isHourly || syncFrequency(clusters) === "daily") return;
+  if (fitsSettings(schedules, clusters)) return;
 
   yield warning(
-    "schedule_rare",
-    "No workflow runs every hour, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
+    "schedule_outdated",
+    "The schedule doesn't fit the settings, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
     runSetup,
   );
 }

@@ -5,6 +5,7 @@ import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/c
 import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
+import { isOurs, secretsEnvironment, type Workflow } from "../../adapters/github/read-workflow.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { Abortable } from "../../health/probes.ts";
@@ -20,7 +21,6 @@ import {
   readReviews,
 } from "./examine-owners.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
-import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
 
 interface Subject extends Settings {
   readonly workflows: readonly Workflow[];

@@ -10,6 +10,7 @@ import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/com
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
+import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
@@ -34,7 +35,6 @@ import {
 } from "./check-workflows.ts";
 import { examineCredentials } from "./examine-credentials.ts";
 import { type Finding, findingsOf, tryCheck } from "./finding.ts";
-import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "./read-workflow.ts";
 
 interface Options {
   readonly signal: AbortSignal;

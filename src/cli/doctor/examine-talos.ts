@@ -2,7 +2,8 @@
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
-import type { TalosAccess } from "../../health/observation.ts";
+import { gateEndpoints } from "../../health/gates/gate-access.ts";
+import type { ObservedNode, TalosAccess } from "../../health/observation.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { isDueForRenewal, renewCommand } from "../../shared/renewal.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -32,7 +33,8 @@ export async function examineTalos(call: CommandCall, cluster: Cluster, reposito
 async function examineNodes(call: CommandCall, cluster: Cluster, repository: Repository, talos: TalosConnection) {
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
-  return checkReachability(cluster, await probeNodes(talos, nodes, call));
+  const answers = await probeNodes(talos, nodes, call);
+  return [...checkReachability(cluster, answers), ...checkEndpoints(talos.nodes.access, answers)];
 }
 
 /** Contacts all nodes at once, and returns a result for each in the same order. A timeout is a result too. */
@@ -46,7 +48,8 @@ export async function probeNodes(talos: TalosConnection, nodes: readonly Node[],
 async function probe(talos: TalosConnection, node: Node, signal: AbortSignal): Promise<ProbeResult> {
   try {
     const reading = await talos.nodes.observe(node, { signal });
-    return { node: node.name, problem: reading.kind === "problem" ? reading.problem.kind : undefined };
+    const problem = reading.kind === "problem" ? reading.problem.kind : undefined;
+    return { node: node.name, problem, observed: { node, reading } };
   } catch (error) {
     if (!signal.aborted) throw error;
     return { node: node.name, problem: "timeout" };
@@ -91,6 +94,13 @@ export interface ProbeResult {
   readonly node: string;
   /** Undefined if the node answered. */
   readonly problem: string | undefined;
+  readonly observed?: ObservedNode;
+}
+
+/** Warns if the talosconfig reaches the nodes through their virtual IP. */
+export function checkEndpoints(access: TalosAccess, answers: readonly ProbeResult[]): readonly Finding[] {
+  const nodes = answers.flatMap(({ observed }) => observed ?? []);
+  return gateEndpoints(access, nodes).map(({ code, message, hint }) => warning(code, message, hint));
 }
 
 /** Reports unreachable nodes: as an error if none answered, otherwise as a warning. */

@@ -2,7 +2,9 @@
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
 import { withoutComments } from "../../desired/recipes/read-recipes.ts";
+import type { Texts } from "../../desired/recipes/trace.ts";
 import type { Note } from "../../shared/errors.ts";
+import { isRenovateConfig, noteRetiredInstaller } from "./note-retired-installer.ts";
 
 /** Matches an object of an API group in YAML, including its flow style and JSON. */
 const objectOf = (group: string) =>
@@ -24,13 +26,17 @@ const omniNote = {
   hint: "Commands that change a node are refused while Omni manages it. Offline diffs work.",
 } as const;
 
-/** Warns of each other controller that upgrades nodes, if it has an object or a recipe in the repository. */
+/** Warns of the other tools that take part in upgrades: controllers, and a Renovate that finds no new Talos. */
 export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Note[]> {
-  const paths = (await files.list("", { signal })).filter(isCandidate);
-  const texts = [...(await readTexts({ files, signal }, paths))];
+  const mayNameTool = (path: string) => isCandidate(path) || isRenovateConfig(path) || path.endsWith(".tfvars");
+  const texts = await readTexts({ files, signal }, (await files.list("", { signal })).filter(mayNameTool));
+  return [...noteControllers(texts), ...noteRetiredInstaller(texts)];
+}
 
+/** A controller counts if it has an object or a recipe in the repository. */
+function noteControllers(texts: Texts): readonly Note[] {
   return upgraders.flatMap(([name, pattern]): readonly Note[] => {
-    const [file] = texts.find(([, text]) => pattern.test(withoutComments(text))) ?? [];
+    const [file] = [...texts].find(([, text]) => pattern.test(withoutComments(text))) ?? [];
     if (file === undefined) return [];
 
     if (name === "Omni") return [{ ...omniNote, location: { file } }];

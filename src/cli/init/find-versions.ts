@@ -1,39 +1,80 @@
-/** Finds the file and key that most likely hold the version which the nodes should run. */
+/** Finds the versions in a repository, and the keys among them that the nodes could follow. */
 
+import { posix } from "node:path";
 import type { VersionSource } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { isForOthers } from "../../desired/config/talos-files.ts";
+import { findBuilders } from "../../desired/layouts/programs/find-programs.ts";
 import { findTupprFiles } from "../../desired/layouts/programs/tuppr.ts";
+import { readTexts } from "../../desired/layouts/read-texts.ts";
 import { listValues } from "../../desired/layouts/versions/list-values.ts";
 import { keyOf, type NamedValue } from "../../desired/layouts/versions/named-value.ts";
 import { asRelease } from "../../desired/layouts/versions/read-versions.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
 import { findNewVersions, maySetVersion } from "../../diff/files/find-version-changes.ts";
 import { ignoreUserError, type Product } from "../../shared/errors.ts";
+import { isWrittenByInit } from "./versions-file.ts";
 
 export interface VersionMention {
   readonly product: Product;
   /** `v1.13.9` */
   readonly version: string;
   readonly file: string;
-  /** Undefined if the settings can't name it, such as the tag of an image, or the version in tuppr's object. */
+  /** Undefined if `init` must not name it, such as the tag of an image, or the version in tuppr's object. */
   readonly source?: VersionSource;
+  /** Whose file it is. A `tool` is talhelper or topf, whose keys are known to be for the nodes. */
+  readonly owner: "init" | "tool" | "other";
 }
 
-/** Lists the versions in a repository, the most likely one first. */
+/**
+ * Lists the versions in a repository.
+ *
+ * A Talos version that Terraform, Ansible or a similar program reads gets no source. For example, `talos_version`
+ * can also choose the disk image of the VMs, so that a new value makes Terraform replace them.
+ */
 export function findVersions(texts: Texts): readonly VersionMention[] {
   const ofTuppr = findTupprFiles(texts);
+  const builders = findBuilders(texts);
+  const mayCreateMachines = (file: string, text: string) =>
+    provisioningFile.test(file) || playbook.test(text) || builders.some(({ isInput }) => isInput(file));
+
   const mentions = [...texts].flatMap(([file, text]) => {
     if (!maySetVersion(file) || isForOthers(file)) return [];
 
     // A file of variables need not say that it is about Talos.
     const found = findNewVersions(file, "", file.endsWith(".tfvars") ? `${text}\n# talos` : text);
     const values = found.length === 0 || ofTuppr.includes(file) ? [] : readValues(file, text);
+    const owner = ownerOf(file, text);
     return found.map(({ product, to, location }): VersionMention => {
       const version = `v${to}`;
-      return { product, version, file, source: findSource(file, values, { version, line: location.line }) };
+      const isUnsafe = product === "Talos" && owner !== "init" && mayCreateMachines(file, text);
+      const source = isUnsafe ? undefined : findSource(file, values, { version, line: location.line });
+      return { product, version, file, source, owner };
     });
   });
-  return mentions.toSorted((a, b) => rankOf(a.file) - rankOf(b.file));
+  return mentions.filter((mention) => !mentions.some((other) => overrides(other, mention)));
+}
+
+/** Lists the files that have a version of Talos or Kubernetes. */
+export async function listVersionFiles(files: RepositoryFiles, { signal }: { readonly signal: AbortSignal }) {
+  const texts = await readTexts({ files, signal }, (await files.list("", { signal })).filter(maySetVersion));
+  return [...new Set(findVersions(texts).map(({ file }) => file))];
+}
+
+function ownerOf(file: string, text: string): VersionMention["owner"] {
+  if (isWrittenByInit(text)) return "init";
+  return /(^|\/)(talenv|talconfig|topf)\./.test(file) ? "tool" : "other";
+}
+
+/** These count even if their program builds no configs, as for a PXE server. */
+const provisioningFile =
+  /\.(tf|tofu|hcl|tfvars)(\.json)?$|(^|\/)(terraform|ansible|playbooks?|roles|(group|host)_vars|inventor(y|ies)|hosts)[/.]/;
+const playbook = /^(- | {2})hosts:/m;
+
+/** A `.tfvars` file overrides the default of a variable in its folder. */
+function overrides(value: VersionMention, other: VersionMention): boolean {
+  const isAlike = value.product === other.product && posix.dirname(value.file) === posix.dirname(other.file);
+  return isAlike && value.file.includes(".tfvars") && /\.(tf|tofu)$/.test(other.file);
 }
 
 function readValues(file: string, text: string): readonly NamedValue[] {
@@ -44,26 +85,11 @@ function readValues(file: string, text: string): readonly NamedValue[] {
   }
 }
 
-/** In these blocks of Terraform, the version only says which fields a config has. It is rarely raised. */
-const configContract = /\btalos_machine_(configuration|secrets)\./;
-
 function findSource(file: string, values: readonly NamedValue[], wanted: { version: string; line?: number }) {
   const value = values.find(({ line, text }) => line === wanted.line && asRelease(text) === wanted.version);
   if (value === undefined) return undefined;
 
   const key = keyOf(value);
   const isUnique = values.filter((other) => keyOf(other) === key).length === 1;
-  const isContract = configContract.test(key) && key.endsWith("talos_version");
-  return isUnique && !isContract ? { file, key } : undefined;
+  return isUnique ? { file, key } : undefined;
 }
-
-/** A tool's own file comes first, and values come before the defaults that they override. */
-const likelyFiles = [
-  /(^|\/)(talenv|talconfig|topf)\./,
-  /\.tfvars|(^|\/)versions?\.ya?ml$/,
-  /_vars\/|\.(tf|tofu|hcl)$/,
-  /talos/i,
-  /./,
-];
-
-const rankOf = (file: string) => likelyFiles.findIndex((pattern) => pattern.test(file));

@@ -1,5 +1,4 @@
 /** Carries over what protects the nodes today: the reboot mode of the recipes, and tuppr's health checks. */
-import { isDeepStrictEqual } from "node:util";
 import { parseExpression } from "../../desired/cluster/check-expression.ts";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
@@ -11,10 +10,12 @@ import type { Texts } from "../../desired/recipes/trace.ts";
 import type { InlineValue } from "../../desired/templates/jinja/index.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import { tupprObject } from "./find-upgraders.ts";
+import { mergeChecks } from "./merge-checks.ts";
 
 /** A TalosUpgrade or KubernetesUpgrade. `spec` is undefined if the file isn't plain YAML. */
 interface Upgrade {
   readonly file: string;
+  readonly kind?: string;
   readonly spec: InlineValue;
 }
 
@@ -22,20 +23,19 @@ interface Upgrade {
 export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const upgrades = [...texts].flatMap(([file, text]) => readUpgrades(file, text));
   const powercycleFile = findPowercycle(texts, upgrades);
-  const checks = upgrades.flatMap(toChecks);
-  const checkFiles = new Set(upgrades.filter((upgrade) => toChecks(upgrade).length > 0).map(({ file }) => file));
+  const readable = upgrades.filter(({ spec }) => spec !== undefined);
+  const merged = mergeChecks(readable.map((upgrade) => ({ ...upgrade, checks: toChecks(upgrade) })));
 
   const remarks = [...proposal.remarks];
   if (powercycleFile) remarks.push(`The reboot mode comes from ${powercycleFile}.`);
-  for (const file of checkFiles) remarks.push(`Checks come from ${file}.`);
+  remarks.push(...merged.remarks);
   for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not carried over: ${loss}`));
 
-  const isFirst = (check: HealthCheck) => checks.find((other) => isDeepStrictEqual(check, other)) === check;
   return {
     ...proposal,
     remarks,
     operations: powercycleFile ? { rebootMode: "powercycle" } : undefined,
-    checks: checks.filter(isFirst),
+    checks: merged.checks,
   };
 }
 
@@ -45,7 +45,7 @@ function readUpgrades(file: string, text: string): readonly Upgrade[] {
   const objects = parsePlain(text);
   const upgrades = objects.filter((object) => /^(Talos|Kubernetes)Upgrade$/.test(object?.kind));
   if (upgrades.length === 0) return [{ file, spec: undefined }];
-  return upgrades.map(({ spec }) => ({ file, spec: spec ?? {} }));
+  return upgrades.map(({ kind, spec }) => ({ file, kind, spec: spec ?? {} }));
 }
 
 /** Returns no documents for a template or for invalid YAML. */
@@ -97,9 +97,13 @@ function isAboutBackups({ apiVersion, kind, onFailure }: HealthCheck): boolean {
   return onFailure !== "revert" && (backupGroups.test(apiVersion) || kind.includes("Backup"));
 }
 
+/** With this field, tuppr stops running a check once its hooks have run, such as one that sets Ceph's `noout`. */
+const skipField = "skipAfterPreHooks";
+
 /** Returns undefined for a check that the settings would refuse, or in which Flux substitutes a variable. */
 function parseCheck(entry: InlineValue): HealthCheck | undefined {
-  const { data: check } = checkSchema.safeParse(entry);
+  const fields = entriesAt(entry).filter(([field]) => field !== skipField);
+  const { data: check } = checkSchema.safeParse(Object.fromEntries(fields));
   if (check === undefined) return undefined;
 
   const selectsTwice = check.name !== undefined && check.labelSelector !== undefined;
@@ -125,7 +129,7 @@ function listLosses({ file, spec }: Upgrade): readonly string[] {
   if (spec === undefined) return [`${file}, which isn't a plain tuppr object. Copy its health checks to checks.`];
 
   const checks = dataListAt(spec, "healthChecks").flatMap((entry, index) =>
-    parseCheck(entry) ? [] : [`health check ${index + 1} in ${file}. Rewrite it under checks.`],
+    listCheckLosses(entry, `health check ${index + 1} in ${file}`),
   );
   const fields = entriesAt(spec)
     .flatMap(([key, value]) => {
@@ -140,4 +144,12 @@ function listLosses({ file, spec }: Upgrade): readonly string[] {
       return `${field} in ${file}. ${setting ? `Set ${setting} instead.` : "There is no such setting."}`;
     });
   return [...checks, ...fields];
+}
+
+function listCheckLosses(entry: InlineValue, name: string): readonly string[] {
+  if (parseCheck(entry) === undefined) return [`${name}. Rewrite it under checks.`];
+
+  const isSkipped = entriesAt(entry).some(([field, value]) => field === skipField && value === true);
+  if (!isSkipped) return [];
+  return [`${skipField} of ${name}. The check also runs between nodes, so let it accept what your jobs change.`];
 }

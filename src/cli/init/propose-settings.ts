@@ -18,7 +18,8 @@ import { askForAddresses } from "./ask-for-addresses.ts";
 import { findVersions, type VersionMention } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
-import { isWrittenByInit, type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
+import { type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
+import { isWrittenByInit } from "./versions-file.ts";
 
 /** One way to describe the repository's clusters. */
 export interface ProposedSettings {
@@ -29,7 +30,7 @@ export interface ProposedSettings {
 
 export interface Start extends ProposedSettings {
   readonly hasConfigs: boolean;
-  /** The other way: versions only, or a draft with configs that can't be built yet. */
+  /** Next to versions only: a draft with configs that can't be built yet. */
   readonly alternative?: ProposedSettings;
 }
 
@@ -57,8 +58,10 @@ export async function proposeSettings(
 
   const tried = await pMap(drafts, (draft) => tryDraft(draft, context));
   const hasConfigs = tried.some(({ isBuilt }) => isBuilt);
+  if (hasConfigs && withConfigs) return { ...withConfigs, hasConfigs };
+
   // One talosconfig can't tell which of several clusters it is for.
-  const live = hasConfigs || drafts.length > 1 ? undefined : await readLive();
+  const live = drafts.length > 1 ? undefined : await readLive();
 
   const withVersions = await readTexts(
     context,
@@ -85,7 +88,6 @@ export async function proposeSettings(
     newFiles: proposals.flatMap(({ newFile }) => newFile ?? []),
   };
 
-  if (hasConfigs && withConfigs) return { ...withConfigs, hasConfigs, alternative: versionsOnly };
   return { ...versionsOnly, hasConfigs, alternative: withConfigs };
 }
 

@@ -5,6 +5,7 @@ import type { Proposal } from "../../desired/layouts/proposal.ts";
 import type { Product } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { VersionMention } from "./find-versions.ts";
+import { renovateComments } from "./versions-file.ts";
 
 export interface LiveCluster {
   /** The talosconfig's context. */
@@ -25,19 +26,20 @@ export interface KnownCluster extends Pick<Proposal, "name" | "folder"> {
 
 export interface VersionsProposal {
   readonly proposal: Proposal;
-  /** The file to add, if Git lacks a version. */
+  /** The file to add, if Git has no key to follow. */
   readonly newFile?: { readonly path: string; readonly text: string };
 }
 
-/** Takes each version from the best place in Git, or else puts it into a new file. */
+/** Takes each version from its only key in Git, or else puts it into a new file. */
 export function proposeVersions(given: KnownCluster): VersionsProposal {
   const known = isOtherCluster(given) ? { ...given, live: undefined } : given;
   const { name, folder, live, newFile: path } = known;
   const [talos, kubernetes] = [chooseSource("Talos", known), chooseSource("Kubernetes", known)];
   const nodes = known.nodes.length > 0 ? known.nodes : (live?.nodes ?? []);
 
-  const remarks = [`Cluster ${name} has only versions, so each node keeps its config. See docs/guides/versions.md.`];
+  const remarks = ["A cluster with `versions` leaves each node's config as it is. See docs/guides/versions.md."];
   if (live?.nodes === nodes) remarks.push(`Its nodes are those of the context ${live.context} in your talosconfig.`);
+  remarks.push(...[talos, kubernetes].flatMap(({ remark }) => remark ?? []));
 
   const todo = [...(nodes.length === 0 ? [askForNodes] : []), ...[talos, kubernetes].flatMap(({ todo }) => todo ?? [])];
   const versions = { talos: talos.source, kubernetes: kubernetes.source };
@@ -61,46 +63,51 @@ interface Choice {
   readonly source: VersionSource;
   /** For the new file. */
   readonly lines?: string;
+  readonly remark?: string;
   readonly todo?: string;
 }
 
-/** Talos needs the kubelet's image, which is published later than the Kubernetes release. */
-const renovateComments: Readonly<Record<Product, string>> = {
-  Talos: "# renovate: datasource=github-releases depName=siderolabs/talos",
-  Kubernetes: "# renovate: datasource=docker depName=ghcr.io/siderolabs/kubelet",
-};
-
-/** Checks whether a file has nothing but what `proposeVersions` writes into a new one. */
-export function isWrittenByInit(text: string): boolean {
-  const isOurs = (line: string) =>
-    Object.values(renovateComments).includes(line) || /^(talos|kubernetes)Version: \S+$/.test(line);
-  return text.startsWith("# renovate: ") && text.trim().split("\n").every(isOurs);
-}
-
+/** A new file gets only a version that was read from a node, because one from Git may be for anything else. */
 function chooseSource(product: Product, { mentions: all, live, newFile }: KnownCluster): Choice {
   const mentions = all.filter((mention) => mention.product === product);
   const running = live?.versions[product];
-  const named = mentions.filter(({ source }) => source !== undefined);
 
-  const best = named.find(({ version }) => version === running) ?? named[0];
-  if (best?.source !== undefined) return { source: best.source, todo: doubtSource(best, named, running) };
+  const only = findOnlyKey(mentions);
+  if (only?.source !== undefined) return { source: only.source, todo: doubtSource(only, mentions, running) };
 
   const key = `${product.toLowerCase()}Version`;
-  const version = running ?? mentions[0]?.version;
+  const others = shortList([...new Set(mentions.map(({ file }) => file))], 3);
+  const remark = `The nodes follow the ${product} version in ${newFile}, not the one in ${others}.`;
   return {
     source: { file: newFile, key },
-    lines: `${renovateComments[product]}\n${key}: ${version ?? "TODO"}\n`,
-    todo: running === undefined ? `Check that ${key} in ${newFile} is the version that the nodes run.` : undefined,
+    lines: `${renovateComments[product]}\n${key}: ${running ?? "TODO"}\n`,
+    remark: mentions.length > 0 ? remark : undefined,
+    todo: running === undefined ? `Set ${key} in ${newFile} to the version that the nodes run.` : undefined,
   };
 }
 
+/** Returns nothing for two keys, even with the same value: one of them can be for a test cluster. */
+function findOnlyKey(mentions: readonly VersionMention[]): VersionMention | undefined {
+  const keys = mentions.filter(({ source }) => source !== undefined);
+  const { init, tool, other = [] } = Object.groupBy(keys, ({ owner }) => owner);
+  const candidates = init ?? tool ?? other;
+  return candidates.length === 1 ? candidates[0] : undefined;
+}
+
 /** Asks about a version that the nodes don't run, or that has rivals. Many were only used to create the machines. */
-function doubtSource(best: VersionMention, named: readonly VersionMention[], running: string | undefined) {
-  if (best.version === running) return undefined;
+function doubtSource(chosen: VersionMention, mentions: readonly VersionMention[], running: string | undefined) {
+  if (chosen.version === running) return undefined;
 
-  const check = `Check that ${best.file} has the ${best.product} version that the nodes should run.`;
-  if (running !== undefined) return `${check} It has ${best.version}, but they run ${running}.`;
+  const check = `Check that ${chosen.file} has the ${chosen.product} version that the nodes should run.`;
+  if (running !== undefined) return `${check} It has ${chosen.version}, but they run ${running}.`;
 
-  const rivals = named.filter(({ version }) => version !== best.version).map(({ file }) => file);
-  return rivals.length === 0 ? undefined : `${check} Another version is in ${shortList([...new Set(rivals)], 3)}.`;
+  const rivals = mentions.filter(({ version }) => version !== chosen.version);
+  return chosen.owner !== "other" || rivals.length === 0 ? undefined : `${check} Git also has ${listMentions(rivals)}.`;
+}
+
+function listMentions(mentions: readonly VersionMention[]): string {
+  return shortList(
+    mentions.map(({ version, file }) => `${version} in ${file}`),
+    3,
+  );
 }

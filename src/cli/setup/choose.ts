@@ -1,7 +1,8 @@
 /** The questions of `setup`. Each answer comes from its flag, else from a question, else from what the repository already has. */
+
+import { defaultRunner } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { defaultRunner } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { ask, canAsk } from "../terminal/confirm.ts";
 import type { SetupState } from "./setup-state.ts";
@@ -87,6 +88,7 @@ export function chooseOnMerge(call: CommandCall, branch: string, preset: Cluster
     question: `Should the nodes follow the branch ${branch}?`,
     menu: [
       ["yes", "What reaches the branch changes the nodes, and reboots them if it has to."],
+      ["", "Without a reviewer, anyone who can write to the branch controls the nodes, bots included."],
       ["ask", "A merge posts a plan, and waits for approval."],
       ["no", "Only a command such as /talos sync changes the nodes."],
     ],

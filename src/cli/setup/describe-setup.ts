@@ -1,9 +1,9 @@
 /** What the repository will be like after `setup`, and who can then change the cluster. */
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
-import { botsThatSync } from "../doctor/check-settings.ts";
 import { mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
@@ -49,13 +49,12 @@ function describeCluster(cluster: Cluster, { defaultBranch }: SetupState, access
 }
 
 function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
-  const { approvals, environment = "", onMerge } = cluster;
+  const { approvals, environment = "" } = cluster;
   if (approvals.change === "comment") return "A second person approves by comment";
   if (approvals.change === "environment") return `Reviewers: ${reviews.get(environment)?.reviewers.join(", ")}`;
 
-  const bots = botsThatSync(cluster).join(", ");
-  if (bots === "" || onMerge !== "sync") return "Changes need no approval";
-  return `Changes need no approval, so an update that ${bots} merges can reboot the nodes`;
+  if (!isBranchApproval(cluster)) return "Changes need no approval";
+  return "Changes need no approval, so anyone who can write to that branch controls the nodes, bots included";
 }
 
 async function listRisks({ signal }: CommandCall, state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess) {

@@ -7,12 +7,10 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { type Approvers, chooseApprovers, chooseBackups, chooseOnMerge, hasRunner, you } from "./choose.ts";
-import { editPermissions } from "./edit-permissions.ts";
 import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { readReceipt } from "./receipt.ts";
 import type { SetupState } from "./setup-state.ts";
-import type { SetupStep } from "./setup-step.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
 
 export interface EditedSettings {
@@ -22,8 +20,6 @@ export interface EditedSettings {
   /** Set if the settings name a new recipient. */
   readonly snapshotKey?: SnapshotKey;
   readonly bot?: BotPlan;
-  /** What is left to you. */
-  readonly steps: readonly SetupStep[];
 }
 
 interface Editing {
@@ -51,11 +47,10 @@ export async function editSettings(
     if (approvers.kind === "reviewers") reviewers.set(cluster.name, approvers.names);
   }
   await editOnMerge(editing);
-  const steps = await editPermissions(call, state, { clusters, document });
   const snapshotKey = await editSnapshots(editing);
   const bot = await editBot(editing);
 
-  return { text: format() === before ? text : format(), reviewers, snapshotKey, bot, steps };
+  return { text: format() === before ? text : format(), reviewers, snapshotKey, bot };
 }
 
 /** Returns who approves today, as an answer to the question. Until you have chosen, that is nobody. */

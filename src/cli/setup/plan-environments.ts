@@ -3,11 +3,11 @@ import { allowBranch, protectEnvironment } from "../../adapters/github/configure
 import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { failureStatus } from "../../adapters/github/github-error.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
+import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { reviewedEnvironment } from "../doctor/check-settings.ts";
 import type { Review } from "../doctor/examine-owners.ts";
-import { secretsEnvironment } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { you } from "./choose.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";

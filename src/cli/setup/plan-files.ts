@@ -25,7 +25,9 @@ const pullRequests = {
     title: "Set up talos-chatops",
     body: `Written by \`talos-chatops setup\`. Check that the settings list every patch that your nodes use.
 
-After you merge this, each pull request that changes a machine config gets a comment with the diff.`,
+After you merge this, each pull request that changes a machine config gets a comment with the diff.
+
+If the settings have \`onMerge: sync\` and \`approvals: { change: none }\`, anyone who can write to the default branch controls the nodes, bots included.`,
     manual: "See docs/guides/action.md.",
   },
   uninstall: {

@@ -4,7 +4,7 @@ import { listRunners, readForkApproval } from "../../adapters/github/actions-set
 import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { issueLabel } from "../../shared/issue-label.ts";
+import { issueLabel } from "../../shared/own-issue.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
 import { needsSecondPerson, type Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";

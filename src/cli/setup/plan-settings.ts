@@ -8,6 +8,7 @@ import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
+import { listVersionFiles } from "../init/find-versions.ts";
 import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -56,7 +57,14 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   // A version can share its file with encrypted values, which are never decrypted.
   const usesSops =
     clusters.some(hasConfigs) && [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
-  return { ...settings, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
+
+  // A pull request that raises a version elsewhere needs a plan too, which says that the nodes don't follow it.
+  const others = clusters.every(hasConfigs)
+    ? []
+    : await listVersionFiles(await onlyTracked(local.root, local.files), call);
+  const patterns = [...toPatterns([...used.keys()].sort())];
+  const uncovered = others.filter((path) => !patterns.some((pattern) => posix.matchesGlob(path, pattern)));
+  return { ...settings, clusters, usesSops, paths: [...patterns, ...uncovered, defaultSettingsPath] };
 }
 
 async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {

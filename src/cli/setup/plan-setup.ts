@@ -143,6 +143,6 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
   const apps = await planStart(call, state, { bot: bot?.app, label: runner.label });
 
   const key = snapshotKey?.steps ?? [];
-  const steps = [...repository.steps, ...secrets, ...key, ...apps.steps, ...edited.steps];
+  const steps = [...repository.steps, ...secrets, ...key, ...apps.steps];
   return { ...repository, runner, start: apps.start, steps };
 }

@@ -6,6 +6,7 @@ import { type BranchRules, readBranchRules } from "../../adapters/github/branch-
 import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readIdentity } from "../../adapters/github/own-comments.ts";
+import { isOurs, readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { findOpenProposal, type OpenProposal, type ProposedFiles } from "../../adapters/github/setup-pull-request.ts";
 import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
@@ -13,7 +14,6 @@ import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
-import { isOurs, readWorkflows, type Workflow } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
 

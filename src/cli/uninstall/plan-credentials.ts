@@ -8,7 +8,7 @@ import {
   listRepositorySecrets,
   readEnvironmentContents,
 } from "../../adapters/github/clean-repository.ts";
-import { secretsEnvironment, type Workflow } from "../doctor/read-workflow.ts";
+import { secretsEnvironment, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { secretCreation } from "../setup/creation.ts";
 import type { RemoteState } from "../setup/setup-state.ts";
 import { readPlace, type SecretPlace, whyUnguarded } from "../setup/why-unguarded.ts";

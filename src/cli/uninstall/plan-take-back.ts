@@ -1,9 +1,9 @@
 /** Takes back what an earlier `setup` has created, and your answers no longer need. It follows the rules of `uninstall`. */
 
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
+import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
-import { readWorkflows } from "../doctor/read-workflow.ts";
 import { secretCreation } from "../setup/creation.ts";
 import { environmentsOf } from "../setup/plan-environments.ts";
 import { type ProtectionPlan, restoreOwners } from "../setup/plan-protection.ts";

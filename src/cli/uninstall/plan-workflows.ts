@@ -1,9 +1,9 @@
 /** Stops our workflows, so that no run needs a secret or takes the lock between `uninstall` and the merge. */
 import { listDisabledWorkflows } from "../../adapters/github/actions-settings.ts";
 import { disableWorkflow, findActiveRun } from "../../adapters/github/clean-repository.ts";
+import { isOurs, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { UserError } from "../../shared/errors.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
-import { isOurs, type Workflow } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { Removal } from "./removal.ts";
 import { removeJobs } from "./remove-jobs.ts";

@@ -1,7 +1,7 @@
 /** Takes talos-chatops out of a workflow that `setup` wrote, and keeps its owner's jobs. */
 import { type Alias, type Document, isMap, type Node, parseDocument, visit } from "yaml";
+import type { Workflow } from "../../adapters/github/read-workflow.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
-import type { Workflow } from "../doctor/read-workflow.ts";
 
 export interface RemainingWorkflow {
   readonly text: string;

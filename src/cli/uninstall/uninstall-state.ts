@@ -1,12 +1,12 @@
 /** What `uninstall` reads before it plans: the workflows, the settings and the receipt. */
 import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
+import { readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
-import { readWorkflows, type Workflow } from "../doctor/read-workflow.ts";
 import { readReceipt, receiptVariable } from "../setup/receipt.ts";
 import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";

@@ -299,16 +299,6 @@ export function usesSyncWorkflow({ onMerge, windows }: Pick<Cluster, "onMerge" |
   return onMerge !== "plan" || windows.length > 0;
 }
 
-/**
- * Chooses how often the sync workflow has to run, by what a sync can wait for that starts no run.
- *
- * A run that waits for a check occupies a runner until the check's timeout, so checks get fewer runs than windows.
- */
-export function syncFrequency(clusters: readonly Cluster[]): "daily" | "hourly" | "half-hourly" {
-  if (clusters.some(({ windows, after }) => windows.length > 0 || after !== undefined)) return "half-hourly";
-  return clusters.some((cluster) => cluster.onMerge !== "plan" && hasChecks(cluster)) ? "hourly" : "daily";
-}
-
 /** Lists the Jobs that are checks. */
 export function checkJobsOf({ jobs = [] }: Pick<Cluster, "jobs">): readonly JobSetting[] {
   return jobs.filter(({ when }) => when === "check");

@@ -503,7 +503,7 @@ const cluster = z.strictObject({
   ),
   permissions: optional(
     z.array(permission),
-    "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write).",
+    "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write).",
   ),
   snapshots: optional(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
   bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),

@@ -1,4 +1,4 @@
-/** Names the undefined variables behind a problem. Unless it is strict, a template prints them as nothing. */
+/** Names the undefined variables behind a problem. Unless it is strict, a template takes them for nothing. */
 import type { FileProblem } from "../../shared/errors.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import type { Blank } from "../templates/jinja/index.ts";
@@ -19,12 +19,20 @@ export function watchBlanks(source: RenderContext) {
 
   // Files are rendered at once, so sorting keeps the order stable.
   const blanks = () =>
-    [...found].toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true })).map(([, blank]) => blank);
+    [...found]
+      .toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
+      .map(([, blank]) => blank)
+      .filter(isFirstOfItsKind);
   return {
     context: { ...source, render },
     explainError: (error: UserError) => explainError(error, blanks()),
     explainNotes: (notes: readonly Note[]) => explainNotes(notes, blanks()),
   };
+}
+
+/** A template often asks the same question in many places. */
+function isFirstOfItsKind(blank: Blank, _: number, all: readonly Blank[]): boolean {
+  return blank.use === "printed" || all.find(({ name, use }) => name === blank.name && use === blank.use) === blank;
 }
 
 function explainError(error: UserError, blanks: readonly Blank[]): UserError {
@@ -44,7 +52,9 @@ function explainError(error: UserError, blanks: readonly Blank[]): UserError {
 
 function explainNotes(notes: readonly Note[], blanks: readonly Blank[]): readonly Note[] {
   const isError = ({ severity }: Note) => severity === "error";
-  const unmentioned = blanks.filter((blank) => !notes.some((note) => isError(note) && isAt(blank, note.location)));
+  const isMentioned = (blank: Blank) =>
+    notes.some((note) => isError(note) && (blank.use !== "printed" || isAt(blank, note.location)));
+  const unmentioned = blanks.filter((blank) => blank.use !== "optional" && !isMentioned(blank));
   return [
     ...notes.map((note) => (isError(note) ? { ...note, ...explain(note, blanks) } : note)),
     ...unmentioned.map(toWarning),
@@ -54,14 +64,27 @@ function explainNotes(notes: readonly Note[], blanks: readonly Blank[]): readonl
 function explain({ message, hint, location }: FileProblem, blanks: readonly Blank[]): FileProblem {
   const names = blanks.filter((blank) => isAt(blank, location)).map(({ name }) => name);
   const [first] = names;
-  if (first === undefined) return { message, hint };
+  if (first === undefined) return explainByConditions({ message, hint }, blanks);
 
   const subject = names.length === 1 ? `${first} is` : `${names.join(" and ")} are`;
   return { message: `${message}. ${subject} undefined`, hint: hintFor(first) };
 }
 
-function toWarning({ name, location }: Blank): Note {
-  const message = `${name} is undefined, so the template prints nothing for it`;
+/** An `if` leaves out whole lines, so its error is on another line, or in another file. */
+function explainByConditions({ message, hint }: FileProblem, blanks: readonly Blank[]): FileProblem {
+  const tested = blanks.filter(({ use }) => use === "tested");
+  const suspects = tested.length > 0 ? tested : blanks.filter(({ use }) => use === "optional");
+  const [first] = suspects;
+  if (first === undefined) return { message, hint };
+
+  const names = suspects.map(({ name }) => name).join(" and ");
+  const cause = `A possible cause is the undefined ${names} (${formatLocation(first.location)}).`;
+  return { message, hint: [hint, cause, hintFor(first.name)].filter(Boolean).join(" ") };
+}
+
+function toWarning({ name, location, use }: Blank): Note {
+  const effect = use === "printed" ? "the template prints nothing for it" : "an `if` takes it for empty";
+  const message = `${name} is undefined, so ${effect}`;
   return { code: "variable_undefined", severity: "warning", message, hint: hintFor(name), location };
 }
 

@@ -3,6 +3,7 @@
 import type { Problem } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import { isBranchApproval } from "../cluster/follows-branch.ts";
 import { type SettingsDocument, settingsError } from "./settings-problem.ts";
 
 /** How long a merge counts as an approval: two weekly maintenance windows. */
@@ -61,8 +62,8 @@ function findWrongSoak(cluster: Cluster, clusters: readonly Cluster[]): Problem 
   if (cluster.after === undefined)
     return { message: "has no effect without after", hint: "Set after, or remove soak." };
 
-  const expires = cluster.onMerge === "sync" && totalSoakSeconds(cluster, clusters) >= approvalDays * 86_400;
-  if (!expires) return undefined;
+  const expires = cluster.onMerge === "sync" && !isBranchApproval(cluster);
+  if (!expires || totalSoakSeconds(cluster, clusters) < approvalDays * 86_400) return undefined;
   return {
     message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
     hint: "Shorten it. The soak times of a chain add up.",

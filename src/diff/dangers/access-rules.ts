@@ -1,12 +1,24 @@
 /** The changes that let someone else into a node or the cluster. `secret-rules.ts` has those that give away a secret. */
 import { posix } from "node:path";
+import { effectiveSettings } from "../../talos/forms/effective-config.ts";
+import { opensToAnonymous } from "../../talos/forms/kubernetes-forms.ts";
 import { type ConfigNode, nodeAt } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
-import { added, apiServerFlag, at, type ConfigRule, compareValues, type Read, readMatching } from "./config-rule.ts";
-import { type ImageRule, installerPlaces } from "./image-rules.ts";
+import {
+  added,
+  apiServerFlag,
+  at,
+  type ConfigRule,
+  compareValues,
+  kubeletFlag,
+  kubeletSetting,
+  type Read,
+  readMatching,
+} from "./config-rule.ts";
+import { type ImageRule, installerPlace } from "./image-rules.ts";
 import { type HostOf, hostOfImage, hostOfUrl, maskedText, officialHosts } from "./read-host.ts";
-import { hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
+import { textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 /** The second place is that of a schematic's file, which is compared as it is written. */
 const kernelArguments = ["machine.install.extraKernelArgs.*", "customization.extraKernelArgs.*"];
@@ -22,27 +34,19 @@ const images = [
   ...pods.flatMap((pod) => [`${pod}.spec.containers.*`, `${pod}.spec.initContainers.*`]),
 ].map((section) => `${section}.image`);
 
-const imagesInDocuments = [
-  ...["KubeletConfig", "KubeAPIServerConfig", "KubeControllerManagerConfig", "KubeSchedulerConfig"],
-  ...["KubeProxyConfig", "KubeCoreDNSConfig", "ContainerConfig"],
-].map((kind) => `${kind}:image`);
-
-const kubeletSetting = (name: string) => [`machine.kubelet.extraConfig.${name}`, `KubeletConfig:config.${name}`];
-const kubeletFlag = (name: string) => [`machine.kubelet.extraArgs.${name}`, `KubeletConfig:extraArgs.${name}`];
-
 const loginFlags = [
   ...["oidc-issuer-url", "oidc-client-id", "oidc-ca-file", "authentication-config", "token-auth-file"],
   ...["authentication-token-webhook-config-file", "client-ca-file", "requestheader-client-ca-file"],
-  ...["service-account-key-file", "anonymous-auth", "authorization-mode"],
+  ...["service-account-key-file", "authorization-mode"],
 ];
 
 export const installerHostRule: ConfigRule & ImageRule = {
   consent: "access",
   change: "An installer from another host",
   reason: "The installer replaces the operating system, and can read all of the node's secrets and data.",
-  find: newHosts(hostOfImage, at(...installerPlaces, "machine.install.extensions.*.image")),
+  find: newHosts(hostOfImage, at(installerPlace, "machine.install.extensions.*.image")),
   findInUpgrade: ({ live, image, factory }) => {
-    const known = valuesAt(live.config, ...installerPlaces).map(({ text }) => hostOfImage(text));
+    const known = valuesAt(live.config, installerPlace).map(({ text }) => hostOfImage(text));
     const host = hostOfImage(image.reference);
     return [...known, ...officialHosts, factory].includes(host) ? undefined : host;
   },
@@ -87,7 +91,7 @@ export const accessRules: readonly ConfigRule[] = [
   {
     change: "A new host for images",
     reason: "Its images run on the node, most of them with the rights of an admin.",
-    find: newHosts(hostOfImage, at(...images, ...imagesInDocuments)),
+    find: newHosts(hostOfImage, at(...images, "ContainerConfig:image")),
   },
   {
     change: "A new registry mirror",
@@ -101,11 +105,7 @@ export const accessRules: readonly ConfigRule[] = [
     find: showing(
       added(
         at("cluster.extraManifests.*", "cluster.network.cni.urls.*", "KubeExternalManifestConfig:url"),
-        at(
-          "cluster.externalCloudProvider.manifests.*",
-          ...kubeletSetting("staticPodURL"),
-          ...kubeletFlag("manifest-url"),
-        ),
+        at("cluster.externalCloudProvider.manifests.*", kubeletSetting("staticPodURL"), kubeletFlag("manifest-url")),
       ),
       (node) => hostOfUrl(maskedText(node)),
     ),
@@ -138,8 +138,10 @@ export const accessRules: readonly ConfigRule[] = [
     change: "A new way to log in to Kubernetes",
     reason: "It decides who a user is, and so who is an admin.",
     find: added(
-      ...loginFlags.map((flag) => at(...apiServerFlag(flag))),
+      ...loginFlags.map((flag) => at(apiServerFlag(flag))),
       at("KubeAuthenticationConfig:configuration.jwt.*"),
+      at("cluster.apiServer.authorizationConfig.*.webhook", "KubeAuthorizerConfig:webhook"),
+      anonymousLogins,
     ),
   },
   {
@@ -163,7 +165,7 @@ export const accessRules: readonly ConfigRule[] = [
     find: showing(
       added(
         at(...pods, "ContainerConfig:"),
-        at(...kubeletSetting("staticPodPath"), ...kubeletFlag("pod-manifest-path")),
+        at(kubeletSetting("staticPodPath"), kubeletFlag("pod-manifest-path")),
         filesMatching(/^\/etc\/kubernetes\/manifests\//),
       ),
       (node) => maskedText(nodeAt(node, "metadata.name") ?? nodeAt(node, "path")),
@@ -249,12 +251,17 @@ function uncheckedRegistries(config: MachineConfig): readonly WatchedValue[] {
   ];
 }
 
+/** The flag counts as it is written, because a single file doesn't show which form the API server has. */
+function anonymousLogins(config: MachineConfig): readonly WatchedValue[] {
+  const flags = valuesAt(config, apiServerFlag("anonymous-auth")).filter(({ text }) => text !== "false");
+  const documents = valuesAt(config, "KubeAuthenticationConfig:").filter(({ node }) => opensToAnonymous(node));
+  return [...flags, ...documents].map((value) => ({ ...value, text: "allowed" }));
+}
+
 function talosApiAccess(list: string): Read {
   const section = "machine.features.kubernetesTalosAPIAccess";
-  return (config) => [
-    ...(hasValue(config, "true", `${section}.enabled`) ? valuesAt(config, `${section}.${list}.*`) : []),
-    ...valuesAt(config, `KubeTalosAPIAccessConfig:${list}.*`),
-  ];
+  return (config) =>
+    effectiveSettings(config, "KubeTalosAPIAccessConfig") ? valuesAt(config, `${section}.${list}.*`) : [];
 }
 
 /** Up to Talos 1.11, a whole config without the field has no RBAC either. */
@@ -263,7 +270,7 @@ function rbacTurnedOff(config: MachineConfig): readonly WatchedValue[] {
   const values = valuesAt(config, place);
   if (values.length > 0) return values.filter(({ text }) => text === "false");
 
-  const isOld = valuesAt(config, ...installerPlaces).some(({ node }) =>
+  const isOld = valuesAt(config, installerPlace).some(({ node }) =>
     /:v(0\.\d+|1\.(\d|10|11))\./.test(maskedText(node)),
   );
   return isOld && valuesAt(config, "machine.token").length > 0 ? [{ text: "false", place }] : [];

@@ -1,3 +1,5 @@
+import { keepsEtcdAddresses } from "../../talos/changes/transitions.ts";
+import { effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
 import { scalarsOf } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -11,13 +13,15 @@ import {
   type ConfigRule,
   changed,
   controllerFlag,
+  kubeletFlag,
+  kubeletSetting,
   lost,
   readMatching,
   withDefault,
 } from "./config-rule.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
-const endpoint = ["cluster.controlPlane.endpoint", "KubeClusterConfig:endpoint"];
+const endpoint = "cluster.controlPlane.endpoint";
 /** Where a config can name a virtual IP. */
 export const virtualIpPlaces = [
   "machine.network.interfaces.*.vip.ip",
@@ -25,14 +29,17 @@ export const virtualIpPlaces = [
   "Layer2VIPConfig:name",
   "HCloudVIPConfig:name",
 ];
-const etcdFlags = ["force-new-cluster", "name", "initial-advertise-peer-urls", "wal-dir", "unsafe-no-fsync"];
+const etcdFlags = ["force-new-cluster", "name", "initial-advertise-peer-urls", "wal-dir", "unsafe-no-fsync"].map(
+  (flag) => at(`cluster.etcd.extraArgs.${flag}`),
+);
+const etcdSubnets = [at("cluster.etcd.subnet", "cluster.etcd.advertisedSubnets.*"), at("cluster.etcd.listenSubnets.*")];
 
 export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "identity",
     change: "The cluster's name changes",
     reason: "This config may belong to another cluster.",
-    find: lost(at("cluster.clusterName", "KubeClusterConfig:clusterName")),
+    find: lost(at("cluster.clusterName")),
   },
   {
     consent: "identity",
@@ -40,21 +47,21 @@ export const clusterRules: readonly ConfigRule[] = [
     strandsWorkers: true,
     reason:
       "Nodes and kubeconfigs connect to this endpoint. By default, the tokens of running pods are valid only for the old endpoint.",
-    find: lost(at(...endpoint)),
+    find: lost(at(endpoint)),
   },
   {
     consent: "identity",
     change: "The issuer of service account tokens changes",
     reason: "The API server rejects the tokens of running pods, unless it still accepts the old issuer.",
     isControlPlaneOnly: true,
-    find: changed(otherIssuers),
+    find: lost(issuers, (config) => issuers(config).slice(0, 1)),
   },
   {
     consent: "identity",
     change: "The API server drops the default audience of service account tokens",
     reason: "It rejects the tokens of running pods. They use another API server until the last node has changed.",
     isControlPlaneOnly: true,
-    find: lost(defaultAudience),
+    find: findLostAudiences,
   },
   {
     consent: "identity",
@@ -74,9 +81,10 @@ export const clusterRules: readonly ConfigRule[] = [
     change: "The kubelet registers under another name, or not at all",
     reason: "Pods and local volumes stay bound to the old Node.",
     find: changed(
-      withDefault("false", "machine.kubelet.registerWithFQDN", "KubeNodeConfig:registerWithFQDN"),
-      withDefault("false", "machine.kubelet.skipNodeRegistration", "KubeNodeConfig:skipNodeRegistration"),
-      at("machine.kubelet.extraArgs.hostname-override", "KubeletConfig:extraArgs.hostname-override"),
+      withDefault("false", "machine.kubelet.registerWithFQDN"),
+      withDefault("false", "machine.kubelet.skipNodeRegistration"),
+      withDefault("true", kubeletFlag("register-node"), kubeletSetting("registerNode")),
+      at(kubeletFlag("hostname-override")),
     ),
   },
   {
@@ -90,32 +98,29 @@ export const clusterRules: readonly ConfigRule[] = [
     change: "The pod or service subnets change",
     reason: "Existing Nodes, pods and Services keep their addresses, and can become unreachable.",
     find: changed(
-      withDefault(
-        "10.244.0.0/16",
-        "cluster.network.podSubnets",
-        "KubeNetworkConfig:podSubnets",
-        ...controllerFlag("cluster-cidr"),
-      ),
-      withDefault(
-        "10.96.0.0/12",
-        "cluster.network.serviceSubnets",
-        "KubeNetworkConfig:serviceSubnets",
-        ...apiServerFlag("service-cluster-ip-range"),
-      ),
+      withDefault("10.244.0.0/16", "cluster.network.podSubnets", controllerFlag("cluster-cidr")),
+      withDefault("10.96.0.0/12", "cluster.network.serviceSubnets", apiServerFlag("service-cluster-ip-range")),
       withDefault(
         "24",
-        ...controllerFlag("node-cidr-mask-size"),
-        ...controllerFlag("node-cidr-mask-size-ipv4"),
+        controllerFlag("node-cidr-mask-size"),
+        controllerFlag("node-cidr-mask-size-ipv4"),
         "KubeNetworkConfig:nodeCIDRMaskSizeIPv4",
       ),
-      withDefault("64", ...controllerFlag("node-cidr-mask-size-ipv6"), "KubeNetworkConfig:nodeCIDRMaskSizeIPv6"),
+      withDefault("64", controllerFlag("node-cidr-mask-size-ipv6"), "KubeNetworkConfig:nodeCIDRMaskSizeIPv6"),
     ),
   },
   {
     consent: "network",
     change: "The cluster's DNS domain changes",
     reason: "Running pods, certificates and the DNS server still use the old domain.",
-    find: changed(withDefault("cluster.local", "cluster.network.dnsDomain", "KubeNetworkConfig:dnsDomain")),
+    find: changed(
+      withDefault(
+        "cluster.local",
+        "cluster.network.dnsDomain",
+        kubeletFlag("cluster-domain"),
+        kubeletSetting("clusterDomain"),
+      ),
+    ),
   },
   {
     consent: "network",
@@ -143,14 +148,7 @@ export const clusterRules: readonly ConfigRule[] = [
     strandsWorkers: true,
     reason: "Clients of the old port fail only after the last node has changed.",
     isControlPlaneOnly: true,
-    find: changed(
-      withDefault(
-        "6443",
-        "cluster.controlPlane.localAPIServerPort",
-        "KubeAPIServerConfig:apiPort",
-        ...apiServerFlag("secure-port"),
-      ),
-    ),
+    find: changed(withDefault("6443", "cluster.controlPlane.localAPIServerPort", apiServerFlag("secure-port"))),
   },
   {
     consent: "control-plane",
@@ -182,8 +180,8 @@ export const clusterRules: readonly ConfigRule[] = [
     reason: "It can start with an empty cluster. Kubelets then stop their pods.",
     isControlPlaneOnly: true,
     find: changed(
-      withDefault("/registry", ...apiServerFlag("etcd-prefix")),
-      at(...apiServerFlag("etcd-servers"), ...apiServerFlag("etcd-servers-overrides")),
+      withDefault("/registry", apiServerFlag("etcd-prefix")),
+      at(apiServerFlag("etcd-servers"), apiServerFlag("etcd-servers-overrides")),
     ),
   },
   {
@@ -191,11 +189,7 @@ export const clusterRules: readonly ConfigRule[] = [
     change: "The addresses, membership or storage of etcd change",
     reason: "The member can lose its peers or its data when it restarts.",
     isControlPlaneOnly: true,
-    find: changed(
-      at("cluster.etcd.subnet", "cluster.etcd.advertisedSubnets.*"),
-      at("cluster.etcd.listenSubnets.*"),
-      ...etcdFlags.map((flag) => at(`cluster.etcd.extraArgs.${flag}`)),
-    ),
+    find: (pair) => changed(...(keepsEtcdAddresses(pair) ? [] : etcdSubnets), ...etcdFlags)(pair),
   },
   {
     consent: "downgrade",
@@ -206,24 +200,41 @@ export const clusterRules: readonly ConfigRule[] = [
   },
 ];
 
-/** Reads the issuers other than the endpoint. The endpoint is the default issuer, and has its own rule. */
-function otherIssuers(config: MachineConfig): readonly WatchedValue[] {
-  const issuers = valuesAt(
-    config,
-    "KubeServiceAccountConfig:issuer.issuerURL",
-    ...apiServerFlag("service-account-issuer"),
-  );
-  const endpoints = valuesAt(config, ...endpoint);
-  return issuers.filter((issuer) => !endpoints.some((other) => isKnownEqual(issuer, other)));
+const issuerPlace = "KubeServiceAccountConfig:issuer.issuerURL";
+
+/** Reads the issuers whose tokens the API server accepts. The first one signs new tokens. */
+function issuers(config: MachineConfig): readonly WatchedValue[] {
+  const inFields = valuesAt(config, issuerPlace, "KubeServiceAccountConfig:accepted.issuers.*");
+  return firstOrEndpoint(config, listItems(config, apiServerFlag("service-account-issuer")), inFields);
 }
 
-/** Returns a value if the API server accepts tokens for its endpoint, which is the default audience. */
-function defaultAudience(config: MachineConfig): readonly WatchedValue[] {
-  const listed = listItems(config, apiServerFlag("api-audiences"));
-  const endpoints = valuesAt(config, ...endpoint);
-  const acceptsDefault =
-    listed.length === 0 || listed.some((one) => endpoints.some((other) => isKnownEqual(one, other)));
-  return acceptsDefault ? [{ text: "default", place: "the default audience" }] : [];
+/** The default is the document's issuer, but not the flag's. Source: `APIAudiences` in Talos' `service_account.go`. */
+function audiences(config: MachineConfig): readonly WatchedValue[] {
+  const inField = valuesAt(config, "KubeServiceAccountConfig:accepted.audiences.*");
+  return firstOrEndpoint(
+    config,
+    listItems(config, apiServerFlag("api-audiences")),
+    inField,
+    valuesAt(config, issuerPlace),
+  );
+}
+
+/** A pod's token has the audiences from the time when it was issued. Older ones may have only the endpoint. */
+function findLostAudiences(pair: ConfigPair): readonly WatchedValue[] {
+  const gone = lost(audiences)(pair);
+  return gone.length === audiences(pair.live).length ? gone : gone.filter(({ text }) => text === theEndpoint);
+}
+
+/** The endpoint has its own rule. So it is read as these words, which stay when its URL changes. */
+const theEndpoint = "the endpoint";
+
+/** Returns the first of these lists that has values, or else Talos' default. */
+function firstOrEndpoint(config: MachineConfig, ...lists: readonly (readonly FoundValue[])[]): readonly WatchedValue[] {
+  const isEndpoint = (value: FoundValue) => valuesAt(config, endpoint).some((url) => isKnownEqual(value, url));
+  const values = lists.find(({ length }) => length > 0);
+  if (values === undefined) return [{ text: theEndpoint, place: "Talos' default, the endpoint" }];
+
+  return values.map((value) => (isEndpoint(value) ? { ...value, text: theEndpoint } : value));
 }
 
 /** Compares two values of one config. If a pull request wrote either, it may be a guess, so no secret is read. */
@@ -234,7 +245,8 @@ function isKnownEqual(a: FoundValue, b: FoundValue): boolean {
   return !mayTestGuess && a.text === b.text;
 }
 
-function role(config: MachineConfig): readonly WatchedValue[] {
+/** Reads the node's role, in one spelling. */
+export function role(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, "machine.type").map((type) => {
     return { ...type, text: ["controlplane", "init"].includes(type.text) ? "controlplane" : "worker" };
   });
@@ -242,10 +254,10 @@ function role(config: MachineConfig): readonly WatchedValue[] {
 
 /** Finds a change of the hostname. Writing down the name that a node got from DHCP changes nothing. */
 function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedValue[] {
-  const read = at("HostnameConfig:hostname", "machine.network.hostname");
+  const read = at("machine.network.hostname");
   const [before] = read(live);
   const [after] = read(desired);
-  const usesDomain = hasValue(live, "true", "machine.kubelet.registerWithFQDN", "KubeNodeConfig:registerWithFQDN");
+  const usesDomain = hasValue(live, "true", "machine.kubelet.registerWithFQDN");
   const nodeName = (text: string) => (usesDomain ? text : text.replace(/\..*/, "")).toLowerCase();
 
   if (after !== undefined) return nodeName(after.text) === nodeName(before?.text ?? hostname) ? [] : [after];
@@ -279,7 +291,7 @@ function builtInAuthorizers(config: MachineConfig): readonly WatchedValue[] {
 
 /** Returns a value if the scheduler takes the pods that name no scheduler. A profile without a name does. */
 function defaultProfile(config: MachineConfig): readonly WatchedValue[] {
-  const profiles = valuesAt(config, "cluster.scheduler.config.profiles.*", "KubeSchedulerConfig:config.profiles.*");
+  const profiles = valuesAt(config, "cluster.scheduler.config.profiles.*");
   const text = "default-scheduler";
   const hasDefault =
     profiles.length === 0 || profiles.some((one) => (textBelow(one, "schedulerName") ?? text) === text);
@@ -295,14 +307,15 @@ function disabledControllers(config: MachineConfig): readonly WatchedValue[] {
 }
 
 /** Reads the items of a flag, which has them in a list or with commas. */
-function listItems(config: MachineConfig, places: readonly string[]): readonly FoundValue[] {
-  const values = valuesAt(config, ...places.flatMap((place) => [place, `${place}.*`]));
+function listItems(config: MachineConfig, place: string): readonly FoundValue[] {
+  const values = valuesAt(config, place);
   return values.flatMap((value) => value.text.split(",").map((text) => ({ ...value, text: text.trim() })));
 }
 
 function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {
-  if (!hasValue(config, "true", "machine.features.kubePrism.enabled")) return valuesAt(config, "KubePrismConfig:port");
-  return withDefault("7445", "machine.features.kubePrism.port")(config);
+  return effectiveSettings(config, "KubePrismConfig")
+    ? withDefault("7445", "machine.features.kubePrism.port")(config)
+    : [];
 }
 
 function turnedOff(disabled: string, enabled: string) {

@@ -4,10 +4,11 @@ import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Role } from "../../talos/role.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasProposal, matchItems } from "../limit-guesses.ts";
+import type { LiveNode } from "../live-nodes.ts";
 import type { DangerRule } from "./danger.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
-export interface ConfigPair extends Pick<DesiredNode, "keys" | "trusted"> {
+export interface ConfigPair extends Pick<DesiredNode, "keys" | "trusted">, Pick<LiveNode, "etcdAddresses"> {
   /** Undefined for a single file. */
   readonly role?: Role;
   readonly live: MachineConfig;
@@ -85,10 +86,14 @@ function inScopesOf(others: readonly WatchedValue[], values: readonly WatchedVal
   return values.filter(({ scope }) => scopes.has(scope));
 }
 
-/** Names the two places where a config can set a flag of the API server. */
-export const apiServerFlag = (name: string) =>
-  [`cluster.apiServer.extraArgs.${name}`, `KubeAPIServerConfig:extraArgs.${name}`] as const;
+/** Names the place of a flag of the API server. */
+export const apiServerFlag = (name: string) => `cluster.apiServer.extraArgs.${name}`;
 
-/** Names the two places where a config can set a flag of the controller manager. */
-export const controllerFlag = (name: string) =>
-  [`cluster.controllerManager.extraArgs.${name}`, `KubeControllerManagerConfig:extraArgs.${name}`] as const;
+/** Names the place of a flag of the controller manager. */
+export const controllerFlag = (name: string) => `cluster.controllerManager.extraArgs.${name}`;
+
+/** Names the place of a flag of the kubelet. */
+export const kubeletFlag = (name: string) => `machine.kubelet.extraArgs.${name}`;
+
+/** Names the place of a field in the kubelet's own config file. */
+export const kubeletSetting = (name: string) => `machine.kubelet.extraConfig.${name}`;

@@ -16,16 +16,16 @@ import type { ConfigPair } from "./config-rule.ts";
 import { type Danger, type DangerRule, explainDanger } from "./danger.ts";
 import { findGrants, type Grant } from "./find-grants.ts";
 import { formRules } from "./form-rules.ts";
-import { type ImagePair, imageRules, installerRules } from "./image-rules.ts";
+import { type ImagePair, imageRules, installerRules, unreadableConfigRule } from "./image-rules.ts";
 import { keyRules } from "./key-rules.ts";
 import { machineRules } from "./machine-rules.ts";
 
 const configRules = [...keyRules, ...clusterRules, ...formRules, ...machineRules, ...installerRules];
 
-export const dangerRules: readonly DangerRule[] = [...configRules, ...imageRules];
+export const dangerRules: readonly DangerRule[] = [...configRules, ...imageRules, unreadableConfigRule];
 
 /** Offline, the base revision stands in for the node. */
-export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
+export interface CurrentNode extends Omit<ImagePair["live"], "schematic">, Pick<ConfigPair, "etcdAddresses"> {
   readonly hostname: string;
   readonly schematic?: string;
 }
@@ -52,9 +52,9 @@ export interface Risks {
 
 /** Finds the dangers of a change, and the access that it grants. */
 export function findDangers(node: Node, current: CurrentNode, change: NodeConfigChange): Risks {
-  const { config: live, hostname } = current;
+  const { config: live, hostname, etcdAddresses } = current;
   const { config: desired, keys, trusted } = change;
-  const configs = desired && { live, desired, hostname, keys, trusted, role: node.role };
+  const configs = desired && { live, desired, hostname, etcdAddresses, keys, trusted, role: node.role };
   const images = pairImages(node, current, change);
 
   const inConfig = configs ? findConfigDangers(node.role, configs) : [];

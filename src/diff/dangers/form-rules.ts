@@ -1,48 +1,93 @@
-/** The dangers that no line of a diff shows, because they come from a default of the other form. */
+/** The dangers that often come from a default, so that no line of a diff shows them. They read what Talos makes of a config. */
 
-import { once } from "../../shared/memoize.ts";
+import { findField } from "../../talos/fields/find-field.ts";
+import { effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { controlPlaneRole } from "../../talos/forms/kubernetes-forms.ts";
-import { formatPath } from "../../talos/tree/config-node.ts";
-import { compareConfigs } from "../compare-configs.ts";
-import { compareForms, type Difference } from "../compare-forms.ts";
+import { flagOf } from "../../talos/forms/values.ts";
+import { nodeAt } from "../../talos/tree/config-node.ts";
+import type { ConfigDocument, MachineConfig } from "../../talos/tree/machine-config.ts";
+import { role } from "./cluster-rules.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
+import { added, lost, type Read } from "./config-rule.ts";
+import type { WatchedValue } from "./watched-value.ts";
+import { valuesAt, valuesBelow } from "./watched-value.ts";
 
 export const formRules: readonly ConfigRule[] = [
   {
     consent: "network",
-    change: "A default turns on kube-proxy or CoreDNS",
+    change: "kube-proxy or CoreDNS is turned on",
     reason: "Talos installs it next to its replacement, and a revert doesn't remove it.",
     isControlPlaneOnly: true,
-    find: inMove(
-      ({ kind, id, isImplicit }) =>
-        isImplicit && kind === "turned-on" && /^Kube(Proxy|CoreDNS)Config$/.test(id.kind ?? ""),
-    ),
+    find: inWholeConfig(added(turnedOn("KubeProxyConfig"), turnedOn("KubeCoreDNSConfig"))),
   },
   {
     consent: "network",
-    change: "A move forgets the cluster's network",
+    change: "The config loses the cluster's network",
     reason: "Talos 1.14 starts neither the kubelet nor the control plane without it.",
-    find: inMove(({ kind, id, path }) => id.kind === "KubeNetworkConfig" && path.length === 0 && /lost|off/.test(kind)),
+    find: inWholeConfig(findLostNetwork),
   },
   {
     consent: "control-plane",
-    change: "A move changes the control plane's label or taint",
-    reason: "Running pods stay, so it shows only when one has to be scheduled. A KubeNodeConfig has to list both.",
+    change: "A control plane node gets its taint",
+    reason: "It then takes no workloads. Running pods stay, so it shows only when one has to be scheduled.",
     isControlPlaneOnly: true,
-    find: inMove(({ id, path }) => id.kind === "KubeNodeConfig" && path[1] === controlPlaneRole),
+    find: inWholeConfig(added(nodeMark("taints", controlPlaneRole))),
+  },
+  {
+    consent: "control-plane",
+    change: "A control plane node loses its label",
+    reason: "Pods that select the label can't be scheduled again. A KubeNodeConfig has to list it.",
+    isControlPlaneOnly: true,
+    find: inWholeConfig(lost(nodeMark("labels", controlPlaneRole))),
+  },
+  {
+    consent: "network",
+    change: "A control plane node is excluded from load balancers",
+    reason: "MetalLB stops announcing from it. Without workers, Services fail only after the last node has changed.",
+    isControlPlaneOnly: true,
+    find: inWholeConfig(added(nodeMark("labels", "node.kubernetes.io/exclude-from-external-load-balancers"))),
+  },
+  {
+    consent: "control-plane",
+    change: "Pod Security is enforced at a stricter level",
+    reason:
+      "Privileged pods, such as those of a storage driver, keep running, but are rejected when they are replaced.",
+    isControlPlaneOnly: true,
+    find: inWholeConfig(added(enforcedLevels)),
   },
 ];
 
-const differences = new WeakMap<ConfigPair, readonly Difference[]>();
+/** A single file has no role, and says nothing about defaults. A new role has other defaults, and its own rule. */
+function inWholeConfig(find: ConfigRule["find"]): ConfigRule["find"] {
+  return (pair) => (pair.role === undefined || lost(role)(pair).length > 0 ? [] : find(pair));
+}
 
-/** A single file has no role, and says nothing about defaults. */
-function inMove(matches: (difference: Difference) => boolean): ConfigRule["find"] {
-  return (pair) => {
-    const { desired, live, role } = pair;
-    if (role === undefined) return [];
+function turnedOn(kind: string): Read {
+  return (config) =>
+    flagOf(effectiveSettings(config, kind), "enabled") === false ? [] : [{ text: "on", place: kind }];
+}
 
-    return once(differences, pair, () => compareForms(desired, live, compareConfigs(desired, live)).differences)
-      .filter(matches)
-      .map(({ id, path }) => ({ text: "", place: `${id.kind} ${formatPath(path)}`.trim() }));
+/** An older Talos has defaults for the network. Only the documents show that a config is for 1.14. */
+function findLostNetwork({ live, desired }: ConfigPair): readonly WatchedValue[] {
+  const place = "KubeNetworkConfig";
+  const isLost = effectiveSettings(live, place) !== undefined && effectiveSettings(desired, place) === undefined;
+  const isNewer = ({ id }: ConfigDocument) => findField(id.kind)?.since === findField(place)?.since;
+  return isLost && [...live.documents, ...desired.documents].some(isNewer) ? [{ text: "", place }] : [];
+}
+
+function nodeMark(section: "labels" | "taints", key: string): Read {
+  return (config) => {
+    const marks = nodeAt(effectiveSettings(config, "KubeNodeConfig"), section);
+    return marks?.kind === "map" && marks.entries.has(key) ? [{ text: "set", place: key }] : [];
   };
+}
+
+/** Reads the default level, and the weaker one that it includes. Without a config, Kubernetes enforces none. */
+function enforcedLevels(config: MachineConfig): readonly WatchedValue[] {
+  const levels = ["baseline", "restricted"];
+  return valuesAt(config, "cluster.apiServer.admissionControl.*", "KubeAdmissionControlConfig:")
+    .flatMap((plugin) => valuesBelow(plugin, "configuration.defaults.enforce"))
+    .flatMap(({ text, place, origin }) =>
+      levels.slice(0, levels.indexOf(text) + 1).map((level) => ({ text: level, place, origin })),
+    );
 }

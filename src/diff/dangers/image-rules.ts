@@ -1,4 +1,9 @@
-import { type ImageReference, isCustomInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
+import {
+  type ImageReference,
+  isCustomInstaller,
+  parseImageReference,
+  platformOf,
+} from "../../talos/images/image-reference.ts";
 import { releaseOf } from "../../talos/images/talos-version.ts";
 import { defaultKubernetes, describeDefaultKubernetes } from "../../talos/releases.ts";
 import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
@@ -35,7 +40,7 @@ export interface ImageRule extends DangerRule {
 }
 
 /** Where a config names its installer, written as for `valuesAt`. */
-export const installerPlaces = ["machine.install.image", "UnattendedInstallConfig:installer.image"];
+export const installerPlace = "machine.install.image";
 
 /** Both a config and an upgrade can make these changes. */
 export const installerRules: readonly (ConfigRule & ImageRule)[] = [
@@ -67,7 +72,8 @@ export const imageRules: readonly ImageRule[] = [
   {
     consent: "hardware",
     change: "The installer is for another platform",
-    reason: "The node loses the network settings and the hostname that its platform provides.",
+    reason:
+      "The node loses the network settings and the hostname that its platform provides. A plain `installer` is for metal, so name the node's platform, as in `nocloud-installer`.",
     findInUpgrade: findOtherPlatform,
   },
   {
@@ -91,6 +97,13 @@ export const imageRules: readonly ImageRule[] = [
   },
 ];
 
+/** It needs the rules of the older Talos, so only a plan checks it. */
+export const unreadableConfigRule: DangerRule = {
+  consent: "downgrade",
+  change: "The older Talos can't read the node's config",
+  reason: "A Talos that can't read its config never opens its API. Change the config first.",
+};
+
 function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
   return {
     find: added(readMatching(pattern, "machine.install.extraKernelArgs.*")),
@@ -102,14 +115,14 @@ function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | 
 }
 
 function customInstaller(config: MachineConfig): readonly WatchedValue[] {
-  return valuesAt(config, ...installerPlaces).flatMap((value) => {
+  return valuesAt(config, installerPlace).flatMap((value) => {
     const image = parseImageReference(value.text);
     return image !== undefined && isCustomInstaller(value.text) ? [{ ...value, text: image.repository }] : [];
   });
 }
 
 function findOtherPlatform({ live, image, schematic }: ImagePair): string | undefined {
-  const platform = image.installer?.platform;
+  const platform = platformOf(image);
   if (platform === undefined || !live.platform || live.platform === "container") return undefined;
 
   const isOverridden = schematic?.extraKernelArgs.includes(`talos.platform=${live.platform}`);

@@ -41,17 +41,14 @@ export const keyRules: readonly ConfigRule[] = [
     change: "The service account key changes",
     reason: "The tokens of running pods become invalid.",
     isControlPlaneOnly: true,
-    find: changed(
-      at("cluster.serviceAccount.key", "KubeServiceAccountConfig:issuer.privateKey"),
-      at("KubeServiceAccountConfig:accepted.publicKeys.*"),
-    ),
+    find: changed(at("cluster.serviceAccount.key"), at("KubeServiceAccountConfig:accepted.publicKeys.*")),
   },
   {
     consent: "keys",
     change: "The encryption of Kubernetes Secrets changes",
     reason: "An API server can read a Secret only with the key that wrote it, under the same name.",
     isControlPlaneOnly: true,
-    find: changed(encryptionKeys, at(...apiServerFlag("encryption-provider-config"))),
+    find: changed(encryptionKeys, at(apiServerFlag("encryption-provider-config"))),
   },
   {
     consent: "keys",
@@ -65,10 +62,7 @@ export const keyRules: readonly ConfigRule[] = [
     change: "The cluster's id or secret changes",
     strandsWorkers: true,
     reason: "Nodes with different values don't discover each other, and KubeSpan disconnects them.",
-    find: lost(
-      at("cluster.id", "DiscoveryIdentityConfig:clusterID"),
-      at("cluster.secret", "DiscoveryIdentityConfig:clusterSecret"),
-    ),
+    find: lost(at("cluster.id"), at("cluster.secret")),
   },
 ];
 

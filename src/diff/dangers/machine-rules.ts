@@ -192,14 +192,12 @@ function installDisk(config: MachineConfig): readonly WatchedValue[] {
  * The root document doesn't wipe by default, but an UnattendedInstallConfig does.
  */
 function installWipe(config: MachineConfig): readonly WatchedValue[] {
-  const documents = valuesAt(config, "UnattendedInstallConfig:").map((document) => {
-    return {
-      ...document,
-      place: `${document.place} provisioning.wipe`,
-      text: textBelow(document, "provisioning.wipe") ?? "true",
-    };
+  const written = valuesAt(config, "machine.install.wipe");
+  if (written.length > 0) return written.filter(({ text }) => text === "true");
+
+  return valuesAt(config, "UnattendedInstallConfig:").map((document) => {
+    return { ...document, place: `${document.place} provisioning.wipe`, text: "true" };
   });
-  return [...valuesAt(config, "machine.install.wipe"), ...documents].filter(({ text }) => text === "true");
 }
 
 /** From the root file system of Talos 1.13 and 1.14. */

@@ -12,17 +12,16 @@ import { listKeptLines } from "../compare-forms.ts";
 import { documentPlace, isInProgram, placeBelow } from "../redaction/classify-path.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";
-import { valuesAt, type WatchedValue } from "./watched-value.ts";
+import { spellPlaces, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 /** Every node has these. */
-const tokenPlaces = ["machine.token", "cluster.token", "cluster.secret", "DiscoveryIdentityConfig:clusterSecret"];
+const tokenPlaces = ["machine.token", "cluster.token", "cluster.secret"];
 
 /** Only control plane nodes need these. */
 const keyPlaces = [
   ...["machine.ca.key", "cluster.ca.key", "cluster.etcd.ca.key", "cluster.aggregatorCA.key"],
   ...["cluster.serviceAccount.key", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret"],
   ...["KubeAPIServerCAConfig:issuingCA.key", "KubeAggregatorCAConfig:issuingCA.key"],
-  "KubeServiceAccountConfig:issuer.privateKey",
   ...["secretbox", "aescbc", "aesgcm"].map(
     (provider) => `KubeEtcdEncryptionConfig:config.resources.*.providers.*.${provider}.keys.*.secret`,
   ),
@@ -31,7 +30,7 @@ const keyPlaces = [
 /** Where a config has the cluster's keys and tokens, written as for `valuesAt`. */
 export const clusterKeyPlaces = [...tokenPlaces, ...keyPlaces];
 
-const idPlaces = ["cluster.id", "DiscoveryIdentityConfig:clusterID"];
+const idPlaces = spellPlaces(["cluster.id"]);
 
 export const unreadableRule: ConfigRule = {
   change: "An unreadable encrypted value in a changed manifest, file or pod",
@@ -87,7 +86,7 @@ interface SecretUse {
 
 /** Lists the references in the values that change, apart from those in the fields for the cluster's keys. */
 function listChanged({ live, desired, role }: ConfigPair): readonly SecretUse[] {
-  const ownPlaces = role === "worker" ? tokenPlaces : [...tokenPlaces, ...keyPlaces];
+  const ownPlaces = spellPlaces(role === "worker" ? tokenPlaces : clusterKeyPlaces);
   const uses = compareConfigs(desired, live).flatMap(({ id, changes }) =>
     changes.flatMap((change) =>
       listUses(id, change.desired, change.path).map((use) => ({ ...use, replaces: change.live })),

@@ -4,6 +4,7 @@ import { once } from "../../shared/memoize.ts";
 import { canonicalSpelling, spellKey } from "../../talos/fields/canonical-spelling.ts";
 import type { Field } from "../../talos/fields/field.ts";
 import { childField, findField } from "../../talos/fields/find-field.ts";
+import { placeInDocument } from "../../talos/forms/spellings.ts";
 import {
   type ConfigNode,
   type ConfigPath,
@@ -37,10 +38,14 @@ export interface FoundValue extends WatchedValue {
 
 type Parent = Omit<FoundValue, "text">;
 
-/** Finds the values at places such as `machine.files.*` or `KubeClusterConfig:endpoint`. `*` is every item. */
+/**
+ * Finds the values at places such as `machine.files.*` or `SideroLinkConfig:apiUrl`. `*` is every item.
+ *
+ * A place in the root document stands for both forms: `cluster.clusterName` also finds that of a KubeClusterConfig.
+ */
 export function valuesAt({ documents }: MachineConfig, ...places: readonly string[]): readonly FoundValue[] {
   const found: FoundValue[] = [];
-  for (const place of places) {
+  for (const place of spellPlaces(places)) {
     const { kind, path, title } = once(parsedPlaces, place, () => parsePlace(place));
     for (const { id, root } of documents) {
       if (id.kind !== kind) continue;
@@ -51,7 +56,15 @@ export function valuesAt({ documents }: MachineConfig, ...places: readonly strin
   return found;
 }
 
+/** Adds the place that each field of the root document has in a document of its own. */
+export function spellPlaces(places: readonly string[]): readonly string[] {
+  return places.flatMap((place) =>
+    once(spellings, place, () => [place, placeInDocument(place)?.replace(".", ":") ?? []].flat()),
+  );
+}
+
 /** The rules read their few hundred places again for each node. */
+const spellings = new Map<string, readonly string[]>();
 const parsedPlaces = new Map<string, ReturnType<typeof parsePlace>>();
 
 function parsePlace(place: string) {

@@ -87,7 +87,7 @@ function onlyIn(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
 
 /** Checks for a new or removed file of a whole node. No running node changes with it. */
 function addsOrRemovesNode({ head, base }: FileChange, { now, old }: Edit): boolean {
-  const places = ["machine.ca", "machine.type", "machine.network.hostname", "HostnameConfig:hostname"];
+  const places = ["machine.ca", "machine.type", "machine.network.hostname"];
   return !(head && base) && valuesAt({ documents: [...now, ...old] }, ...places).length > 0;
 }
 

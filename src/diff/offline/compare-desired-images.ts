@@ -6,7 +6,11 @@ import {
   parseImageReference,
   readInstallImage,
 } from "../../talos/images/image-reference.ts";
-import { compareSchematics, haveOtherKernelArguments } from "../../talos/schematic/compare-schematics.ts";
+import {
+  compareSchematics,
+  haveOtherKernelArguments,
+  runsSchematic,
+} from "../../talos/schematic/compare-schematics.ts";
 import { nameUpgrade } from "../compare-images.ts";
 import type { ImageComparison } from "../node-diff.ts";
 
@@ -21,7 +25,13 @@ export function compareDesiredImages(head: DesiredNode, base: DesiredNode): Imag
   const [before, after] = chooseSchematics(base, head);
 
   const version = from !== undefined && to !== undefined && from !== to;
-  const schematic = before !== undefined && after !== undefined && before.id !== after.id;
+  const schematic =
+    before !== undefined &&
+    after !== undefined &&
+    !runsSchematic(
+      { schematicId: before.id, schematic: before.text },
+      { schematicId: after.id, schematic: after.text },
+    );
   if (!version && !schematic) return undefined;
 
   return {

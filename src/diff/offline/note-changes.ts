@@ -26,8 +26,12 @@ import { changesKernelArguments, talosVersionOf } from "./compare-desired-images
  * So a warning names its file in `location` and not in its message, or a rename would make it new.
  */
 export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {
-  const isOld = (note: Note) => note.code !== "talos_newer" && old.some(({ message }) => message === note.message);
-  return notes.filter((note) => note.code !== "address_secret" && !(note.severity === "warning" && isOld(note)));
+  return notes.filter((note) => note.code !== "address_secret" && !isOldWarning(note, old));
+}
+
+/** Checks whether a warning repeats one of `old`. A check that can't be made is missing for each change, so it never does. */
+export function isOldWarning({ code, severity, message }: Note, old: readonly Note[]): boolean {
+  return severity === "warning" && code !== "talos_newer" && old.some((note) => note.message === message);
 }
 
 /** Says what the step from the base to the head means for a node, and warns of its dangers. */

@@ -10,9 +10,10 @@ export function listMirrorUrls(config: MachineConfig, image: ImageReference): re
 
   const isOfficial = image.registry === "docker.io" && !image.path.includes("/");
   const manifest = `${isOfficial ? "library/" : ""}${image.path}/manifests/${image.digest ?? image.tag ?? "latest"}`;
-  return valuesBelow(mirror, "endpoints.*").map(
-    (endpoint) => `${apiRootOf(endpoint, mirror)}/${manifest}?ns=${image.registry}`,
-  );
+  const roots = valuesBelow(mirror, "endpoints.*").map((endpoint) => apiRootOf(endpoint, mirror));
+  // After `?` or `#`, the manifest wouldn't be part of the path. The config could then send the runner to any URL.
+  if (roots.some((root) => /[?#]/.test(root))) return [];
+  return roots.map((root) => `${root}/${manifest}?ns=${image.registry}`);
 }
 
 function findMirror(config: MachineConfig, registry: string): FoundValue | undefined {

@@ -1,18 +1,13 @@
 /** Decides which of a node's mismatches count against a change. */
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { ExpectedEffects } from "../../diff/effects.ts";
+import type { Stored } from "../../shared/stored-schema.ts";
 import { type EffectName, effectNames, effectTable } from "../../talos/changes/effect-table.ts";
 import type { Symptom } from "../node-symptoms.ts";
+import type { effectBaselineSchema } from "./effect-baseline-schema.ts";
 import type { Mismatch } from "./mismatch.ts";
 
-/** What a change has to achieve on a node. The journal stores it. */
-export interface EffectBaseline {
-  readonly names: readonly EffectName[];
-  /** Hashes of the causes that the node had before, and names of controllers that may fail for any cause. */
-  readonly known: readonly string[];
-  /** Talos refused the previous config in a way that would fail the next boot. */
-  readonly brokeBoot?: boolean;
-}
+export type EffectBaseline = Stored<typeof effectBaselineSchema>;
 
 /** Keeps the journal small. A node with more causes than this has the others blamed on the change. */
 const maxKnown = 100;

@@ -5,7 +5,7 @@ export const configCodes = {
   change_not_verified: {
     areas: [],
     text: "a change can't be verified",
-    severity: "warning",
+    severity: "info",
     when: "Talos [doesn't show](effects.md) whether a changed field works, such as a logging destination",
     fix: "Test the change yourself.",
   },

@@ -19,7 +19,7 @@ export const credentialCodes = {
   virtual_ip_endpoint: {
     areas: ["access"],
     text: "the talosconfig's endpoint moves between nodes",
-    severity: "warning",
+    severity: "warning in `health` and `doctor`",
     when: "one of its endpoints is the cluster's virtual IP",
     fix: "Use the addresses of the control plane nodes.",
   },

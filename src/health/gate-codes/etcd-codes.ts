@@ -26,7 +26,7 @@ export const etcdCodes = {
   downtime_not_accepted: {
     areas: [],
     text: "taking down the only control plane node needs --accept-downtime",
-    severity: "error",
+    severity: "error; info if you have accepted it",
     when: "the only control plane node would go down",
     fix: "Add `--accept-downtime`.",
   },
@@ -124,7 +124,7 @@ export const etcdCodes = {
   snapshot_refused: {
     areas: [],
     text: "the etcd snapshot can't be stored there",
-    severity: "error; warning if the approved job may get the missing secret",
+    severity: "error; info if the approved job may get the missing secret",
     when: "the plan's snapshot would be unencrypted in a public repository, a key is missing, or the snapshot to restore is damaged",
     fix: "See [Snapshots](../guides/snapshots.md).",
   },

@@ -5,7 +5,7 @@ export type Area = (typeof areas)[number];
 /** An entry of docs/reference/gates.md. Its texts are Markdown, with links relative to that page. */
 export interface GateCase {
   /** For the reader only. The gate sets the severity of each finding. */
-  readonly severity: `${"error" | "warning"}${string}`;
+  readonly severity: `${"error" | "warning" | "info"}${string}`;
   /** Completes "Fails when". */
   readonly when: string;
   readonly fix: string;

@@ -11,7 +11,7 @@ export const imageCodes = {
     otherCases: [
       {
         severity: "error",
-        when: "the desired version is older than the live one",
+        when: "the desired version is older than the live one, and doesn't undo the node's last upgrade",
         fix: "If Git is behind, commit the running version. To go back, check that the older version supports your config, and add `--allow downgrade`.",
       },
     ],
@@ -40,7 +40,7 @@ export const imageCodes = {
   image_unverified: {
     areas: [],
     text: "the installer image couldn't be verified",
-    severity: "warning",
+    severity: "warning; info for the extensions of a custom installer",
     when: "the registry doesn't answer or is asked only after the approval, or a [custom installer](../internals/operations.md#custom-installers) can't be checked in advance",
     fix: "Check that the nodes can pull the image.",
   },

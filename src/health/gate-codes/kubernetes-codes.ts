@@ -12,14 +12,14 @@ export const kubernetesCodes = {
   leader_election: {
     areas: [],
     text: "the operation starts leader elections",
-    severity: "warning",
+    severity: "info",
     when: "a changed controller manager or scheduler [has to lead once](probes.md#a-controller-manager-or-scheduler-has-to-lead)",
     fix: "Expect a few pauses of 15 seconds in their work.",
   },
   kubernetes_api_restart: {
     areas: ["Kubernetes"],
     text: "the only API server restarts",
-    severity: "warning",
+    severity: "info",
     when: "a config or a Kubernetes upgrade restarts the only API server. A change of the scheduler does that too",
     fix: "Expect some minutes without the API.",
   },
@@ -52,14 +52,14 @@ export const kubernetesCodes = {
   drain_deletes_pods: {
     areas: [],
     text: "the drain may delete pods regardless of their budgets",
-    severity: "warning",
+    severity: "info",
     when: "pods match `--drain-delete` or `operations.drainDelete`",
     fix: "Check that these pods may be down until they start again.",
   },
   drain_loses_data: {
     areas: [],
     text: "the drain deletes pods or their data",
-    severity: "warning",
+    severity: "warning; info for an `emptyDir`",
     when: "the drain evicts pods that have no controller, or an `emptyDir`",
     fix: "Save what you need first.",
   },
@@ -73,7 +73,7 @@ export const kubernetesCodes = {
   drain_skipped: {
     areas: [],
     text: "pods go down with their node",
-    severity: "warning",
+    severity: "info",
     when: "pods go down with their node, because of a flag or a setting",
     fix: "See [The drain](../internals/operations.md#the-drain).",
   },

@@ -16,6 +16,13 @@ export const nodeCodes = {
     when: "a worker in `operations.mayBeOff` is off, and is left out",
     fix: "Sync when it is on.",
   },
+  plan_outdated: {
+    areas: [],
+    text: "the plan has changed",
+    severity: "error",
+    when: "the command ends with `@plan-…`, and Git or a node has changed since that plan",
+    fix: "Read the new plan, and comment the command that it offers.",
+  },
   node_keeps_bad_change: {
     areas: ["nodes"],
     text: "a node has a change that has failed on another one",
@@ -138,7 +145,7 @@ export const nodeCodes = {
   config_owner: {
     areas: [],
     text: "another tool owns the configs",
-    severity: "warning",
+    severity: "info; warning for a reset",
     when: "an upgrade or a reset changes a cluster whose configs another tool owns",
     fix: "Give that tool [the same versions](../guides/versions.md#what-your-other-tool-sees).",
   },
@@ -187,7 +194,7 @@ export const nodeCodes = {
   outside_window: {
     areas: [],
     text: "no maintenance window is open",
-    severity: "warning",
+    severity: "info",
     when: "`sync` has to wait for a [maintenance window](../guides/sync.md#maintenance-windows)",
     fix: "Run `continue` in the window, or `sync --now`.",
   },
@@ -229,7 +236,7 @@ export const nodeCodes = {
   operation_unfinished: {
     areas: [],
     text: "an earlier operation is unfinished",
-    severity: "error or warning",
+    severity: "error or warning; info after `abort`",
     when: "an earlier operation is unfinished",
     fix: "Run `continue`, or [take over](../internals/operations.md#start-another-operation).",
   },

@@ -22,21 +22,24 @@ export function gateRole(
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];
 }
 
+/** Reports all that `health` says about the talosconfig. */
+export function gateAccess(access: TalosAccess, nodes: readonly ObservedNode[]): readonly GateFinding[] {
+  return [...gateExpiry(access), ...gateEndpoints(access, nodes)];
+}
+
 /**
- * Warns of a certificate that expires soon, and of endpoints that are the cluster's virtual IP.
+ * Warns of a certificate that expires soon.
  *
  * An expired certificate doesn't connect at all. A short-lived one is renewed by its issuer.
  */
-export function gateAccess(
-  { endpoints, daysLeft, shortLived }: TalosAccess,
-  nodes: readonly ObservedNode[],
-): readonly GateFinding[] {
-  const findings: GateFinding[] = [];
-  if (isDueForRenewal({ daysLeft, shortLived })) findings.push(expiring(daysLeft));
+export function gateExpiry({ daysLeft, shortLived }: TalosAccess): readonly GateFinding[] {
+  return isDueForRenewal({ daysLeft, shortLived }) ? [expiring(daysLeft)] : [];
+}
 
+/** Warns of endpoints that are the cluster's virtual IP. This is about the setup, so plans don't repeat it. */
+export function gateEndpoints({ endpoints }: TalosAccess, nodes: readonly ObservedNode[]): readonly GateFinding[] {
   const virtual = virtualEndpoints(endpoints, nodes);
-  if (virtual.length > 0) findings.push(virtualAddress(virtual, virtual.length === endpoints.length));
-  return findings;
+  return virtual.length > 0 ? [virtualAddress(virtual, virtual.length === endpoints.length)] : [];
 }
 
 function expiring(daysLeft: number): GateFinding {

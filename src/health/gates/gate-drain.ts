@@ -44,7 +44,7 @@ function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes 
 function deletes(node: string, pods: readonly KubernetesPod[]): GateFinding {
   const message = `The drain of ${node} may delete pods regardless of their disruption budgets`;
   const evidence = listPods("deleted if still blocked after the drain's timeout", pods);
-  return { code: "drain_deletes_pods", severity: "warning", message, evidence, node };
+  return { code: "drain_deletes_pods", severity: "info", message, evidence, node };
 }
 
 function skipped(
@@ -55,11 +55,11 @@ function skipped(
   const message = skip ? `${node} goes down without a drain` : `The drain of ${node} leaves excluded pods on it`;
   const evidence = listPods("stopped with the node, regardless of disruption budgets", pods);
   if (byTalos) evidence.push("Talos itself still tries to evict them, for up to five minutes");
-  return { code: "drain_skipped", severity: "warning", message, evidence, node };
+  return { code: "drain_skipped", severity: "info", message, evidence, node };
 }
 
 /**
- * Warns of pods without a controller, and of emptyDir data.
+ * Warns of pods without a controller. Lost emptyDir data is only listed, because it never outlives its pod.
  *
  * `kubectl drain` asks for --force and --delete-emptydir-data in these cases.
  */
@@ -72,7 +72,10 @@ function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly G
   ];
   if (evidence.length === 0) return [];
 
-  const message = `The drain of ${node} deletes ${bare.length > 0 ? "pods without a controller" : "emptyDir data"}`;
-  const hint = "Save what you need first.";
-  return [{ code: "drain_loses_data", severity: "warning", message, evidence, hint, node }];
+  const finding = { code: "drain_loses_data", evidence, node } as const;
+  if (bare.length === 0)
+    return [{ ...finding, severity: "info", message: `The drain of ${node} deletes emptyDir data` }];
+
+  const message = `The drain of ${node} deletes pods without a controller`;
+  return [{ ...finding, severity: "warning", message, hint: "Save what you need first." }];
 }

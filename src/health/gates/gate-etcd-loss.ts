@@ -59,7 +59,7 @@ function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: Op
   const message = `${node.name} is the only control plane node: etcd and the Kubernetes API ${effect}`;
   const evidence = [`${node.name}: 1 of 1 members`];
   if (consents.acceptDowntime)
-    return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];
+    return [{ code: "downtime_not_accepted", severity: "info", message, evidence, node: node.name }];
 
   const setting = traits.hasDowntimeSetting ? " For every sync, set `acceptDowntime: true` in the settings." : "";
   const hint = `To proceed, run \`<command> --accept-downtime\`.${setting}`;

@@ -68,7 +68,7 @@ function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): re
   const findings: GateFinding[] = [];
   if (facts.extensions.length > 0) {
     const message = `The extensions of ${node} can be checked only after it has booted the custom image`;
-    findings.push({ ...base, message, evidence: facts.extensions.map(({ name }) => name) });
+    findings.push({ ...base, severity: "info", message, evidence: facts.extensions.map(({ name }) => name) });
   }
   if (releaseOf(version) === facts.version && facts.entry === undefined) {
     const message = `If the new build also reports ${facts.version}, a failed boot of ${node} looks like a success`;

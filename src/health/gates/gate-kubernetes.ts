@@ -20,7 +20,7 @@ export function gateKubernetesApi(
   return hint ? [{ ...finding, hint }] : [finding];
 }
 
-/** Warns that the cluster has no Kubernetes API while the work restarts its only API server. */
+/** Says that the cluster has no Kubernetes API while the work restarts its only API server. */
 export function gateApiRestart({ nodes }: ClusterObservation, planned: NodeIntent): readonly GateFinding[] {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   if (!planned.restartsApiServer || controlPlanes.length > 1) return [];
@@ -28,7 +28,7 @@ export function gateApiRestart({ nodes }: ClusterObservation, planned: NodeInten
   const { name } = planned.node;
   const message = `The only API server restarts on ${name}, so the Kubernetes API can be down for some minutes`;
   const hint = "Running pods keep running. If the node is slow, raise `operations.restartTimeout`.";
-  return [{ code: "kubernetes_api_restart", severity: "warning", message, evidence: [], hint, node: name }];
+  return [{ code: "kubernetes_api_restart", severity: "info", message, evidence: [], hint, node: name }];
 }
 
 /** How many minor versions a kubelet may be older than the API server. */

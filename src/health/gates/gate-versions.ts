@@ -1,7 +1,7 @@
-import { pendingInstall } from "../../diff/install-record.ts";
+import { pendingInstall, revertsUpgrade } from "../../diff/install-record.ts";
 import { atLeast, minorDistance, parseTalosVersion, releaseOf } from "../../talos/images/talos-version.ts";
 import { kubernetesRange } from "../../talos/releases.ts";
-import { checkVersionPath } from "../../talos/validation/version-path.ts";
+import { checkVersionPath, revertHint } from "../../talos/validation/version-path.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeTarget, OperationIntent } from "../intent.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../is-etcd-too-old.ts";
@@ -34,7 +34,7 @@ export function gateTalosVersion(
 /**
  * Checks the step from the node's Talos version to `version`.
  *
- * A downgrade needs consent. It only warns if etcd allows it, and it undoes a failed upgrade or is installed already.
+ * A downgrade needs consent, unless etcd allows it and it undoes the last upgrade: one that Git reverts, or that failed.
  */
 export function gateTalosPath(
   name: string,
@@ -58,10 +58,11 @@ export function gateTalosPath(
 
     const wentWrong =
       install?.state === "started" || nodes.some((observed) => hasFailedUpgrade(observed, version, running, intent));
-    const undoesUpgrade = wentWrong && isRelease(install?.previous, version);
+    const undoesUpgrade = revertsUpgrade(facts, version) || (wentWrong && isRelease(install?.previous, version));
     // That install has passed this gate, and has replaced the record of the upgrade.
     const isInstalled = isRelease(pendingInstall(facts), version);
-    if (undoesUpgrade || isInstalled) return { ...finding, severity: "warning" };
+    if (isInstalled) return { ...finding, severity: "warning" };
+    if (undoesUpgrade) return { ...finding, severity: "warning", hint: revertHint };
 
     const advice =
       `If the repository is behind the node, commit the running version, ${running}. ` +

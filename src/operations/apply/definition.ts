@@ -23,7 +23,7 @@ const tryRevertSeconds = 60;
 
 /** Applies the repository's config. It doesn't upgrade Talos. */
 export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = {
-  traits: { lock: "optional", deploysRepository: true, appliesConfig: true },
+  traits: { lock: "optional", deploysRepository: true, appliesConfig: true, setsParts: ["kubernetes", "config"] },
   usesDiff: () => true,
   limitDiff: withoutUpgrade,
   // A try waits on purpose, and a staged config isn't applied yet.
@@ -67,7 +67,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
     reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
     changes: listChanges(documents),
     restarts: forecastRestarts(documents, node.role),
-    effects: expectEffects(documents, { ...configs.live, awaitsImage }),
+    effects: expectEffects(documents, { ...configs.live, role: node.role, awaitsImage }),
   };
 }
 

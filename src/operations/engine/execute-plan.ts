@@ -23,6 +23,7 @@ import {
   timeLimitCode,
   wasCordoned,
 } from "../state/operation-record.ts";
+import { workedMs } from "../state/worked-time.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
@@ -35,6 +36,7 @@ import type {
 } from "./planning/operation-spec.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
 import { listOldConfigs } from "./planning/plan-takeover.ts";
+import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
@@ -59,7 +61,7 @@ export interface OperationContext {
 
 /** Starts to record an operation's progress, and publishes each state of it, redacted. */
 export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
-  const { plan, ports } = context;
+  const { plan, ports, previous } = context;
   const { redactor, configs, findings, nodes, stages } = plan.prepared;
   // From now on, the nodes' errors and logs can quote the desired configs.
   for (const { desired } of configs) if (desired?.config) redactor.learn(desired.config);
@@ -68,6 +70,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     ...headerOf(context),
     hasNeighbors: plan.prepared.hasNeighbors,
     state: "running",
+    resumed: previous && { at: ports.clock.now(), workedMs: previous.workedMs ?? 0 },
     stages: stages?.map(({ name }) => name),
     steps: [],
     nodes: nodes.map(({ node: { name, role }, unchanged }) => ({
@@ -155,6 +158,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
     isApiDown: async (abortable) =>
       isApiDown(await observeCluster(controlPlanes, access, { ...abortable, podsOn: [] })),
+    measureWork: (state) => workedMs({ ...progress.current(), state }, clock.now()),
     signal: context.options.signal,
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
@@ -265,7 +269,9 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
 /** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
 async function executeAndClose(context: OperationContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
-  const changed = unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution);
+  const changed = await recordApplied(context, execution, async () =>
+    unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
+  );
   const isSync = plan.prepared.command.name === "sync";
   const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
   // A pause leaves no cordon.
@@ -336,6 +342,9 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
   try {
     await journal.close(result.state, await isUnfinished(result, context), result.reason?.code);
     if (result.reason?.code === timeLimitCode) await ports.timeLimit?.startNextRun(id);
+    if (result.state === "paused" && result.reason && ports.explainPause) {
+      return { ...result, reason: ports.explainPause(result.reason, journal.current()) };
+    }
     if (result.state !== "handed-over") return result;
 
     await ports.handOver?.(id);

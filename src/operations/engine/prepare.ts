@@ -7,6 +7,7 @@ import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { errorsFirst } from "../../health/gate.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
 import { judgePlan } from "../rules/obstacles.ts";
@@ -24,7 +25,6 @@ import { findRepairable } from "./planning/plan-repair.ts";
 import { withTime } from "./planning/plan-time.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
-import { withRedactedReasons } from "./redact-logs.ts";
 
 /**
  * Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share.
@@ -79,7 +79,7 @@ async function readInputs(
     observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
   ]);
   for (const token of publicTokens(observed)) bound.redactor.allow(token);
-  const observation = withRedactedReasons(observed, bound.redactor);
+  const observation = await withRedactedReasons(observed, { ...access, redactor: bound.redactor }, { signal });
 
   const lock = knownLock ?? (await readLock(observation, access, { signal }));
   const unfinished = spec.previous ?? unfinishedIn(lock);

@@ -2,8 +2,6 @@
 
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveReading } from "../../diff/live-nodes.ts";
-import type { Redactor } from "../../diff/redaction/create-redactor.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
 import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { NodeControl } from "../ports/node-control.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
@@ -40,21 +38,6 @@ export function withRedactedWarnings(control: NodeControl, { redactor, configs }
       return { ...answer, warnings: answer.warnings.map((warning) => redactor.log(warning, both)) };
     },
   };
-}
-
-/** Redacts why nodes aren't ready, before a finding mixes that with text from Git. */
-export function withRedactedReasons(observation: ClusterObservation, redactor: Redactor): ClusterObservation {
-  const nodes = observation.nodes.map(({ node, reading }) => {
-    if (reading.kind !== "read") return { node, reading };
-
-    const { facts } = reading;
-    const unmetConditions = facts.unmetConditions.map(({ name, reason }) => ({
-      name,
-      reason: redactor.liveText(reason),
-    }));
-    return { node, reading: { ...reading, facts: { ...facts, unmetConditions } } };
-  });
-  return { ...observation, nodes };
 }
 
 /** The kubelet logs the spec of a container that can't start, and the commands and output of probes and hooks. */

@@ -66,6 +66,8 @@ export interface JournalOptions {
   readonly awaitsLock?: boolean;
   /** Asks the nodes whether no process at all can reach the lock. */
   readonly isApiDown: (abortable: Abortable) => Promise<boolean>;
+  /** Measures the operation's work so far. Each write stores it, so the work of a killed process counts too. */
+  readonly measureWork?: (state: OperationRecord["state"]) => number;
   /** Aborted when the operation has to end at once. `close` then doesn't wait for a lost lock. */
   readonly signal: AbortSignal;
 }
@@ -82,7 +84,7 @@ const outageValidMs = 20_000;
  */
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, clock, awaitsLock = false, isApiDown, signal }: JournalOptions,
+  { held: first, lock, holder, clock, awaitsLock = false, isApiDown, measureWork, signal }: JournalOptions,
 ): Journal {
   let record = initial;
   let held = first;
@@ -162,7 +164,7 @@ export function openJournal(
     if (held === undefined || outageSeenAt !== undefined) return;
 
     // Other nodes go on while this is sent, and a retry has to send the same.
-    const current = record;
+    const current = { ...record, workedMs: measureWork?.(record.state) };
     written = [...written, current];
     await callLease(async () => held?.save(current, abortable), abortable);
     if (outageSeenAt === undefined) written = [current];
@@ -260,7 +262,7 @@ export function openJournal(
     check,
     abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (state, keepsRecord, reasonCode) => {
-      record = { ...record, state };
+      record = { ...record, state, workedMs: measureWork?.(state) };
       if (state === "paused") record = { ...record, pausedFor: reasonCode };
       if (state === "paused" || state === "handed-over") record = { ...record, pausedAt: clock.now() };
 

@@ -1,6 +1,6 @@
 /** Follows the plan's batches while an operation runs, to estimate the time left. */
 
-import { type ExpectedBatch, secondsOf, type TaskKind } from "../state/estimate-time.ts";
+import { type ExpectedBatch, secondsOf } from "../state/estimate-time.ts";
 import type { TimeLeft } from "../state/operation.ts";
 
 export interface TimeTracker {
@@ -16,6 +16,9 @@ interface Share {
   readonly size: number;
 }
 
+/** Only the first node waits for elections, so its time says little about the others. */
+const kindOf = ({ work, hasElections }: ExpectedBatch) => (hasElections ? `${work} with elections` : work);
+
 /**
  * Starts with the plan's times, and replaces them by those that this operation measures.
  *
@@ -24,13 +27,13 @@ interface Share {
 export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
   const all = batches.flatMap((batch) => batch.nodes.map((name) => ({ name, batch, size: 1 / batch.nodes.length })));
   const pending = Map.groupBy(all, ({ name }) => name);
-  const measured = new Map<TaskKind, { readonly ms: number; readonly size: number }>();
+  const measured = new Map<string, { readonly ms: number; readonly size: number }>();
   /** By running node: its part of the time so far. */
   const usedMs = new Map<string, number>();
   let sharedUntil = 0;
 
   const expectedMs = ({ batch, size }: Share) => {
-    const own = measured.get(batch.work);
+    const own = measured.get(kindOf(batch));
     return size * (own ? own.ms / own.size : secondsOf(batch) * 1000);
   };
   const totalMs = (shares: readonly Share[]) => shares.reduce((sum, share) => sum + expectedMs(share), 0);
@@ -57,8 +60,8 @@ export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
       const share = hasChanged ? pending.get(name)?.shift() : undefined;
       if (share === undefined) return;
 
-      const before = measured.get(share.batch.work) ?? { ms: 0, size: 0 };
-      measured.set(share.batch.work, { ms: before.ms + ms, size: before.size + share.size });
+      const before = measured.get(kindOf(share.batch)) ?? { ms: 0, size: 0 };
+      measured.set(kindOf(share.batch), { ms: before.ms + ms, size: before.size + share.size });
       leftMs = totalMs([...pending.values()].flat());
     },
   };

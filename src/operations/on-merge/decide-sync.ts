@@ -1,13 +1,18 @@
-/** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no push. */
+/** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses nothing. */
 
+import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { UserError } from "../../shared/errors.ts";
+import { recordedCommand } from "../continue-operation.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { obstacleOf } from "../rules/obstacles.ts";
+import { describeLapse, findLapse, isAborted, isFromGit, rulesOf } from "../state/approval.ts";
 import { listCarriers } from "../state/bad-changes.ts";
+import type { Push } from "../state/merge-schema.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -17,23 +22,18 @@ import {
   statesIn,
   wasCordoned,
 } from "../state/operation-record.ts";
+import { type Comparison, compareStates, listStoppings, recordComparison, recordStops } from "./compare-states.ts";
 import { findHold } from "./find-hold.ts";
-import { findPush, isFor, recipientOf } from "./find-push.ts";
-import type { MergeNotice } from "./merge-notice.ts";
-import type { OnMergeContext, Push, Recipient } from "./merge-ports.ts";
+import { isFor, keepUnreachable, recipientOf } from "./find-push.ts";
+import { describeConflicts, type MergeNotice } from "./merge-notice.ts";
+import type { Recipient, SyncContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
-import { findEnd, findOutcome, findWithdrawal, isAborted, rulesOf, type SyncContext } from "./read-approval.ts";
 import { openSigner } from "./signatures.ts";
-import { verifyPushes } from "./verify-pushes.ts";
+import { verifyMerge } from "./verify-merge.ts";
 
 export type SyncDecision =
-  | { readonly kind: "idle"; readonly reason: string }
-  | {
-      readonly kind: "notify";
-      readonly to: Recipient;
-      readonly notice: MergeNotice;
-      readonly plan?: OperationPlan;
-    }
+  | { readonly kind: "idle"; readonly reason: string; readonly plan?: OperationPlan }
+  | { readonly kind: "notify"; readonly to: Recipient; readonly notice: MergeNotice; readonly plan?: OperationPlan }
   | { readonly kind: "execute"; readonly sync: ApprovedSync };
 
 export interface ApprovedSync {
@@ -49,237 +49,237 @@ export interface ApprovedSync {
   readonly hold?: string;
 }
 
-/**
- * Decides whether to start or resume a sync, notify a person, or do nothing. Read-only.
- *
- * @param push the latest push, unless it has an outcome
- */
-export async function decideSync(push: Push | undefined, context: OnMergeContext): Promise<SyncDecision> {
-  const state = await context.lock.read(context).catch(keepUnreachable);
-  if (state instanceof UserError) return decideRepair(push, state, context);
-  if (state.kind === "person") return wait(push, `${state.holder.name} has locked the cluster`);
-  if (state.kind === "operation" && !state.expired) {
-    return wait(undefined, `${state.holder.name} is running an operation`);
-  }
+/** Decides whether to start or resume a sync, notify a person, or do nothing. It changes no node, and posts nothing. */
+export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
+  const { cluster, open, ports } = branch;
+  const state = await branch.lock.read(branch).catch(keepUnreachable);
+  if (state instanceof UserError) return decideRepair(state, branch);
+  if (state.kind === "operation" && !state.expired) return idle(`${state.holder.name} is running an operation`);
 
-  if (!isScheduled(state.record) && awaitsNextRun(state.record, context.ports.clock.now())) {
-    return wait(undefined, "An operation continues in another run");
-  }
+  const journal = state.kind === "person" ? undefined : state.record;
+  const context = { ...branch, journal, abortedAt: state.abortedAt };
+  if (cluster.onMerge === "sync") await recordStops(context);
+  if (state.kind === "person")
+    return tell(open, { kind: "waiting", reason: `${state.holder.name} has locked the cluster` });
+  if (!isScheduled(journal) && awaitsNextRun(journal, ports.clock.now()))
+    return idle("An operation continues in another run");
 
-  const { handled } = await context.lock.readMerges(context);
-  const { record: journal, abortedAt, badChanges } = state;
-  return decideUnlocked(push, { ...context, handled, journal, abortedAt, badChanges });
-}
-
-/** Decides for a cluster that nobody holds. An unfinished sync comes before a new push. */
-async function decideUnlocked(push: Push | undefined, context: SyncContext): Promise<SyncDecision> {
-  const { journal } = context;
-  const own = push && isScheduled(journal) && isFor(journal?.approval, push) ? journal : undefined;
-  const carriers = listCarriers(context.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
+  const own = open && isScheduled(journal) && isFor(journal?.approval, open) ? journal : undefined;
+  const carriers = listCarriers(state.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
   const nodes = own ? statesIn(own, carriers) : [];
-  if (push && isAborted(push.at, context)) {
-    return { kind: "notify", to: push, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
-  }
-
+  if (open && isAborted(open.at, state.abortedAt))
+    return tell(open, { kind: "cancelled", reason: "It was aborted", nodes });
   // Its run was cancelled or killed before it could report.
-  if (push && own && isStopped(own)) {
-    return { kind: "notify", to: push, notice: { kind: own.state, nodes } };
-  }
+  if (own && isStopped(own)) return tell(open, { kind: own.state, nodes });
 
-  if (journal?.approval && isScheduled(journal) && !isStopped(journal)) {
-    return decideResumable({ ...journal, approval: journal.approval }, push, context);
-  }
-  if (push === undefined) return wait(undefined, "No push or merge is waiting");
-  return (await waitForOthers(push, context)) ?? decidePush(push, await planSync(context), context);
+  if (!journal?.approval || !isScheduled(journal) || isStopped(journal)) return decideNew(context);
+  return decideUnfinished({ ...journal, approval: journal.approval }, context);
 }
 
-/** Decides for a cluster with an unfinished sync. A plan reads every secret and node, so the reasons to wait come first. */
-async function decideResumable(
-  journal: SignedJournal,
-  push: Push | undefined,
-  context: SyncContext,
-): Promise<SyncDecision> {
-  const { approval } = journal;
-  const hasNewerPush = push !== undefined && !isFor(approval, push);
-  const hasEnded = findEnd(approval.at, context) !== undefined;
-  if (waitsForWindow(journal, context) && !hasNewerPush && !hasEnded) return resume(journal, undefined, context);
+const nothingWaits = "No push or merge is waiting";
 
-  // `after` doesn't overrule a person's approval.
-  const followsOrder = approval.kind === "merge";
-  const hold = followsOrder ? await findHold(context) : undefined;
-  const mustFinishNode = journal.state === "running" && hasCordon(journal);
-  if (hold !== undefined && !mustFinishNode) return waitFor(hold, push);
+/** A plan reads every secret and node, so the reasons to wait come first. */
+async function decideNew(context: SyncContext, known?: OperationPlan): Promise<SyncDecision> {
+  const { cluster, open, sha, stored } = context;
+  if (!open && (cluster.onMerge !== "sync" || stored?.applied?.matched === sha)) return idle(nothingWaits);
 
-  const plan = await planSync(context);
-  const decision = await decideUnfinished(journal, push, plan, context);
-  if (decision?.kind === "execute") {
-    const conflict = plan.findings.find(isUpgraderConflict)?.message;
-    if (conflict !== undefined && !mustFinishNode) return blockResume(approval, push, plan);
-    return { ...decision, sync: { ...decision.sync, hold: hold ?? conflict } };
-  }
-  if (decision !== undefined) return decision;
-  if (push === undefined) return wait(undefined, "No approved sync is waiting");
+  const hold = open && (await findHold(context));
+  if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
 
-  const pushHold = followsOrder ? hold : await findHold(context);
-  return pushHold === undefined ? decidePush(push, plan, context) : waitFor(pushHold, push);
-}
+  const plan = known ?? (await planSync(context));
+  const comparison = await recordComparison(plan, context);
+  if (open) return decidePlan(plan, comparison, context);
 
-/** Leaves an unfinished sync to a later run, and shows the plan's errors. */
-function blockResume(approval: JournalApproval, push: Push | undefined, plan: OperationPlan): SyncDecision {
-  return { kind: "notify", to: push ?? recipientOf(approval), notice: { kind: "blocked" }, plan };
-}
-
-/** Decides to wait if a cluster under `after` hasn't passed this commit. */
-async function waitForOthers(push: Push, context: OnMergeContext): Promise<SyncDecision | undefined> {
-  const hold = await findHold(context);
-  return hold === undefined ? undefined : waitFor(hold, push);
-}
-
-function waitFor(reason: string, push: Push | undefined): SyncDecision {
-  return push ? { kind: "notify", to: push, notice: { kind: "held", reason } } : { kind: "idle", reason };
-}
-
-/** Returns the error if it says that the Kubernetes API is down, and throws any other. */
-export function keepUnreachable(error: unknown): UserError {
-  if (error instanceof UserError && error.code === "kubernetes_unreachable") return error;
-  throw error;
+  // Git can want something without a new push, such as through a file outside the cluster's folders.
+  if (!comparison.hasChanges || comparison.conflicts.length > 0 || !isBranchApproval(cluster))
+    return idle(nothingWaits);
+  const lateHold = await findHold(context);
+  return lateHold === undefined ? decidePlan(plan, comparison, context) : idle(lateHold);
 }
 
 /** An older push may be waiting for a person's lock, which can't be read during an outage. */
 const maxRepairAgeMs = 3_600_000;
 
 /**
- * Decides while the Kubernetes API is down.
+ * Decides while the Kubernetes API is down. Only a new push that repairs it can start.
  *
- * Without the lock and the journal, only a new push that repairs the Kubernetes API can start.
+ * The cluster's record can't be read. What the nodes share with the commit before the push stands in for it.
  */
-async function decideRepair(push: Push | undefined, unreachable: UserError, context: OnMergeContext) {
-  if (push === undefined || context.ports.clock.now() - push.at > maxRepairAgeMs) throw unreachable;
+async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
+  const { open, ports } = context;
+  if (open?.before === undefined || ports.clock.now() - open.at > maxRepairAgeMs) throw unreachable;
 
-  const waiting = await waitForOthers(push, context);
-  if (waiting) return waiting;
+  const hold = await findHold(context);
+  if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
 
   const plan = await planSync(context);
-  const startsWithoutLock = plan.findings.some(
-    ({ code, severity }) => code === "lock_unavailable" && severity === "warning",
-  );
-  if (!startsWithoutLock) throw unreachable;
-  return decidePush(push, plan, context);
+  const isRepair = plan.findings.some(({ code, severity }) => code === "lock_unavailable" && severity === "warning");
+  if (!isRepair) throw unreachable;
+
+  const before = await tryPlanSync({ ...context, sha: open.before });
+  return decidePlan(plan, compareStates(plan, before && compareStates(before, undefined).applied), context);
 }
 
-type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
-
-/**
- * Decides what happens to a sync that was approved, but hasn't finished.
- *
- * @returns undefined if the operation can't be resumed, so that the push decides
- */
-async function decideUnfinished(
-  journal: SignedJournal,
-  push: Push | undefined,
-  plan: OperationPlan,
-  context: SyncContext,
-): Promise<SyncDecision | undefined> {
-  const { kind, pullRequest: number } = journal.approval;
-  const isForThisPush = push !== undefined && isFor(journal.approval, push);
-
-  const head = kind === "command" ? await context.history.readHead(number) : context.sha;
-  const obstacle =
-    head === undefined ? "The pull request was closed" : await verifyResume(journal, head, plan, context);
-  const newerPush = isForThisPush ? undefined : push;
-  if (obstacle === undefined) return resume(journal, newerPush, context);
-
-  // After a kill, the current node is finished first. The operation then pauses for the newer commit.
-  const { state, revision: sha } = journal;
-  if (state === "running" && hasCordon(journal)) {
-    const obstacleAtItsCommit = await verifyResume(journal, sha, plan, context);
-    if (!obstacleAtItsCommit) return resume(journal, undefined, { ...context, sha });
-  }
-
-  if (push !== undefined || kind === "merge") return undefined;
-  return { kind: "notify", to: recipientOf(journal.approval), notice: { kind: "outdated", reason: obstacle } };
-}
-
-/**
- * Verifies that an unfinished sync may resume without a new approval.
- *
- * @returns why the operation's approval doesn't cover this commit
- */
-async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: SyncContext) {
-  const { approval, command } = journal;
-  const push = approval.kind === "merge" ? await findPush(approval, context) : undefined;
-  const ended =
-    findEnd(approval.at, context) ?? findWithdrawal(approval, context) ?? (push && (await findOutcome(push, context)));
-  if (ended !== undefined) return ended;
-
-  const isPlannedAlready = sha === context.sha && command === "sync";
-  const plan = isPlannedAlready ? latest : await tryPlanSync({ ...context, sha }, command);
-  if (plan === undefined || openSigner(plan.configs)?.desired !== approval.desired) {
-    return "The desired state has changed";
-  }
-
-  // These parts differ for each commit. The desired state covers the secrets.
-  const isPerCommit = (part: string) => part === "revision" || part.startsWith("secrets/");
-  const changed = changedSince(journal, plan.digest);
-  if (changed.includes(jobsPart)) return "The Kubernetes Jobs have changed";
-  if (!changed.every(isPerCommit)) return "A node has changed or is unreachable";
-
-  if (approval.kind === "review" || (await context.history.mayRun(approval.requester, plan.command))) return undefined;
-  return `${approval.requester.login} no longer has permission`;
-}
-
-/**
- * Decides to resume the operation, unless it still waits for a maintenance window.
- *
- * @param newer a push that has to wait for the operation
- */
-function resume(journal: SignedJournal, newer: Push | undefined, context: OnMergeContext): SyncDecision {
-  const { id, approval: origin, command, revision: sha, digest } = journal;
-  if (waitsForWindow(journal, context)) return wait(newer, `Operation ${id} waits for the next maintenance window`);
-  return { kind: "execute", sync: { origin, command, sha, validAt: context.sha, digest, resumes: id } };
-}
-
-function waitsForWindow({ pausedFor }: OperationRecord, { cluster, ports }: OnMergeContext): boolean {
-  return pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.clock.now());
-}
-
-/** Decides whether a push starts its sync, is blocked, has nothing to do, or needs a separate approval. */
-async function decidePush(push: Push, plan: OperationPlan, context: SyncContext): Promise<SyncDecision> {
-  const { journal } = context;
-  const notify = (notice: MergeNotice) => ({ kind: "notify", to: push, notice, plan }) as const;
-
+/** Decides whether a new sync starts, is blocked, has nothing to do, or has to ask. */
+async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
+  const { journal, open, sha } = context;
   const errors = errorsOf(plan.findings);
-  if (errors.some(({ consent }) => consent)) return notify({ kind: "blocked", needsConsent: true });
-  if (errors.length > 0) return notify({ kind: "blocked" });
+  if (errors.some(({ consent }) => !consent)) return tell(open, { kind: "blocked" }, plan);
+  if (errors.length > 0) return tell(open, { kind: "blocked", needsConsent: true }, plan);
 
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
   if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers && !plan.kubernetesJobs?.length) {
     const absent = plan.findings.filter(isAbsence);
-    return notify(absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent });
+    return tell(open, absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent }, plan);
   }
 
-  const people = await verifyPushes(push, plan, context);
-  if (typeof people === "string") return notify({ kind: "asked", reason: people });
-
-  const { cluster, sha } = context;
-  const origin: JournalApproval = {
-    kind: "merge",
-    at: push.at,
-    push: push.id,
-    pullRequest: push.pull?.number,
-    requester: people.requester,
-    approvedBy: [people.approver.login],
-    rules: rulesOf(cluster),
-  };
+  const origin = await findApproval(plan, comparison, context);
+  if (typeof origin === "string") return tell(open, { kind: "asked", reason: origin }, plan);
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 
-function hasCordon({ nodes }: OperationRecord): boolean {
-  return nodes.some(wasCordoned);
+const workflow = { login: "github-actions[bot]", id: 0 };
+
+/** @returns the approval that lets the sync start by itself, or why it has to ask */
+async function findApproval(
+  plan: OperationPlan,
+  { applied, conflicts }: Comparison,
+  context: SyncContext,
+): Promise<JournalApproval | string> {
+  const { cluster, open, recent, startedAt } = context;
+  if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
+  if (applied === undefined) return "No control plane node has given the key that signs an approval";
+  if (conflicts.length > 0) return describeConflicts(conflicts, plan);
+  if ((context.abortedAt ?? 0) > (applied.stoppedAt ?? 0)) return "It is unknown what the last `abort` has stopped";
+
+  const [push] = recent;
+  const common = { push: push?.id, pullRequest: push?.pull?.number, rules: rulesOf(cluster) };
+  if (isBranchApproval(cluster))
+    return { ...common, kind: "branch", at: startedAt, requester: push?.by ?? workflow, approvedBy: [] };
+  if (open === undefined) return nothingWaits;
+
+  const people = await verifyMerge(open, plan, context);
+  if (typeof people === "string") return people;
+
+  const approval = { ...common, ...people, kind: "merge", at: open.at } as const;
+  return (await whyLapsed({ approval, command: "sync" }, context)) ?? approval;
 }
 
-function wait(push: Push | undefined, reason: string): SyncDecision {
-  if (push === undefined) return { kind: "idle", reason };
-  return { kind: "notify", to: push, notice: { kind: "waiting", reason } };
+type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
+
+/** Decides what happens to a sync that was approved, but hasn't finished. */
+async function decideUnfinished(journal: SignedJournal, context: SyncContext): Promise<SyncDecision> {
+  const { approval, revision } = journal;
+  const { open } = context;
+  const lapse = await whyLapsed(journal, context);
+  if (lapse !== undefined) return replace(approval, lapse, context);
+
+  const newer = open && !isFor(approval, open) ? open : undefined;
+  const wait = awaitWindow(journal, newer, context);
+  if (wait && !newer) return wait;
+
+  // `after` doesn't overrule a person's approval.
+  const hold = isFromGit(approval) ? await findHold(context) : undefined;
+  if (hold !== undefined && !hasLeftDrained(journal)) return tell(open, { kind: "held", reason: hold });
+
+  const plan = await planSync(context);
+  const head = approval.kind === "command" ? await context.history.readHead(approval.pullRequest) : context.sha;
+  const change = await whyChanged(journal, head, plan, context);
+  if (change === undefined) return wait ?? resume(journal, plan, hold, context);
+
+  // The drained node is finished first. The operation then pauses for the newer commit.
+  const finishesNode = hasLeftDrained(journal) && !(await whyChanged(journal, revision, plan, context));
+  return finishesNode
+    ? resume(journal, plan, hold, { ...context, sha: revision })
+    : replace(approval, change, context, plan);
+}
+
+function awaitWindow({ id, pausedFor }: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
+  if (pausedFor !== "outside_window" || isWindowOpen(cluster.windows, ports.clock.now())) return undefined;
+  return tell(push, { kind: "waiting", reason: `Operation ${id} waits for the next maintenance window` });
+}
+
+function resume(
+  journal: SignedJournal,
+  plan: OperationPlan,
+  hold: string | undefined,
+  context: SyncContext,
+): SyncDecision {
+  const { id, approval: origin, command, revision: sha, digest } = journal;
+  const upgrader = plan.findings.find(isUpgraderConflict)?.message;
+  if (upgrader !== undefined && !hasLeftDrained(journal)) {
+    return { kind: "notify", to: context.open ?? recipientOf(origin), notice: { kind: "blocked" }, plan };
+  }
+  return {
+    kind: "execute",
+    sync: { origin, command, sha, validAt: context.sha, digest, resumes: id, hold: hold ?? upgrader },
+  };
+}
+
+/** Decides on a new sync in place of one that can't go on. If there is none, the person who approved is told. */
+async function replace(
+  approval: JournalApproval,
+  reason: string,
+  context: SyncContext,
+  plan?: OperationPlan,
+): Promise<SyncDecision> {
+  const next = await decideNew(context, plan);
+  if (next.kind !== "idle" || isFromGit(approval)) return next;
+
+  const to = recipientOf(approval);
+  // A node that doesn't answer hasn't changed.
+  if (errorsOf(plan?.findings ?? []).some(obstacleOf)) return { kind: "notify", to, notice: { kind: "blocked" }, plan };
+  return { kind: "notify", to, notice: { kind: "outdated", reason } };
+}
+
+/** An abort or a failure while the Kubernetes API was down has left only a check run. */
+async function whyLapsed({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
+  const { cluster, history, open, ports, recent } = context;
+  const push = recent.find(({ id }) => id === approval.push);
+  const stoppings = push ? await listStoppings(push, context) : [];
+  const lapse = await findLapse(approval, {
+    cluster,
+    now: ports.clock.now(),
+    abortedAt: Math.max(context.abortedAt ?? 0, ...stoppings.map(({ at }) => at)),
+    hasPushEnded: open === undefined,
+    isPermitted: () => history.mayRun(approval.requester, recordedCommand({ command })),
+  });
+  return lapse && describeLapse(lapse, approval);
+}
+
+/** Says why the plan at this commit isn't the rest of the operation, if it isn't. */
+async function whyChanged(
+  journal: SignedJournal,
+  sha: string | undefined,
+  latest: OperationPlan,
+  context: SyncContext,
+) {
+  const { approval, command, state } = journal;
+  if (sha === undefined) return "The pull request was closed";
+
+  const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
+  if (!plan || openSigner(plan.configs)?.desired !== approval.desired) return "The desired state has changed";
+
+  // These parts differ for each commit. The desired state covers the secrets.
+  const changed = changedSince(journal, plan.digest).filter((part) => !/^revision$|^secrets\//.test(part));
+  if (changed.includes(jobsPart)) return "The Kubernetes Jobs have changed";
+  if (changed.length > 0) return "A node has changed or is unreachable";
+
+  // The digest says nothing about the nodes that the operation has changed. A person may have rolled one back.
+  const conflicts = isFromGit(approval) && state === "paused" ? (await recordComparison(plan, context)).conflicts : [];
+  return conflicts.length === 0 ? undefined : describeConflicts(conflicts, plan);
+}
+
+const hasCordon = ({ nodes }: OperationRecord) => nodes.some(wasCordoned);
+
+/** Checks whether a lost runner has left a node drained. */
+const hasLeftDrained = (journal: OperationRecord) => journal.state === "running" && hasCordon(journal);
+
+const idle = (reason: string): SyncDecision => ({ kind: "idle", reason });
+
+/** A push that has its outcome gets no further notice. What is left of it shows as drift. */
+function tell(push: Push | undefined, notice: MergeNotice, plan?: OperationPlan): SyncDecision {
+  if (push !== undefined) return { kind: "notify", to: push, notice, plan };
+  return { kind: "idle", reason: ("reason" in notice && notice.reason) || nothingWaits, plan };
 }

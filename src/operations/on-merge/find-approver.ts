@@ -1,60 +1,35 @@
-/** Decides who stands behind a push. It needs the same people as a `/talos sync` would. */
+/** Decides who stands behind a merge. It needs the same people as a `/talos sync` would. */
 
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../continue-operation.ts";
-import type { Branch, MergedPull, Push } from "./merge-ports.ts";
+import type { MergedPull, Push } from "../state/merge-schema.ts";
+import type { JournalApproval } from "../state/operation-record.ts";
+import type { Branch } from "./merge-ports.ts";
 
-export interface People {
-  /** Has permission for `sync`. */
-  readonly requester: Identity;
-  readonly approver: Identity;
-}
+/** The requester has permission for `sync`. */
+export type People = Pick<JournalApproval, "requester" | "approvedBy">;
 
 /**
- * Finds the requester and the approver among the people who have pushed, merged, or reviewed the last commit.
+ * Finds the requester and the approver among the people who have merged, or reviewed the last commit.
  *
  * @param plannedAt when that commit got its plan. An earlier review may have been for another base branch.
- * @returns the people, or why the push isn't an approval
+ * @returns the people, or why the merge isn't an approval
  */
-export async function findApprover(push: Push, plannedAt: number, branch: Branch): Promise<People | string> {
-  const { cluster, history } = branch;
-  const { by, pull } = push;
-  const reviews = pull === undefined ? [] : await history.listReviews(pull);
-  const reviewers = reviews.filter(({ at }) => plannedAt <= at && at <= push.at).map((review) => review.by);
+export async function findApprover(merge: Push & { readonly pull: MergedPull }, plannedAt: number, branch: Branch) {
+  const { by, pull } = merge;
+  const reviews = await branch.history.listReviews(pull);
+  const reviewers = reviews.filter(({ at }) => plannedAt <= at && at <= merge.at).map((review) => review.by);
 
-  const permitted = await keep([by, ...reviewers], (person) => maySync(person, branch));
+  const sync = recordedCommand({ command: "sync" });
+  const permitted = await keep([by, ...reviewers], (person) => branch.history.mayRun(person, sync));
   const [requester] = permitted;
   if (requester === undefined) return `${by.login} has no permission to run sync`;
-  if (cluster.approvals.change === "none") {
-    const hasSeenIt = permitted.some((person) => person !== by) || (await knowsBranch(push, branch));
-    return hasSeenIt ? { requester, approver: requester } : unseen;
-  }
-  if (pull === undefined) return unreviewed;
 
   const consenting = pull.isAutomatic ? reviewers : [by, ...reviewers];
   const approver = await findReviewer(pull, { consenting, permitted }, branch);
-  return typeof approver === "string" ? approver : { requester, approver };
+  return typeof approver === "string" ? approver : { requester, approvedBy: [approver.login] };
 }
-
-/** Checks whether the person who has pushed or merged is all that it takes, so that nobody has to have seen a plan. */
-export async function needsNoPlan({ by, pull }: Push, branch: Branch): Promise<boolean> {
-  return branch.cluster.approvals.change === "none" && !pull?.isQueued && maySync(by, branch);
-}
-
-const maySync = (person: Identity, { history }: Branch) => history.mayRun(person, recordedCommand({ command: "sync" }));
-
-/** Auto-merge also merges what is pushed later. That may be only from an App such as Renovate, or with permission. */
-async function knowsBranch({ pull }: Push, branch: Branch): Promise<boolean> {
-  const pushers = pull?.isAutomatic ? await branch.history.listPushers(pull) : [];
-  const isTrusted = async (pusher: Identity | undefined) =>
-    pusher !== undefined && (pusher.login.endsWith("[bot]") || maySync(pusher, branch));
-  return (await Promise.all(pushers.map(isTrusted))).every(Boolean);
-}
-
-const unseen = "It was merged automatically, and someone without permission may have pushed to its branch";
-
-export const unreviewed = "It was pushed without a pull request, so no reviewer has seen a plan";
 
 async function findReviewer(
   pull: MergedPull,

@@ -1,20 +1,53 @@
+/** Pushes say whom to tell about a sync, and which pull request a reviewer has approved. */
+
+import { UserError } from "../../shared/errors.ts";
+import type { MergeState, Push } from "../state/merge-schema.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
-import type { Branch, Push, Recipient } from "./merge-ports.ts";
-import { checkedSha, type MergeHistory } from "./merge-ports.ts";
+import { type Branch, checkedSha, type Pushes, type Recipient, type StoredBranch } from "./merge-ports.ts";
 
-/** Finds the push that decides, because a sync applies the whole default branch. */
-export async function findLatestPush({ cluster, history, sha }: Branch): Promise<Push | undefined> {
-  if (cluster.onMerge === "plan") return undefined;
+/** Reads the latest pushes. While the Kubernetes API is down, the check runs say whether a push is open. */
+export async function readPushes(branch: StoredBranch): Promise<Pushes> {
+  const state = await branch.lock.readMerges(branch).catch(keepUnreachable);
+  const stored = state instanceof UserError ? undefined : state;
+  const recent = branch.cluster.onMerge === "plan" ? [] : await listSince(stored?.handled?.push, branch);
 
-  for await (const push of history.list(sha)) return push;
-  return undefined;
+  const [latest] = recent;
+  const isWaiting = latest && (stored ? isOpen(latest, stored) : await seemsOpen(latest, branch));
+  return { stored, recent, open: isWaiting ? latest : undefined };
 }
 
-/** Finds the push whose sync has this approval. */
-export async function findPush(approval: JournalApproval, { history, sha }: Branch): Promise<Push | undefined> {
-  if (approval.kind === "command") return undefined;
+async function listSince(known: Push | undefined, { history, sha }: Branch): Promise<readonly Push[]> {
+  const newer: Push[] = [];
+  for await (const push of history.list(sha)) {
+    if (known === undefined) return [push];
+    if (push.id === known.id || push.at < known.at) break;
+    newer.push(push);
+  }
+  return known ? [...newer, known] : [];
+}
 
-  for await (const push of history.list(sha)) if (isFor(approval, push)) return push;
+/** Checks that one of the recent pushes has no outcome yet, or waits for workers that are off. */
+export const isOpen = ({ id }: Push, { handled }: MergeState): boolean =>
+  id !== handled?.push.id || handled.off?.length !== 0;
+
+/** Returns the time of the latest push that hasn't gone through by itself, counting these earlier ones that still wait. */
+export function lastRefusal(earlier: readonly Push[], stored: MergeState): number {
+  return earlier.find((push) => isOpen(push, stored))?.at ?? stored.handled?.refusedAt ?? 0;
+}
+
+/** Checks that no check run shows a final outcome. Any writer can make it false. */
+export async function seemsOpen(push: Push, branch: Branch): Promise<boolean> {
+  return (await listOutcomes(push, branch)).every(({ outcome }) => outcome === "waiting" || outcome === "outage");
+}
+
+/** Lists a push's outcomes. Its commit may also show those of a trial before the merge, or of an earlier push. */
+export async function listOutcomes(push: Push, { history }: Branch) {
+  return (await history.listOutcomes(checkedSha(push))).filter(({ at }) => at >= push.at);
+}
+
+/** Finds the newest push that GitHub lists, and that passes the test. */
+export async function findPush({ history, sha }: Branch, test = (_: Push) => true): Promise<Push | undefined> {
+  for await (const push of history.list(sha)) if (test(push)) return push;
   return undefined;
 }
 
@@ -33,7 +66,8 @@ export function recipientOf({ requester: by, pullRequest: number }: JournalAppro
   return { by, pull: number === undefined ? undefined : { number } };
 }
 
-/** Lists a push's outcomes. A force push can bring back a commit that still shows those of an earlier time. */
-export async function listOutcomes(push: Push, history: MergeHistory) {
-  return (await history.listOutcomes(checkedSha(push))).filter(({ at }) => push.pull !== undefined || at >= push.at);
+/** Returns the error if it says that the Kubernetes API is down, and throws any other. */
+export function keepUnreachable(error: unknown): UserError {
+  if (error instanceof UserError && error.code === "kubernetes_unreachable") return error;
+  throw error;
 }

@@ -5,40 +5,16 @@ import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
-import type { AuditTrail } from "../ports/audit-trail.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
+import type { MergedPull, MergeState, Push } from "../state/merge-schema.ts";
+import type { OperationRecord } from "../state/operation-record.ts";
 import type { MergeNotice } from "./merge-notice.ts";
-
-/** One move of the default branch. A merge is a push with a pull request. */
-export interface Push {
-  /** GitHub's id. A force push can bring the same commit a second time. */
-  readonly id: number;
-  /** The head of the branch after it. */
-  readonly sha: string;
-  /** Undefined if it has created the branch. */
-  readonly before: string | undefined;
-  readonly by: Identity;
-  /** Unix milliseconds. */
-  readonly at: number;
-  readonly pull?: MergedPull;
-}
-
-export interface MergedPull {
-  readonly number: number;
-  /** Its last commit before the merge. */
-  readonly headSha: string;
-  readonly headRef: string;
-  /** The person has only turned on auto-merge, and may never have seen the last commit. */
-  readonly isAutomatic?: boolean;
-  /** A merge queue has pushed it, perhaps together with the pull requests of others. */
-  readonly isQueued?: boolean;
-}
 
 /** Whom to tell about a sync, and where. Without a pull request, that is the cluster's dashboard. */
 export interface Recipient extends Partial<Pick<Push, "id" | "sha">> {
   readonly by: Identity;
-  readonly pull?: Pick<MergedPull, "number">;
+  readonly pull?: Pick<MergedPull, "number"> & Partial<Pick<MergedPull, "headSha">>;
 }
 
 /** `waiting`: only workers that are off are left. `outage`: the Kubernetes API was down, which interrupts a soak. */
@@ -72,10 +48,8 @@ export interface Reviewers {
 
 /** The pushes that changed one cluster's files. Times are Unix milliseconds. */
 export interface MergeHistory {
-  /** Newest first, from this commit back. */
+  /** Newest first, from this commit back. It has only those among the last 50 pushes to the branch. */
   list(sha: string): AsyncIterable<Push>;
-  /** The cluster as the settings of a commit have it. Undefined if they lack it, or are invalid. */
-  clusterAt(sha: string): Promise<Cluster | undefined>;
   /** Adds a check run to the commit. */
   showOutcome(push: Push, outcome: MergeOutcome): Promise<void>;
   /**
@@ -95,8 +69,6 @@ export interface MergeHistory {
   readReviewers(): Promise<Reviewers | undefined>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
   readHead(pullRequest?: number): Promise<string | undefined>;
-  /** Checks whether a revision is a commit of the default branch from before the push. */
-  predates(revision: string, push: Push): Promise<boolean>;
   filesAt(sha: string): RepositoryFiles;
   /** The text of the settings file. */
   readSettings(sha: string): Promise<string | undefined>;
@@ -122,8 +94,24 @@ export interface StoredBranch extends Branch {
 }
 
 export interface OnMergeContext extends StoredBranch {
-  readonly ports: PreparePorts & { readonly clock: Clock; readonly audit?: Pick<AuditTrail, "readHistory"> };
+  readonly ports: PreparePorts & { readonly clock: Clock };
   readonly readReport: ReadReport;
   /** Removes the resolved secrets from an error. */
   readonly redactError?: (error: unknown) => unknown;
+}
+
+export interface Pushes {
+  /** Undefined while the Kubernetes API is down. */
+  readonly stored: MergeState | undefined;
+  /** Newest first: the pushes that no run has seen, then the one that the cluster remembers. */
+  readonly recent: readonly Push[];
+  /** The latest push, unless it has its outcome. */
+  readonly open: Push | undefined;
+}
+
+/** What a decision has read. Times are Unix milliseconds. */
+export interface SyncContext extends OnMergeContext, Pushes {
+  readonly startedAt: number;
+  readonly journal?: OperationRecord;
+  readonly abortedAt?: number;
 }

@@ -1,17 +1,18 @@
 /** The on-merge journey: finds the sync that is approved and due, and tells people what happened. */
 
-import { isDeepStrictEqual } from "node:util";
 import { isAbsence } from "../../health/absent-workers.ts";
+import { errorsOf } from "../../health/gate.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { OperatePorts, OperationPlan } from "../engine/planning/operation-spec.ts";
-import { type HandledMerges, isAfter, isOpen, withOutcome } from "../state/merge-state.ts";
+import { obstacleOf } from "../rules/obstacles.ts";
+import { isAborted, isFromGit } from "../state/approval.ts";
+import type { MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
-import { type ApprovedSync, decideSync, keepUnreachable, type SyncDecision } from "./decide-sync.ts";
-import { findLatestPush, findPush, isFor, listOutcomes, nameOf, recipientOf } from "./find-push.ts";
+import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
+import { findPush, isFor, isOpen, lastRefusal, nameOf, readPushes, recipientOf, seemsOpen } from "./find-push.ts";
 import type { MergeNotice } from "./merge-notice.ts";
-import type { Branch, MergeOutcome, OnMergeContext, Push, StoredBranch } from "./merge-ports.ts";
-import { approvalMs, isAborted } from "./read-approval.ts";
+import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { withDesired } from "./signatures.ts";
 
 const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
@@ -25,30 +26,50 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   unchanged: "succeeded",
 };
 
-/** Decides what the latest push or an unfinished sync needs, and tells people. */
+/** Decides what the default branch or an unfinished sync needs, and tells people. */
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
   const { history } = context;
-  const push = await findOpenPush(context);
-  const decision = await decideSync(push, context).catch(async (thrown: unknown) => {
+  const decision = await decidePatiently(context).catch(async (thrown: unknown) => {
     const error = context.redactError?.(thrown) ?? thrown;
-    if (push && error instanceof UserError)
-      await history.notify(push, { kind: "waiting", reason: error.message, isError: true });
+    const { open } = await readPushes(context);
+    if (open && error instanceof UserError)
+      await history.notify(open, { kind: "waiting", reason: error.message, isError: true });
     throw error;
   });
+  if (decision.kind === "idle") return decision;
 
+  const { open } = await readPushes(context);
   if (decision.kind === "notify") {
     const { to, notice, plan } = decision;
-    if (push) await report(push, notice, context, plan);
+    if (open && open.id === to.id) await report(open, notice, context, plan);
     else await history.notify(to, notice, plan);
-  }
-  if (decision.kind === "execute" && push && !decision.sync.resumes) await supersedeEarlier(push, context);
+  } else if (open && !decision.sync.resumes) await takeUp(open, context);
   return decision;
 }
 
-/** Finds the sync that is approved and due, for the job that executes it. It posts nothing. */
-export async function findApprovedSync(context: OnMergeContext): Promise<ApprovedSync | undefined> {
-  const decision = await decideSync(await findOpenPush(context), context);
-  return decision.kind === "execute" ? decision.sync : undefined;
+const hiccupPausesMs = [5_000, 10_000, 15_000, 30_000, 30_000];
+
+/** Waits out a hiccup, such as a restart of the API server, because the next run may be a day away. */
+async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
+  for (const pauseMs of hiccupPausesMs) {
+    try {
+      const decision = await decideNow(context);
+      if (decision.kind === "execute" || !errorsOf(decision.plan?.findings ?? []).some(obstacleOf)) return decision;
+    } catch (error) {
+      if (!(error instanceof UserError && mayPass(error))) throw error;
+    }
+    await context.ports.clock.sleep(pauseMs, context.signal);
+  }
+  return decideNow(context);
+}
+
+/** Checks whether the cause of an error or a refusal may be gone a moment later. */
+export function mayPass({ code }: { readonly code: string }): boolean {
+  return /^(lock_held|gate_refused|plan_changed|github_failed|secret_store_failed)$|unreachable$/.test(code);
+}
+
+async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
+  return decideSync({ ...context, startedAt: context.ports.clock.now(), ...(await readPushes(context)) });
 }
 
 /** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
@@ -57,7 +78,7 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
     isUnattended: true,
     approvalFor: ({ configs }) => withDesired(origin, configs),
     onEarlierAbort(abortedAt) {
-      if (isAborted(origin.at, { abortedAt })) throw new UserError("It was aborted", { code: "cancelled" });
+      if (isAborted(origin.at, abortedAt)) throw new UserError("It was aborted", { code: "cancelled" });
     },
     async reasonToPause() {
       if (hold !== undefined) return { code: "held", message: hold, hint: "Each scheduled run checks again." };
@@ -69,7 +90,7 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
       return { code: "superseded", message, hint: "The next run continues if the latest state is approved too." };
     },
   };
-  if (origin.kind !== "merge") return ports;
+  if (!isFromGit(origin)) return ports;
 
   // After another operation, the decision is out of date. A later run decides again.
   const refuseToQueue = async () => {
@@ -90,8 +111,8 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
     const sha = (await branch.history.readHead()) ?? branch.sha;
     if (sha === branch.sha) return undefined;
 
-    const push = await findLatestPush({ ...branch, sha });
-    if (push === undefined || push.id === (await findLatestPush(branch))?.id) return undefined;
+    const push = await findPush({ ...branch, sha });
+    if (push === undefined || push.id === (await findPush(branch))?.id) return undefined;
     return { code: "superseded", message: `The default branch has got ${nameOf(push)} in the meantime`, hint };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -114,13 +135,14 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   const { origin } = sync;
   const notice = noticeOf(sync, end);
   if (notice) {
-    const push = await findPush(origin, branch);
+    const isOwn = ({ id }: Push) => id === origin.push;
+    const push = (await readPushes(branch)).recent.find(isOwn) ?? (await findPush(branch, isOwn));
     if (push) await report(push, notice, branch);
     else await history.notify(recipientOf(origin), notice);
   }
 
   const sha = (await history.readHead()) ?? branch.sha;
-  const open = await findOpenPush({ ...branch, sha });
+  const { open } = await readPushes({ ...branch, sha });
   // A newer push may be the revert. If it still has the failed change, it asks.
   if (notice?.kind === "failed") return open !== undefined;
   if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
@@ -140,14 +162,14 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
 
 /** Gives the open push its outcome after a command, if that has left nothing to sync. */
 export async function concludeCommand(context: OnMergeContext): Promise<void> {
-  const push = await findOpenPush(context);
-  const decision = push && (await decideSync(push, context));
+  const { open: push } = await readPushes(context);
+  const decision = push && (await decideNow(context));
   if (push && decision?.kind === "notify" && decision.notice.kind === "unchanged") {
     await report(push, { kind: "succeeded" }, context);
   }
 }
 
-/** Chooses the notice for the end of a sync. Undefined if there is nothing to post, or a later run tries again. */
+/** Chooses the notice for the end of a sync. Undefined if there is nothing to post. */
 function noticeOf(
   { origin, resumes }: EndedSync,
   { state, reason, nodes, findings }: SyncEnd,
@@ -156,12 +178,12 @@ function noticeOf(
   if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
 
   const { code = "", message = "" } = reason ?? {};
-  const isTemporary = /^(lock_held|plan_changed|github_failed)$|unreachable$/.test(code);
-  const isRetried = resumes !== undefined || (origin.kind === "merge" && isTemporary);
+  const isRetried = resumes !== undefined || (isFromGit(origin) && mayPass({ code }));
 
   if (code === "lock_held" && isRetried) return undefined;
   if (state === "refused" && code === "cancelled") return { kind: "cancelled", nodes, reason: message };
-  if (state === "refused") return isRetried ? undefined : { kind: "outdated", reason: message };
+  if (state === "refused")
+    return isRetried ? { kind: "waiting", reason: message, isError: true } : { kind: "outdated", reason: message };
   return state === "failed" || state === "cancelled" ? { kind: state, nodes, reason: message } : undefined;
 }
 
@@ -173,12 +195,12 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
 }
 
 /**
- * Ends the approvals of all pushes that haven't been synced, also while the Kubernetes API is down.
+ * Stops the sync of the latest push, also while the Kubernetes API is down.
  *
- * @returns the name of the latest of them
+ * @returns its name, if it was waiting
  */
 export async function cancelOpenPush(requester: string, branch: StoredBranch): Promise<string | undefined> {
-  const push = await findOpenPush(branch);
+  const { open: push } = await readPushes(branch);
   if (push) await report(push, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
   return push && nameOf(push);
 }
@@ -190,22 +212,22 @@ export async function cancelOpenPush(requester: string, branch: StoredBranch): P
  */
 async function report(push: Push, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
   const { history, lock } = branch;
-  await supersedeEarlier(push, branch);
-
+  const before = await takeUp(push, branch);
   const outcome = outcomes[notice.kind];
   if (outcome === undefined) return history.notify(push, notice, plan);
 
-  const before = await readHandled(branch);
-  const handled =
-    before && withOutcome(before, push, { off: listOff(notice, branch), hasFailed: notice.kind === "failed" });
-  const waits = handled !== undefined && isOpen(push, handled);
-  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: waits } : notice, plan);
-  if (waits && isDeepStrictEqual(handled, before)) return;
+  // A worker that has got the push doesn't wait for it again.
+  const off = listOff(notice, branch).filter((name) => before?.off?.includes(name) ?? true);
+  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: off.length > 0 } : notice, plan);
+  if (off.length > 0 && off.length === before?.off?.length) return;
 
-  await history.showOutcome(push, waits ? "waiting" : outcome);
+  await history.showOutcome(push, off.length > 0 ? "waiting" : outcome);
+  if (before === undefined) return;
+
+  const refusedAt = ["asked", "failed", "cancelled"].includes(outcome) ? push.at : before.refusedAt;
   // A push that has changed the nodes starts the soak again, even if a later one reverts it.
-  const endsSoak = before !== undefined && isAfter(push, before.latest) && plan?.nodes.every(isUnchanged) !== true;
-  if (handled) await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
+  const endsSoak = before.off === undefined && plan?.nodes.every(isUnchanged) !== true;
+  await lock.saveMerges({ handled: { push, off, refusedAt }, soak: endsSoak ? null : undefined }, branch);
 }
 
 const isUnchanged = ({ unchanged }: OperationPlan["nodes"][number]) => unchanged;
@@ -216,41 +238,24 @@ function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {
   return notice.findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
 }
 
-/** Finds the latest push, unless it is handled. While the Kubernetes API is down, its check runs have to say that. */
-export async function findOpenPush(branch: StoredBranch): Promise<Push | undefined> {
-  const push = await findLatestPush(branch);
-  if (push === undefined) return undefined;
+/**
+ * Lets the cluster remember a push, and tells the earlier ones that still wait where to find their result.
+ *
+ * @returns what is stored of it. Undefined while the Kubernetes API is down, or if a later push has replaced it.
+ */
+async function takeUp(push: Push, branch: StoredBranch): Promise<MergeState["handled"]> {
+  const { stored, recent } = await readPushes(branch);
+  const position = recent.findIndex(({ id }) => id === push.id);
+  if (stored === undefined || position === -1) return undefined;
+  if (stored.handled?.push.id === push.id) return stored.handled;
 
-  const handled = await readHandled(branch);
-  const isWaiting = handled ? isOpen(push, handled) : await seemsOpen(push, branch.history);
-  return isWaiting ? push : undefined;
-}
-
-/** @returns undefined while the Kubernetes API is down */
-async function readHandled(branch: StoredBranch): Promise<HandledMerges | undefined> {
-  const state = await branch.lock.readMerges(branch).catch(keepUnreachable);
-  return state instanceof UserError ? undefined : state.handled;
-}
-
-/** Tells the earlier pushes that still wait where to find their result. Oldest first, so that a kill leaves no gap. */
-async function supersedeEarlier(latest: Push, { history, sha }: Branch): Promise<void> {
-  const earlier: Push[] = [];
-  for await (const push of history.list(sha)) {
-    if (push.id === latest.id || push.at > latest.at) continue;
-    if (latest.at - push.at > approvalMs) break;
-    if (!(await seemsOpen(push, history))) break;
-    const { onMerge = "plan" } = (await history.clusterAt(push.sha)) ?? {};
-    if (onMerge === "plan") break;
-    earlier.unshift(push);
+  for (const earlier of recent.slice(position + 1)) {
+    if (!isOpen(earlier, stored) || !(await seemsOpen(earlier, branch))) continue;
+    await branch.history.notify(earlier, { kind: "superseded", by: nameOf(push) });
+    await branch.history.showOutcome(earlier, "superseded");
   }
 
-  for (const push of earlier) {
-    await history.notify(push, { kind: "superseded", by: nameOf(latest) });
-    await history.showOutcome(push, "superseded");
-  }
-}
-
-/** Checks that no check run shows a final outcome. It needs no cluster, and any writer can make it false. */
-export async function seemsOpen(push: Push, history: Branch["history"]): Promise<boolean> {
-  return (await listOutcomes(push, history)).every(({ outcome }) => outcome === "waiting" || outcome === "outage");
+  const handled = { push, refusedAt: lastRefusal(recent.slice(position + 1), stored) };
+  await branch.lock.saveMerges({ handled }, branch);
+  return handled;
 }

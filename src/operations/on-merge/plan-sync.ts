@@ -1,5 +1,4 @@
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
-import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import { errorsFirst, type GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
@@ -35,17 +34,4 @@ export async function tryPlanSync(context: OnMergeContext, commandText?: string)
     if (isAboutFiles(error)) return undefined;
     throw error;
   });
-}
-
-/** The desired state of one commit. It has no configs if the commit can't be rendered. */
-export interface Commit {
-  readonly sha: string | undefined;
-  readonly configs: readonly NodeConfigs[];
-}
-
-/** Renders an earlier commit of the default branch, with its own settings. */
-export async function renderCommit(sha: string | undefined, context: OnMergeContext): Promise<Commit> {
-  const cluster = sha === undefined ? undefined : await context.history.clusterAt(sha);
-  const plan = sha && cluster ? await tryPlanSync({ ...context, cluster, sha }) : undefined;
-  return { sha, configs: plan?.configs ?? [] };
 }

@@ -9,14 +9,12 @@ import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { runChecks } from "../../health/gates/run-checks.ts";
-import { UserError } from "../../shared/errors.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
-import { type HandledMerges, isAfter, type Soak } from "../state/merge-state.ts";
+import type { Push, Soak } from "../state/merge-schema.ts";
 import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
-import { keepUnreachable } from "./decide-sync.ts";
 import { findHold } from "./find-hold.ts";
-import { findLatestPush, isFor, nameOf } from "./find-push.ts";
-import { checkedSha, type FleetReport, type OnMergeContext, type Push, type Standing } from "./merge-ports.ts";
+import { isFor, nameOf, readPushes } from "./find-push.ts";
+import { checkedSha, type FleetReport, type OnMergeContext, type Standing } from "./merge-ports.ts";
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
 
@@ -33,15 +31,16 @@ export async function reportOnCluster(context: OnMergeContext, soakMs: number): 
 
 async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
   const { history, lock, ports } = context;
-  const push = await findLatestPush(context);
-  const state = await lock.readMerges(context).catch(keepUnreachable);
-  if (state instanceof UserError) {
+  const { stored, recent } = await readPushes(context);
+  const [push] = recent;
+  if (stored === undefined) {
     if (push && soakMs > 0) await history.showOutcome(push, "outage");
     return held("has no working Kubernetes API");
   }
 
-  const { handled, soak } = state;
-  if (push && isAfter(push, handled.latest)) return held(`hasn't finished the sync of ${nameOf(push)}`);
+  const { handled, soak } = stored;
+  if (push && (push.id !== handled?.push.id || handled.off === undefined))
+    return held(`hasn't finished the sync of ${nameOf(push)}`);
 
   // Commits that change none of the cluster's files leave its soak alone.
   const isSoaking = soak && soak.push?.id === push?.id && ports.clock.now() < soak.since + soakMs;
@@ -50,7 +49,7 @@ async function findStanding(context: OnMergeContext, soakMs: number): Promise<St
   const hold = await findHold(context);
   if (hold !== undefined) return held(`is waiting too: ${hold}`);
 
-  const result = await examine(push, handled, context);
+  const result = await examine(push, handled?.off ?? [], context);
   if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, push, result, context) };
   if (result.kind === "broken" && soak) await lock.saveMerges({ soak: null }, context);
   return held(result.reason);
@@ -69,7 +68,7 @@ type Examination =
 const failed = { kind: "broken", reason: "has failed to sync this commit" } as const;
 
 /** Reads the lock first, because that needs no secret. */
-async function examine(push: Push | undefined, handled: HandledMerges, context: OnMergeContext): Promise<Examination> {
+async function examine(push: Push | undefined, off: readonly string[], context: OnMergeContext): Promise<Examination> {
   const lock = await context.lock.read(context);
   if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
 
@@ -94,14 +93,14 @@ async function examine(push: Push | undefined, handled: HandledMerges, context: 
   if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
 
   const plan = await planSync(context);
-  return examineNodes(plan, { failure, excused: findExcused(plan, handled) }, context);
+  return examineNodes(plan, { failure, excused: findExcused(plan, off) }, context);
 }
 
 /** Names the absent workers that don't count. One that went off after it got the commit may have failed with it. */
-function findExcused({ findings }: OperationPlan, { absent }: HandledMerges): readonly string[] {
+function findExcused({ findings }: OperationPlan, off: readonly string[]): readonly string[] {
   return findings
     .filter(isAbsence)
-    .flatMap(({ code, node = "" }) => (code === "node_off" && !Object.hasOwn(absent, node) ? [] : [node]));
+    .flatMap(({ code, node = "" }) => (code === "node_off" && !off.includes(node) ? [] : [node]));
 }
 
 async function examineNodes(

@@ -1,18 +1,14 @@
-/**
- * Hashes the desired state with a key, and signs the receipt of a plan with it.
- * The key is that of the Talos CA, which every runner that can plan can read. Only if no node has it, it is `machine.token`.
- */
-import { createHmac, timingSafeEqual } from "node:crypto";
-import { parseLiveConfig } from "../../diff/compare-node.ts";
+/** Hashes the desired state with the cluster's key, and signs the receipt of a plan with it. */
+import { timingSafeEqual } from "node:crypto";
+import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import { digestPlan, type NodeConfigs, secretValues } from "../../diff/digest-plan.ts";
-import { scalarAt } from "../../talos/tree/config-node.ts";
-import { rootDocument } from "../../talos/tree/machine-config.ts";
+import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
 
 export interface Signer {
   /** See `JournalApproval.desired`. */
   readonly desired: string;
-  sign(...fields: readonly unknown[]): string;
+  readonly sign: KeyedHash;
 }
 
 /**
@@ -22,15 +18,8 @@ export interface Signer {
  */
 export function openSigner(configs: readonly NodeConfigs[]): Signer | undefined {
   const nodes = configs.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  // Whoever owns a worker can make it report any key.
-  const controlPlanes = nodes.filter(({ desired }) => desired?.node.role === "controlplane");
-  const key = findSecret(controlPlanes, "machine.ca.key") ?? findSecret(controlPlanes, "machine.token");
-  if (key === undefined) return undefined;
-
-  const sign: Signer["sign"] = (...fields) =>
-    createHmac("sha256", key)
-      .update(JSON.stringify(["talos-chatops", ...fields]))
-      .digest("hex");
+  const sign = openKeyedHash(nodes);
+  if (sign === undefined) return undefined;
 
   const { parts } = digestPlan({ revision: "", command: "", nodes });
   const desired = nodes.map(({ name, desired: rendered }) => {
@@ -47,16 +36,6 @@ export function openSigner(configs: readonly NodeConfigs[]): Signer | undefined 
     ];
   });
   return { desired: sign("desired", desired), sign };
-}
-
-/** Returns the value at this path from the first live config that has one. */
-function findSecret(nodes: readonly NodeConfigs[], path: string): string | undefined {
-  for (const { desired, live } of nodes) {
-    const config = desired && live && parseLiveConfig(desired.node, live).config;
-    const secret = config && scalarAt(rootDocument(config)?.root, path)?.text;
-    if (secret) return secret;
-  }
-  return undefined;
 }
 
 interface PlanSubject {
@@ -76,8 +55,35 @@ export interface Receipt {
   readonly at: number;
   /** The head of the default branch when the plan was made. */
   readonly base: string;
-  /** The writes to Kubernetes objects that the plan lists. */
-  readonly writeIds: readonly string[];
+  /** What the plan shows: from `listShown`, and the ids of the writes to Kubernetes objects. */
+  readonly ids: readonly string[];
+}
+
+/**
+ * Lists the ids of the pull request's own changes.
+ *
+ * A plan folds away what the nodes lack of the default branch already, which a reviewer may have rejected. So those
+ * fields are left out, unless the pull request gives them another value. A list or a text may still have the rejected part.
+ */
+export function listShown(configs: readonly NodeConfigs[], signer: Signer): readonly string[] {
+  const changesOf = (node: NodeConfigs) => compareFields([node], signer.sign)[0]?.fields.filter(isChange) ?? [];
+  const changes = configs
+    .filter(({ base }) => base)
+    .flatMap((node) => {
+      const older = changesOf({ ...node, desired: node.base });
+      return changesOf(node).map(({ id, name, wanted, isCompound }) => {
+        const isPending = older.some((other) => other.id === id && (isCompound || other.wanted === wanted));
+        return { node: node.name, field: name, isPending };
+      });
+    });
+
+  const pending = new Set(changes.filter(({ isPending }) => isPending).map(({ field }) => field));
+  return [...new Set(changes.filter(({ field }) => !pending.has(field)).flatMap((own) => shownIds(own, signer)))];
+}
+
+/** Returns the ids that a receipt needs for one change. The value needs none, because the desired state is signed. */
+export function shownIds({ node, field }: Readonly<Record<"node" | "field", string>>, { sign }: Signer) {
+  return [sign("shown node", node).slice(0, 12), sign("shown field", field).slice(0, 12)];
 }
 
 const receiptLine = /<!-- talos-chatops receipt (\d+) ([0-9a-f]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
@@ -85,23 +91,23 @@ const receiptLine = /<!-- talos-chatops receipt (\d+) ([0-9a-f]+) ([0-9a-f]{64})
 /** Writes a receipt for the signer's desired state, as a hidden line of Markdown. */
 export function formatReceipt(given: Receipt, subject: PlanSubject, signer: Signer): string {
   const receipt = { ...given, at: Math.floor(given.at / 1000) * 1000 };
-  const fields = [receipt.at, receipt.base, signatureOf(receipt, subject, signer), receipt.writeIds.join()];
+  const fields = [receipt.at, receipt.base, signatureOf(receipt, subject, signer), receipt.ids.join()];
   return `<!-- talos-chatops receipt ${fields.join(" ").trim()} -->`;
 }
 
 /** Reads the receipt that a text ends with. It `matches` if it is authentic, and for the signer's desired state. */
 export function readReceipt(text: string, subject: PlanSubject, signer: Signer) {
-  const [, at, base = "", signature, writeIds] = receiptLine.exec(text) ?? [];
+  const [, at, base = "", signature, ids] = receiptLine.exec(text) ?? [];
   if (signature === undefined) return undefined;
 
-  const receipt: Receipt = { at: Number(at), base, writeIds: writeIds?.split(",") ?? [] };
+  const receipt: Receipt = { at: Number(at), base, ids: ids?.split(",") ?? [] };
   const matches = timingSafeEqual(Buffer.from(signature), Buffer.from(signatureOf(receipt, subject, signer)));
   return { ...receipt, matches };
 }
 
 /** It depends on the commit, so that two pushes can't compare a guessed secret. */
-function signatureOf({ at, base, writeIds }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
-  return sign("receipt", subject.cluster, subject.pullRequest, subject.headSha, desired, at, base, writeIds);
+function signatureOf({ at, base, ids }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
+  return sign("receipt", subject.cluster, subject.pullRequest, subject.headSha, desired, at, base, ids);
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */

@@ -1,17 +1,13 @@
 /** The port to the lock. It is a Lease in the cluster, so that bots, laptops and workflows exclude each other. */
 
 import type { Abortable } from "../../health/probes.ts";
+import type { Stored } from "../../shared/stored-schema.ts";
 import type { BadChange } from "../state/bad-changes.ts";
-import type { MergeState, MergeStateChange } from "../state/merge-state.ts";
+import type { holderSchema } from "../state/holder-schema.ts";
+import type { MergeState, MergeStateChange } from "../state/merge-schema.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 
-export interface LockHolder {
-  /** For display: `octocat via run 123`. */
-  readonly name: string;
-  /** Unique to a process or workflow run: `run-123-1`, `laptop-4711`. */
-  readonly identity: string;
-  readonly url?: string;
-}
+export type LockHolder = Stored<typeof holderSchema>;
 
 interface StoredState {
   /** The journal. It is authentic, and the latest one that was saved. */
@@ -25,7 +21,8 @@ interface StoredState {
 }
 
 export type LockState =
-  | (StoredState & { readonly kind: "free" })
+  /** `unlockedAt`: when `unlock` has freed it, in Unix milliseconds. It isn't signed, and the next holder clears it. */
+  | (StoredState & { readonly kind: "free"; readonly unlockedAt?: number })
   /** `expired`: the operation has stopped renewing the lock. */
   | (StoredState & {
       readonly kind: "operation";
@@ -38,11 +35,13 @@ export type LockState =
       readonly renewedAt: number | undefined;
     })
   /** Set by `/talos lock`. It never expires. */
-  | (Pick<StoredState, "badChanges"> & {
+  | (Pick<StoredState, "abortedAt" | "badChanges"> & {
       readonly kind: "person";
       readonly holder: LockHolder;
       readonly since: string;
       readonly reason?: string;
+      /** The journal that waits behind the lock. It is only for reports. */
+      readonly suspended?: OperationRecord;
     });
 
 export interface HeldLock {

@@ -12,7 +12,7 @@ export interface Notice {
    */
   readonly event: "started" | "succeeded" | "warning" | "failed" | "paused" | "blocked" | "resolved" | "test";
   /** A notice replaces the alert and the issue of the previous one with its topic and cluster. */
-  readonly topic: "operation" | "backup" | "drift" | "sync";
+  readonly topic: "operation" | "backup" | "drift" | "sync" | "nodes";
   /** Missing for a scheduled run, which covers all clusters. */
   readonly cluster?: string;
   /** `upgrade talos-m02 failed in cluster main` */

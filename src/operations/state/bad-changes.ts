@@ -4,21 +4,12 @@ import { sha256 } from "../../diff/digest-plan.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Problem } from "../../shared/errors.ts";
+import type { Stored } from "../../shared/stored-schema.ts";
+import type { badChangeSchema, carrierSchema } from "./bad-change-schema.ts";
 import { shortHash } from "./operation-record.ts";
 
-export interface BadChange {
-  /** The id of the operation that made it. */
-  readonly operation: string;
-  /** The node on which it has failed. */
-  readonly failedOn: string;
-  readonly nodes: readonly Carrier[];
-}
-
-export interface Carrier {
-  readonly name: string;
-  /** The node's `hashState` with the change. Undefined if it couldn't be read. */
-  readonly state?: string;
-}
+export type BadChange = Stored<typeof badChangeSchema>;
+export type Carrier = Stored<typeof carrierSchema>;
 
 /** Hashes a node's active config and the Talos that it runs. */
 export function hashState({ config, version, schematicId }: LiveNode): string {

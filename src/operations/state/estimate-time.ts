@@ -9,6 +9,8 @@ export interface ExpectedBatch {
   readonly nodes: readonly string[];
   readonly role: Role;
   readonly work: TaskKind;
+  /** Its changed controller manager or scheduler has to become the leader. */
+  readonly hasElections?: boolean;
 }
 
 /** It is part of the result JSON, so don't rename a field. */
@@ -19,6 +21,8 @@ export interface TimeEstimate {
 const typicalSeconds: Readonly<Record<TaskKind, number>> = { config: 45, reboot: 240, upgrade: 240, kubernetes: 60 };
 /** A control plane node restarts three static pods as well as its kubelet. */
 const controlPlaneRestarts = 4;
+/** Measured on three control plane nodes. The winner of each election is random, so the time varies. */
+const electionSeconds = 140;
 
 /** Estimates how long the batches take. */
 export function estimateTime(batches: readonly ExpectedBatch[]): TimeEstimate {
@@ -27,7 +31,7 @@ export function estimateTime(batches: readonly ExpectedBatch[]): TimeEstimate {
 }
 
 /** Returns the typical time for one batch. */
-export function secondsOf({ work, role }: ExpectedBatch): number {
+export function secondsOf({ work, role, hasElections }: ExpectedBatch): number {
   const times = work === "kubernetes" && role === "controlplane" ? controlPlaneRestarts : 1;
-  return times * typicalSeconds[work];
+  return times * typicalSeconds[work] + (hasElections ? electionSeconds : 0);
 }

@@ -50,17 +50,19 @@ export interface StepProgress {
 }
 
 /** If a node was done, and its change then fails on another node, it ends as `reverted` or `keeps-bad-change`. */
-export type NodeState =
-  | "waiting"
-  | "running"
-  | "partly-done"
-  | "done"
-  | "unchanged"
-  | "failed"
-  | "reverted"
-  | "keeps-bad-change"
-  | "not-started"
-  | "handed-over";
+export const nodeStates = [
+  "waiting",
+  "running",
+  "partly-done",
+  "done",
+  "unchanged",
+  "failed",
+  "reverted",
+  "keeps-bad-change",
+  "not-started",
+  "handed-over",
+] as const;
+export type NodeState = (typeof nodeStates)[number];
 
 /** Checks whether the node's change has failed, on this node or on another one. Nothing that follows may hide that. */
 export function hasGoneWrong(state: NodeState): boolean {
@@ -84,6 +86,8 @@ export interface Reason extends Problem {
   readonly log?: string;
   /** Who has stopped the operation with `abort`. */
   readonly by?: string;
+  /** The operation waits for a maintenance window, and goes on by itself in that window. */
+  readonly isScheduled?: boolean;
 }
 
 /** Checks whether resuming would only repeat the failure. The repository or the command has to change first. */
@@ -95,7 +99,16 @@ export function isFinal(reason: Pick<Reason, "code"> | undefined): boolean {
  * `handed-over`: another run resumes the operation, because the runner's own node is next.
  * `paused`: it stopped between two nodes, such as at the end of a maintenance window, and can be resumed.
  */
-export type OperationState = "running" | "succeeded" | "failed" | "refused" | "cancelled" | "paused" | "handed-over";
+export const operationStates = [
+  "running",
+  "succeeded",
+  "failed",
+  "refused",
+  "cancelled",
+  "paused",
+  "handed-over",
+] as const;
+export type OperationState = (typeof operationStates)[number];
 
 export interface OperationProgress {
   /** Stays the same when the operation is resumed: `20261123-084026-upgrade-1f3c`. */
@@ -111,6 +124,8 @@ export interface OperationProgress {
   /** Unix milliseconds. */
   readonly startedAt: number;
   readonly endedAt?: number;
+  /** When the current run has resumed the operation, and how long the earlier runs have worked. */
+  readonly resumed?: { readonly at: number; readonly workedMs: number };
   /** For `bootstrap`: all selected stages. Each becomes one of `steps` when it starts. */
   readonly stages?: readonly StageName[];
   /** Steps that belong to no single node. */

@@ -7,7 +7,7 @@ import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext } from "../execution/node-task.ts";
 import { apiSeconds, retry, withTimeout } from "../execution/poll.ts";
 
-export interface UpgradeTarget extends NodeTarget {
+export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCommand"> {
   readonly version: string;
   readonly image: string;
 }
@@ -49,6 +49,7 @@ export async function recordStart(
     schematicId: target.schematicId,
     imageHash: hashImage(target.image),
     previous: { version, schematicId, entry },
+    isFromCommand: target.isFromCommand,
     bootId,
     startedAt: clock.now(),
     state,

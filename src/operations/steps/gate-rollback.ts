@@ -1,12 +1,11 @@
 /** Decides whether a node's other boot entry is safe to start. Talos checks nothing before a rollback. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
-import { pendingInstall, runsSystem, type TalosSystem } from "../../diff/install-record.ts";
+import { pendingInstall, previousSystem, runsSystem } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../../health/is-etcd-too-old.ts";
-import { runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { parseTalosVersion, releaseOf } from "../../talos/images/talos-version.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { scalarAt } from "../../talos/tree/config-node.ts";
 import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import { findNewErrors } from "../../talos/validation/find-new-errors.ts";
@@ -33,13 +32,6 @@ export async function gateRollback(
     return [refusal(node, `its other boot entry is ${install.version}, which failed or was rolled back`)];
   }
   return gateConfig(node, facts, config, before);
-}
-
-/** Returns the system before the node's last upgrade. Undefined if another tool made that upgrade. */
-export function previousSystem(facts: NodeFacts): TalosSystem | undefined {
-  const { install } = facts;
-  if (install === undefined || releaseOf(install.version) !== releaseOf(facts.version)) return undefined;
-  return runsTarget(facts, { schematicId: install.schematicId }) ? install.previous : undefined;
 }
 
 /**

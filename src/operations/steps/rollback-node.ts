@@ -1,7 +1,7 @@
 /** Boots one node into its other boot entry. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { pendingInstall, runsSystem } from "../../diff/install-record.ts";
+import { pendingInstall, previousSystem, runsSystem } from "../../diff/install-record.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
@@ -17,7 +17,7 @@ import { hasStarted } from "../state/operation-record.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import { readSameBoot, switchEntry } from "./boot-entries.ts";
 import { afterFailure, disruptNode } from "./disrupt-node.ts";
-import { gateRollback, previousSystem } from "./gate-rollback.ts";
+import { gateRollback } from "./gate-rollback.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
 
 /**

@@ -11,6 +11,7 @@ export const syncOperation: OperationDefinition<OperationCommandOf<"sync">> = {
     lock: "optional",
     deploysRepository: true,
     appliesConfig: true,
+    setsParts: ["talos", "kubernetes", "config"],
     hasDowntimeSetting: true,
     needsHealthyMember: ({ target }) => target !== undefined,
   },

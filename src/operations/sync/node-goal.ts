@@ -172,10 +172,10 @@ export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange
     live: live.config,
     unchanged: documents.length === 0,
     unsaved: documents.length === 0 && replacesStaged(gap),
-    reboot: forecastReboot(documents, facts.version),
+    reboot: forecastReboot(documents, facts.version, live.etcdAddresses),
     changes: listChanges(documents),
     restarts: forecastRestarts(documents, desired.node.role),
-    effects: expectEffects(documents, { ...facts, awaitsImage }),
+    effects: expectEffects(documents, { ...facts, role: desired.node.role, awaitsImage }),
   };
 }
 

@@ -1,5 +1,6 @@
 /** Orders the work of a sync into rounds. After each one, every node's Talos version supports its Kubernetes version. */
 
+import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
@@ -255,7 +256,9 @@ export async function forecastTasks(rounds: readonly Round[], start: NodeGap): P
 
     gap = await predictGap(round, gap);
     if (task === undefined) continue;
-    const install = task.intent.disrupts ? undefined : gap.facts.install;
+    // A reboot ends a pending install, and an upgrade replaces the record. Otherwise it still names the previous Talos.
+    const endsRecord = task.intent.disrupts && (task.intent.target ?? pendingInstall(gap.facts)) !== undefined;
+    const install = endsRecord ? undefined : gap.facts.install;
     gap = { ...gap, facts: { ...gap.facts, stagedConfig: false, install } };
   }
   return forecasts;

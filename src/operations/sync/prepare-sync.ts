@@ -82,7 +82,7 @@ export async function prepareSync(
     ...work.findings,
     ...listed.findings,
     ...(await gateWork(work, spec, inputs, ports, { signal })),
-    ...warnOfClosedWindow(work, spec, ports),
+    ...noteClosedWindow(work, spec, ports),
   ];
   const parts = [...extraParts(spec, intent, work.unsaved), ...listed.parts, ...batchParts(cluster.operations)];
 
@@ -178,12 +178,12 @@ async function gateWork(
   ];
 }
 
-/** Warns if the maintenance window is closed. It is no error, because the sync pauses until it opens. */
-function warnOfClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { clock }: PreparePorts): GateFinding[] {
+/** Says that the maintenance window is closed. It is no error, because the sync pauses until it opens. */
+function noteClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { clock }: PreparePorts): GateFinding[] {
   if (!work.isDisruptive || command.now || clock === undefined) return [];
 
   const closed = gateWindow(cluster, clock.now());
-  return closed ? [{ ...closed, severity: "warning", evidence: [] }] : [];
+  return closed ? [{ ...closed, severity: "info", evidence: [] }] : [];
 }
 
 /** Collects what `runRounds` needs to plan each round again, just before it starts. */

@@ -98,6 +98,7 @@ export async function prepareKubernetes(
     passes: [{ tasks, isKubernetes: true }],
     takesSnapshot: spec.cluster.snapshots.beforeControlPlanes && changesImages,
     suggestedChange: suggestion,
+    kubernetesVersion: version,
     changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: tasks }, observation, execution, repositoryNote),
   };
 }

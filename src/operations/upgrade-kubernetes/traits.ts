@@ -7,6 +7,7 @@ import type { OperationTraits } from "../../health/intent.ts";
 
 /** The traits of a Kubernetes upgrade, also as a round of `sync`. */
 export const kubernetesTraits: OperationTraits = {
+  setsParts: ["kubernetes"],
   lock: "optional",
   keepsCordons: true,
   omitsUnreadableNodes: true,

@@ -12,7 +12,7 @@ import { upgradeTarget } from "./upgrade-target.ts";
 
 /** Upgrades Talos. It doesn't apply the config. */
 export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">> = {
-  traits: { lock: "optional", deploysRepository: true, needsHealthyMember: () => true },
+  traits: { lock: "optional", deploysRepository: true, setsParts: ["talos"], needsHealthyMember: () => true },
   usesDiff: ({ version, image }) => version === undefined && image === undefined,
   limitDiff: withoutConfig,
   isTimed: () => true,

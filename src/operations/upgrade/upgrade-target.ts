@@ -25,7 +25,9 @@ export function upgradeTarget(
 ): UpgradeTarget {
   let given = image;
   if (given === undefined && version !== undefined) given = imageAtVersion(version, cluster.factory, facts);
-  if (given !== undefined) return targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId);
+  if (given !== undefined) {
+    return { ...targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId), isFromCommand: true };
+  }
 
   const target = configs?.desired && desiredUpgrade(configs.desired);
   if (target !== undefined) return target;

@@ -13,7 +13,8 @@ import { noteLostSettings } from "../../diff/files/note-lost-settings.ts";
 import { mayMatter, type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { Note } from "../../shared/errors.ts";
-import { listVersions, noteUpgrades } from "../note-upgrades.ts";
+import { type BuiltCluster, findStrayVersions, listVersions } from "../followed-versions.ts";
+import { noteUpgrades } from "../note-upgrades.ts";
 import { selectsAll } from "../open-revision.ts";
 import type { PlanRequest } from "../plan-request.ts";
 import { editsGuessedBranch } from "./edits-guessed-branch.ts";
@@ -72,6 +73,7 @@ export async function compareByFile(
   const isOwn = (path: string) => used.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
   const own = changes.filter((change) => pathsOf(change).some(isOwn));
 
+  const builtCluster = { cluster, nodes: built, diffs: nodes, files: head, read: used, signal };
   const encryption = new Map(own.map((change) => [change, noteEncryption(change, changes)]));
   const diffs: FileDiff[] = [];
   const unjudged: FileChange[] = [];
@@ -81,7 +83,7 @@ export async function compareByFile(
     const isReencrypted = remarks.length > 0;
     if (isProven && !isReencrypted) continue;
 
-    const diff = await compareFile(change);
+    const diff = await withoutStrayUpgrades(await compareFile(change), change, builtCluster);
     const isShown = hasEdits(diff) ? !isProven : isReencrypted;
     if (!isShown) continue;
 
@@ -97,7 +99,7 @@ export async function compareByFile(
   const isUnchanged =
     shown.length + warnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
   const notes = isUnchanged ? own.map((change) => noteSame(change, covered)) : warnings;
-  const upgrades = await noteUpgrades(own, { cluster, nodes: built, diffs: nodes, files: head }, signal);
+  const upgrades = await noteUpgrades(own, builtCluster);
   return { files: shown, notes: [...noteLostSettings(unjudged), ...notes, ...upgrades] };
 }
 
@@ -112,6 +114,19 @@ export async function compareJobs(
 
   const { changes, unreadable } = await readFileChanges(jobs, { head, base }, { used: new Set(), jobs }, abortable);
   return [...(await Promise.all(changes.map(compareFile))), ...unreadable.map(unreadableFile)];
+}
+
+/** Keeps a version that no node gets out of the headline. With tuppr, or without settings, the nodes may get it. */
+async function withoutStrayUpgrades(diff: FileDiff, change: FileChange, built: BuiltCluster): Promise<FileDiff> {
+  const isForTuppr = change.head?.kind === "tuppr" || change.program === "tuppr";
+  if (built.cluster.detected || isForTuppr) return diff;
+
+  const strays = await findStrayVersions(change, built);
+  if (strays.length === 0) return diff;
+
+  const isStray = ({ subject }: Note) => subject?.kind === "version" && strays.some(({ to }) => to === subject.to);
+  const content = diff.content === "version" ? "unevaluated" : diff.content;
+  return { ...diff, content, notes: diff.notes.filter((note) => !isStray(note)) };
 }
 
 const hasEdits = ({ content, kind }: FileDiff) => content !== "encrypted" && (content !== "same" || kind !== "changed");

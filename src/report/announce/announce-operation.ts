@@ -8,6 +8,7 @@ import { describeDeliveries } from "../notice/describe-deliveries.ts";
 import { type Aftermath, describeEnding, type Ending } from "../notice/describe-ending.ts";
 import { beforeChanges } from "../notice/read-aftermath.ts";
 import type { Announcer, Progress, ProgressListener } from "./announcer.ts";
+import { explainPause } from "./explain-pause.ts";
 import { holdSilences } from "./hold-silences.ts";
 import { keepHistory } from "./keep-history.ts";
 import { postNodeEvents } from "./post-node-events.ts";
@@ -24,6 +25,7 @@ export async function announceOperation<Result>(
 ): Promise<Result> {
   let latest: Progress | undefined;
   let followers: readonly ProgressListener[] = [];
+  let hasLock = false;
 
   const onOperation = (progress: Progress) => {
     ports.onOperation(progress);
@@ -32,11 +34,15 @@ export async function announceOperation<Result>(
     if (before !== undefined) for (const follower of followers) follower.update(before, progress);
   };
   const onStart = async (start: OperationStart) => {
+    hasLock = start.hasLock;
     if (latest !== undefined) followers = await follow(start, latest, { ...announcer, clock: ports.clock });
   };
+  // Without the lock, there is no journal that another run could resume.
+  const explain: OperatePorts["explainPause"] = (reason, record) =>
+    hasLock ? explainPause(reason, record, { cluster: announcer.cluster, now: ports.clock.now() }) : reason;
 
   try {
-    return await execute({ ...ports, onOperation, onStart });
+    return await execute({ ...ports, onOperation, onStart, explainPause: explain });
   } finally {
     const last = latest;
     if (last !== undefined) await Promise.all(followers.map((follower) => follower.end(last)));
@@ -53,7 +59,7 @@ async function follow(start: OperationStart, progress: Progress, announcer: Anno
 }
 
 /**
- * A scheduled run resumes a paused operation every hour, so only the first start is news.
+ * Each scheduled run resumes a paused operation, so only the first start is news.
  *
  * A sync that has to wait for a maintenance window starts when that opens.
  */

@@ -3,7 +3,9 @@
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { HistoryChange, HistoryEntry } from "../../operations/state/history.ts";
-import { shorten } from "../../shared/plain-text.ts";
+import { hasOnlyWaited, workedMs } from "../../operations/state/worked-time.ts";
+import { shorten, shortList } from "../../shared/plain-text.ts";
+import { listChangedFields } from "../plan/plan-facts.ts";
 import { isLarge } from "../text/node-tables.ts";
 import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
 
@@ -22,6 +24,8 @@ export async function keepHistory(
       ...header,
       state,
       endedAt,
+      workedMs: endedAt === undefined ? undefined : workedMs(progress, endedAt),
+      isScheduled: reason?.isScheduled,
       reason: reason && shorten(reason.message, 300),
       changes: listChanges(progress, plan),
     };
@@ -37,8 +41,8 @@ export async function keepHistory(
     },
     async end(last) {
       await queue.drain();
-      // Hourly attempts to resume would push everything else out.
-      const isInVain = isResumed && last.state === "paused" && last.nodes.every(({ steps }) => steps.length === 0);
+      // Repeated attempts to resume would push everything else out.
+      const isInVain = isResumed && hasOnlyWaited(last);
       const write = isInVain ? audit.removeEntry : audit.saveEntry;
       const problem = await createWriteQueue().add((abortable) => write(entryOf(last), abortable));
       if (problem !== undefined) warn(`Cannot save the outcome of this operation in the history. ${problem}`);
@@ -46,20 +50,33 @@ export async function keepHistory(
   };
 }
 
+type NodeChange = Omit<HistoryChange, "nodes"> & { readonly name: string };
+
 /** Groups the nodes by their change and their state. It leaves out those with nothing to do. */
-function listChanges({ nodes }: Progress, { nodes: planned, redactor }: OperationPlan): readonly HistoryChange[] {
-  const changes = nodes.flatMap(({ name, state, steps }, index) => {
+function listChanges({ nodes }: Progress, plan: OperationPlan): readonly HistoryChange[] {
+  const { nodes: planned, redactor } = plan;
+  const changes = nodes.flatMap(({ name, state, steps }, index): NodeChange[] => {
     const { summary = "", unchanged } = planned[index] ?? {};
     const isIdle = state === "unchanged" || (unchanged && steps.length === 0);
     if (isIdle) return [];
 
     // Its plan says "already runs v1.13.9", but an earlier run has left steps to do, such as the uncordon.
-    return [{ name, state, summary: unchanged ? "finishes the change of an earlier run" : redactor.text(summary) }];
+    if (unchanged) return [{ name, state, summary: "finishes the change of an earlier run" }];
+    return [{ name, state, summary: redactor.text(summary), fields: nameFields(name, index, plan) }];
   });
 
-  const groups = Map.groupBy(changes, ({ state, summary }) => `${state} ${summary}`);
+  const groups = Map.groupBy(changes, ({ state, summary, fields }) => `${state} ${summary} ${fields}`);
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
-    return [{ nodes: [first, ...others].map(({ name }) => name), summary: first.summary, state: first.state }];
+    const { name: _, ...change } = first;
+    return [{ nodes: [first, ...others].map(({ name }) => name), ...change }];
   });
+}
+
+/** Names the config fields of the plan's task at this position. Only `apply` and `sync` apply the diff. */
+function nameFields(name: string, index: number, { command, safe, taskKinds }: OperationPlan): string | undefined {
+  const appliesConfig = taskKinds ? taskKinds[index] !== "kubernetes" : command.name === "apply";
+  const diff = appliesConfig ? safe.nodes.find((node) => node.name === name) : undefined;
+  const fields = diff ? listChangedFields(diff).map((field) => shorten(field, 80)) : [];
+  return fields.length === 0 ? undefined : shortList([...new Set(fields)], 4);
 }

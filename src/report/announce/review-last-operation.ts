@@ -5,7 +5,8 @@ import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
-import { isBetweenJobs, isWaiting, type OperationRecord, statesIn } from "../../operations/state/operation-record.ts";
+import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isStuck } from "../sync-state.ts";
 
 export type Review =
   /** An operation is running or will resume, or nothing is on record. */
@@ -63,12 +64,7 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
   }
 
   if (record.state === "running") return unfinished("cancelled", killed, false);
-  return needsPerson(record) ? unfinished(record.state, unresolved, false) : { kind: "nothing-to-say" };
-}
-
-function needsPerson(record: OperationRecord): boolean {
-  const isUnsettled = statesIn(record, []).some(({ state }) => state === "failed" || state === "running");
-  return isWaiting(record) || record.state === "failed" || (record.state === "cancelled" && isUnsettled);
+  return isStuck(record) ? unfinished(record.state, unresolved, false) : { kind: "nothing-to-say" };
 }
 
 function isAbandoned(record: OperationRecord, now: number): boolean {

@@ -1,6 +1,7 @@
 import type { Rights } from "../../chatops/authorize-command.ts";
 import { describeRights } from "../../chatops/explain-permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeAnswer } from "./render-answers.ts";
 
@@ -13,5 +14,6 @@ export function answerRights(cluster: Cluster, { person, rules }: Rights, redact
     teams: person.teams.map((team) => redactor.text(team)),
     cluster: redactor.text(cluster.name),
     rights: redactor.data(describeRights(person, { ...cluster, rules })),
+    isBranchApproval: isBranchApproval(cluster),
   };
 }

@@ -24,22 +24,27 @@ const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
   unknown: { icon: "❓", text: "no outcome recorded", color: "yellow" },
 };
 
+/** The entry stays after the sync has run or was aborted, so its text is in the past tense. */
+const scheduled: Badge = { icon: "🗓️", text: "was scheduled", color: "cyan" };
+
 const none = "No operation is on record.";
 const maxRows = 30;
 /** Others can write the history. One entry must not fill a comment or the dashboard's section. */
 const maxEntryLength = 3000;
 
 /** Lists the newest operations in Markdown. A table would be too wide for a phone. */
-export function composeHistory(report: Report, context: ReportContext): readonly Piece[] {
-  const entries = report.operations.slice(0, maxRows).map((entry) => entryMarkdown(entry, context));
+export function composeHistory(report: Report, context: ReportContext, writeTime = utcText): readonly Piece[] {
+  const entries = report.operations
+    .slice(0, maxRows)
+    .map((entry) => entryMarkdown(entry, writeTime(entry.startedAt), context));
   return [...(entries.length === 0 ? [none] : entries), ...listNotes(report)].map((text) =>
     paragraph(text, "the history"),
   );
 }
 
-function entryMarkdown(entry: Entry, context: ReportContext): string {
-  const title = `${outcomes[entry.state].icon} ${codeSpan(shorten(commandOf(entry), 300))}: **${outcomeOf(entry)}**`;
-  const time = safeLink(`${timeOf(entry)} UTC`, runOf(entry, context));
+function entryMarkdown(entry: Entry, started: string, context: ReportContext): string {
+  const title = `${badgeOf(entry).icon} ${codeSpan(shorten(commandOf(entry), 300))}: **${outcomeOf(entry)}**`;
+  const time = safeLink(started, runOf(entry, context));
   const origin = `${time} at ${linkRevision(entry.revision, context)}`;
   const details = [...changesOf(entry), entry.reason].flatMap((line) => (line ? [escapeMarkdown(line)] : []));
 
@@ -60,8 +65,8 @@ export function renderHistoryTerminal(report: Report, options: TerminalOptions):
 }
 
 function entryText(entry: Entry, options: TerminalOptions): string {
-  const outcome = paint(outcomeOf(entry), outcomes[entry.state].color, options);
-  const title = `${timeOf(entry)} UTC  ${paint(logLine(commandOf(entry)), "bold", options)}: ${outcome}`;
+  const outcome = paint(outcomeOf(entry), badgeOf(entry).color, options);
+  const title = `${utcText(entry.startedAt)}  ${paint(logLine(commandOf(entry)), "bold", options)}: ${outcome}`;
   const details = [...changesOf(entry), entry.reason, peopleOf(entry), entry.url].flatMap((line) =>
     line ? [wrapText(`  ${logLine(line)}`, options.width, "    ")] : [],
   );
@@ -73,17 +78,23 @@ function listNotes({ operations }: Report): readonly string[] {
   return older > 0 ? [`To see ${plural(older, "older operation")} too, run \`talos-chatops history --json\`.`] : [];
 }
 
-function timeOf({ startedAt }: Entry): string {
-  return new Date(startedAt).toISOString().slice(0, 16).replace("T", " ");
+function utcText(at: number): string {
+  return `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 }
 
 function commandOf({ command, isResumed }: Entry): string {
   return isResumed ? `continue: ${command}` : command;
 }
 
-function outcomeOf({ state, startedAt, endedAt }: Entry): string {
-  const { text } = outcomes[state];
-  return endedAt === undefined ? text : `${text} after ${durationText(endedAt - startedAt)}`;
+function badgeOf({ state, isScheduled }: Entry): Badge {
+  return isScheduled ? scheduled : outcomes[state];
+}
+
+function outcomeOf(entry: Entry): string {
+  const { state, startedAt, endedAt, workedMs } = entry;
+  const { text } = badgeOf(entry);
+  if (endedAt === undefined || state === "paused") return text;
+  return `${text} after ${durationText(workedMs ?? endedAt - startedAt)}`;
 }
 
 function peopleOf({ requester, approvedBy }: Entry): string {
@@ -92,9 +103,9 @@ function peopleOf({ requester, approvedBy }: Entry): string {
 
 /** A node that still waits in an entry without an end may have been changed since, so it gets no state. */
 function changesOf({ changes, state: outcome }: Entry): readonly string[] {
-  return changes.map(({ nodes, summary, state }) => {
+  return changes.map(({ nodes, summary, fields, state }) => {
     const isPlain = state === "waiting" || (state === "done" && outcome === "succeeded");
     const text = state === "running" ? "started" : nodeStates[state].text;
-    return `${shortList(nodes, 5)}: ${summary}${isPlain ? "" : ` (${text})`}`;
+    return `${shortList(nodes, 5)}: ${summary}${isPlain ? "" : ` (${text})`}${fields ? `. Fields: ${fields}` : ""}`;
   });
 }

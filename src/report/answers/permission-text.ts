@@ -17,12 +17,22 @@ interface PersonInCluster {
 export interface RightsAnswer extends PersonInCluster {
   readonly kind: "rights";
   readonly rights: Safe<AllowedCommands>;
+  /** A push or merge changes the nodes, whatever the permission rules say. */
+  readonly isBranchApproval?: boolean;
 }
 
 const risks = { change: "changes", destroy: "destructive commands" } as const;
 
-/** Writes the answer to `whoami`: the commands that a person may run. */
-export function rightsText({ rights, ...person }: RightsAnswer): string {
+const branchNote =
+  "Permissions apply only to commands. Anyone who can write to the default branch controls the nodes, bots included.";
+
+/** Writes the answer to `whoami`: the commands that a person may run, and whether a push changes the nodes too. */
+export function rightsText(answer: RightsAnswer): string {
+  const commands = commandsText(answer);
+  return answer.isBranchApproval ? `${commands}\n\n${branchNote}` : commands;
+}
+
+function commandsText({ rights, ...person }: RightsAnswer): string {
   const scopes = {
     "all nodes": rights.everywhere,
     "control plane nodes only": rights.controlPlanes,

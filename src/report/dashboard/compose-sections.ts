@@ -1,24 +1,22 @@
 /** The sections of the dashboard, as Markdown. */
 
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe, SafeText } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
-import type { ClusterReport } from "../../health/cluster-report.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
-import type { HistoryReport } from "../../operations/state/history.ts";
-import { bytesText } from "../../shared/plain-text.ts";
+import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
+import { bytesText, shortList } from "../../shared/plain-text.ts";
 import { composeHistory } from "../answers/history-list.ts";
-import type { HintSubject } from "../complete-hint.ts";
-import { composeStatus } from "../health/compose-health.ts";
-import { composeTable } from "../plan/compose-plan.ts";
-import { summarizePlan } from "../plan/summarize-plan.ts";
+import { timeText } from "../describe-time.ts";
+import { hasDrifted, isInvalid, isSettled } from "../plan/plan-facts.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
-import { withoutAddresses } from "./hide-addresses.ts";
-import { maxSectionLength } from "./render-dashboard.ts";
+import { maxSectionLength, signs } from "./render-dashboard.ts";
 
 export interface SectionContext extends ReportContext {
-  /** Anyone can read the issue, so it shows no address. */
+  readonly cluster: Cluster;
+  /** Anyone can read the issue, so it shows no text that may come from a node. */
   readonly isPublished: boolean;
   /** Unix milliseconds. */
   readonly now: number;
@@ -27,37 +25,37 @@ export interface SectionContext extends ReportContext {
 /** Whether the nodes run what the default branch says. Unknown if a node couldn't be compared. */
 export type Drift = "clean" | "drifted" | "unknown";
 
-/** Writes what `status` says. `waiting` names a push or merge whose sync hasn't started. */
-export function composeNodes(
-  report: Safe<ClusterReport>,
-  { waiting, ...subject }: HintSubject & { readonly waiting?: string },
-  context: SectionContext,
-): string {
-  const pieces = composeStatus(withoutAddresses(report, context, report.nodes), subject);
-  const line = waiting === undefined ? [] : [paragraph(`⏳ The sync of ${waiting} hasn't started yet.`, "a sync")];
-  return pack([...pieces, ...line], "Read", context);
-}
-
 /** Lists the commands that wait for a reviewer. Empty if there are none. */
 export function composeReviews(
   reviews: readonly { readonly command: SafeText; readonly runUrl: string }[],
   context: SectionContext,
 ): string {
-  const lines = reviews.map(({ command, runUrl }) => {
-    const name = codeSpan(withoutAddresses(command, context));
-    return paragraph(`✋ ${name} waits for a reviewer in ${link("its workflow run", runUrl)}.`, "a review");
-  });
-  return lines.length === 0 ? "" : pack(lines, "Read", context);
+  const lines = reviews.map(({ command, runUrl }) =>
+    paragraph(
+      `${signs.needsPerson} ${codeSpan(command)} waits for a reviewer in ${link("its workflow run", runUrl)}.`,
+      "a review",
+    ),
+  );
+  return packSection(lines, undefined, context);
 }
 
-/** Says which nodes differ. The diff itself is in the job summary, because it has addresses. */
-export function composeGit(given: SafePlan, drift: Drift, context: SectionContext): string {
-  const plan = withoutAddresses(given, context);
+/** Says which nodes differ from Git. Only the table says how they are, so that two readings can't disagree. */
+export function composeGit(plan: SafePlan, drift: Drift, context: SectionContext): string {
   const branch = `the default branch at ${linkRevision(plan.revision, context)}`;
-  if (drift === "clean") return pack([paragraph(`🟢 Every node matches ${branch}.`, "Git")], "Compared", context);
+  return packSection([paragraph(describeComparison(plan, drift, branch), "Git")], "Compared", context);
+}
 
-  const lead = `${drift === "drifted" ? "🟡" : "⚪"} Compared with ${branch}: ${summarizePlan(plan).headline}.`;
-  return pack([paragraph(lead, "Git"), ...composeTable(plan)], "Compared", context);
+function describeComparison({ nodes }: SafePlan, drift: Drift, branch: string): string {
+  if (nodes.some(isInvalid)) return `${signs.needsPerson} A config of ${branch} is invalid.`;
+  if (drift === "clean") return `🟢 Every node matches ${branch}.`;
+  if (drift === "drifted") {
+    const names = nodes.filter(hasDrifted).map(({ name }) => name);
+    return `${signs.differs} ${escapeMarkdown(shortList(names, 4)) || "The cluster"} ${names.length > 1 ? "differ" : "differs"} from ${branch}.`;
+  }
+
+  return nodes.every(isSettled)
+    ? `🟢 Every node that is on matches ${branch}.`
+    : `${signs.unknown} The last comparison with ${branch} was incomplete.`;
 }
 
 const maxOperations = 5;
@@ -66,8 +64,14 @@ const maxOperations = 5;
 export function composeOperations({ operations }: Safe<HistoryReport>, context: SectionContext): string {
   const latest = operations
     .slice(0, maxOperations)
-    .map(({ url, ...entry }) => ({ ...withoutAddresses(entry, context), url }));
-  return pack(composeHistory({ operations: latest }, context), undefined, context);
+    .map((entry) => (context.isPublished ? withoutQuotes(entry) : entry));
+  const pieces = composeHistory({ operations: latest }, context, (at) => timeText(at, context.cluster));
+  return packSection(pieces, undefined, context);
+}
+
+/** A reason can quote a node, and so can the name of a field that only the node had. */
+function withoutQuotes({ reason: _, changes, ...entry }: Safe<PastOperation>): Safe<PastOperation> {
+  return { ...entry, changes: changes.map((change) => ({ ...change, fields: undefined })) };
 }
 
 /** Returns undefined for a snapshot that wasn't kept. Its location can name a host, so it isn't shown. */
@@ -76,7 +80,7 @@ export function composeSnapshot(snapshot: Safe<KeptSnapshot>, context: SectionCo
   if (temporary || discarded) return undefined;
 
   const text = `${codeSpan(name)}, ${bytesText(bytes)}, ${encrypted ? "encrypted" : "not encrypted"}.`;
-  return pack([paragraph(text, "the snapshot")], "Saved", context);
+  return packSection([paragraph(text, "the snapshot")], "Saved", context);
 }
 
 interface Certificate {
@@ -90,26 +94,27 @@ export function composeAccess({ expires, shortLived, isDue }: Certificate, now: 
   const hasExpired = expires.getTime() < now;
   if (shortLived && !hasExpired) return "🟢 The workflows have a short-lived talosconfig, which is renewed for them.";
 
-  const day = expires.toISOString().slice(0, 10);
-  return `${isDue || hasExpired ? "🔴" : "🟢"} The talosconfig of the workflows ${hasExpired ? "expired" : "expires"} on ${day}.`;
+  const day = expires.toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
+  return `${isDue || hasExpired ? signs.needsPerson : "🟢"} The talosconfig of the workflows ${hasExpired ? "expired" : "expires"} on ${day}.`;
 }
 
 /** Takes the place of a section, so that an old answer doesn't pass for the present one. */
-export function composeUnread(reason: SafeText, context: SectionContext): string {
-  return pack(
-    [paragraph(`⚪ Unknown. ${escapeMarkdown(withoutAddresses(reason, context))}.`, "why")],
-    "Tried",
-    context,
-  );
+export function composeUnread(lead: string, reason: SafeText, context: SectionContext): string {
+  const why = context.isPublished ? `${link("The run", context.runUrl)} says why` : escapeMarkdown(reason);
+  return packSection([paragraph(`${lead} ${why}.`, "why")], "Tried", context);
 }
 
 /** The rest is for the last lines. */
 const limits = { maxUnits: maxSectionLength - 1000, maxBytes: 4 * maxSectionLength, maxParts: 1 };
 
-/** @param verb leads the line with the time */
-function pack(pieces: readonly Piece[], verb: string | undefined, { now, runUrl }: SectionContext): string {
+/** Fits pieces into one section. With a `verb`, the section ends with the time of the reading. */
+export function packSection(
+  pieces: readonly Piece[],
+  verb: string | undefined,
+  { cluster, now, runUrl }: SectionContext,
+): string {
   const { parts, omitted } = packPieces(pieces, limits);
-  const time = `${new Date(now).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+  const time = timeText(now, cluster);
   const footer = verb === undefined ? "" : `<sub>${verb} on ${link(time, runUrl)}</sub>`;
   return `${parts.join("")}${omissionNotice(omitted, "the answer to a command")}${footer}`;
 }

@@ -1,6 +1,6 @@
 /**
  * The issue that shows a cluster. No job has the credentials for all of it, so each replaces only the sections that it
- * has read. The text of the others is kept for people, and decides nothing.
+ * has read. The text of the others is kept for people. No operation depends on it.
  */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -9,13 +9,23 @@ import { codeSpan } from "../text/escape-markdown.ts";
 import { link, type ReportContext } from "../text/markdown.ts";
 
 const sections = {
-  reviews: { title: "Needs approval", unread: "" },
-  nodes: { title: "Nodes", unread: "Not read yet." },
-  git: { title: "Git", unread: "Not compared yet. The nightly run does that, and so does a `/talos diff` here." },
+  nodes: { title: "", unread: "⚪ The nodes haven't been read yet." },
+  reviews: { title: "", unread: "" },
+  problems: { title: "", unread: "" },
+  /** Hidden: the silent nodes that a person was told about. */
+  told: { title: "", unread: "" },
+  git: {
+    title: "Git",
+    unread:
+      "⚪ The nodes haven't been compared with Git yet. The nightly run does that, and so does a `/talos diff` here.",
+  },
   operations: { title: "Last operations", unread: "Not read yet." },
   snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved one since this issue was opened." },
   talosconfig: { title: "Access", unread: "Not read yet." },
 };
+
+/** The first line follows from the lines that start with these, because other jobs have written some of the sections. */
+export const signs = { needsPerson: "✋", underWay: "⏳", differs: "🟡", unknown: "⚪" } as const;
 
 export type SectionName = keyof typeof sections;
 
@@ -30,9 +40,38 @@ export function renderDashboard(cluster: Cluster, news: Sections, earlier: strin
   const parts = Object.entries(sections).flatMap(([name, { title, unread }]) => {
     const text = news[name as SectionName] ?? findSection(name, earlier) ?? unread; // Object.entries loses the key type
     if (text === "") return [];
-    return `## ${title}\n\n<!-- ${name} -->\n\n${text.trim()}\n\n<!-- /${name} -->`;
+    return `${title && `### ${title}\n\n`}<!-- ${name} -->\n\n${text.trim()}\n\n<!-- /${name} -->`;
   });
-  return `${[...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
+  return `${[composeVerdict(parts), ...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
+}
+
+/** Says whether a person is needed, and the first reason. A difference from Git is one, unless a sync is under way. */
+function composeVerdict(parts: readonly string[]): string {
+  const lines = parts.flatMap((part) => part.split(/\r?\n/));
+  const find = (sign: string) => lines.find((line) => line.startsWith(sign))?.slice(sign.length + 1);
+  const need = find(signs.needsPerson) ?? (find(signs.underWay) ? undefined : find(signs.differs));
+  if (need !== undefined) return `${signs.needsPerson} **This cluster needs you.** ${need}`;
+
+  const doubt = find(signs.unknown);
+  return doubt
+    ? `${signs.unknown} **Nothing is known to need you.** ${doubt}`
+    : "✅ **You don't need to do anything.**";
+}
+
+/** Writes the section `told`. */
+export function composeTold(nodes: readonly string[]): string {
+  return nodes.length === 0 ? "" : `<!-- ${nodes.slice(0, 100).map(encodeURIComponent).join(" ")} -->`;
+}
+
+/** Checks whether the dashboard's text lists a node in that section. */
+export function isTold(node: string, body: string): boolean {
+  return findSection("told", body)?.includes(` ${encodeURIComponent(node)} `) === true;
+}
+
+/** Links to the comments on problems that last. The first bold text of each is its title. */
+export function composeProblems(comments: readonly { readonly body: string; readonly url: string }[]): string {
+  const titleOf = (body: string) => /\*\*(.{1,300}?)\.?\*\*/.exec(body)?.[1] ?? "A problem was reported";
+  return comments.map(({ body, url }) => `${signs.needsPerson} ${link(titleOf(body), url)}.`).join("\n\n");
 }
 
 /** All sections fit into the 65,536 characters of an issue. */

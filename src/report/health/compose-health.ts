@@ -61,7 +61,8 @@ function lead({ cluster }: Report, headline: string): Piece {
   return paragraph(`${bold(cluster)}: ${headline}`, "the cluster's state");
 }
 
-function nodeTable(all: readonly Column<Safe<NodeReport>>[], nodes: Report["nodes"]): readonly Piece[] {
+/** Writes a table of the nodes, with those columns that have a text. */
+export function nodeTable(all: readonly Column<Safe<NodeReport>>[], nodes: Report["nodes"]): readonly Piece[] {
   const columns = nonEmptyColumns(all, nodes);
   const rows = problemsFirst(nodes).map((node) => ({
     name: node.name,

@@ -17,10 +17,16 @@ export interface Column<Row> {
 
 type Node = Safe<NodeReport>;
 
+export const stateColumn: Column<Node> = {
+  title: "State",
+  text: describeStates,
+  tone: (node) => stateWords[node.state].tone,
+};
+
 /** The columns after the node's name. */
 export const nodeColumns: readonly Column<Node>[] = [
   { title: "Role", text: (node) => roleText(node.role) },
-  { title: "State", text: describeStates, tone: (node) => stateWords[node.state].tone },
+  stateColumn,
   { title: "Talos", text: (node) => change(node.version, node.desiredVersion), isCode: true },
   { title: "Schematic", text: schematicText, isCode: true },
   { title: "Kubernetes", text: (node) => node.kubernetesVersion, isCode: true },

@@ -41,7 +41,8 @@ function lacksKubernetesAccess({ kubernetes, credential }: Report): boolean {
   return kubernetes.problem !== undefined && !credential.roles.some((role) => role === "os:admin");
 }
 
-function knownProblems(report: Report): Report["findings"] {
+/** Lists the findings that make the cluster unhealthy. */
+export function knownProblems(report: Report): Report["findings"] {
   const unknown: readonly GateCode[] = lacksKubernetesAccess(report) ? ["kubernetes_unreadable", "check_error"] : [];
   return report.findings.filter((finding) => isBlocking(finding) && !unknown.includes(finding.code));
 }

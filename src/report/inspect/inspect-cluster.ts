@@ -25,6 +25,7 @@ import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
+import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { hasRebootedFor, hasStarted, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
@@ -81,13 +82,14 @@ export async function inspectCluster(
   try {
     const checks = runsChecks ? cluster.checks : [];
     const observing = observeCluster(nodes, access, { signal });
-    const [observation, checked = skippedChecks(checks), targets, stored] = await Promise.all([
+    const [observed, checked = skippedChecks(checks), targets, stored] = await Promise.all([
       observing,
       unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), { signal }),
       readTargets(cluster, identified, context, redactor),
       unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
     ]);
-    for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
+    for (const token of publicTokens(observed, [...targets.values()])) redactor.allow(token);
+    const observation = await withRedactedReasons(observed, { ...access, redactor }, { signal });
 
     const shown = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;

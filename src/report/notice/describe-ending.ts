@@ -5,10 +5,12 @@ import type { Service } from "../../health/judge-service.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
+import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeService, notObserved } from "../describe-service.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
+import { shownState } from "../operation/shown-state.ts";
 import { shortenHint } from "../shorten-hint.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
@@ -46,6 +48,7 @@ const verbs = {
   cancelled: "was interrupted",
   refused: "didn't start",
   paused: "is paused",
+  scheduled: "is scheduled",
   "handed-over": "is paused",
 } as const;
 
@@ -92,7 +95,7 @@ export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undef
     case "refused":
       return withdrawals.includes(code) ? undefined : "blocked";
     case "paused":
-      if (isInTerminal) return "paused";
+      if (isInTerminal && !reason?.isScheduled) return "paused";
       // It takes the place of the notice for the start.
       if (code === "outside_window") return "started";
       return plannedPauses.includes(code) ? undefined : "paused";
@@ -115,7 +118,8 @@ export function needsPerson({ event }: Pick<Notice, "event">): boolean {
 }
 
 function titleOf(ending: Ending, event: Notice["event"], { waitsFor }: Aftermath): string {
-  const { cluster, state } = ending;
+  const { cluster } = ending;
+  const state = shownState(ending);
   const command = shorten(ending.command, 100);
   if (waitsFor !== undefined) return `${command} in cluster ${cluster}: ${waitsFor}`;
 
@@ -187,6 +191,6 @@ function countNodes(ending: Ending): string {
 function describeRequest(ending: Ending): string {
   if (!("requester" in ending)) return "";
 
-  const { requester, startedAt, endedAt } = ending;
-  return `Requested by ${requester}.${endedAt === undefined ? "" : ` It took ${durationText(endedAt - startedAt)}.`}`;
+  const { requester, endedAt } = ending;
+  return `Requested by ${requester}.${endedAt === undefined ? "" : ` It took ${durationText(workedMs(ending, endedAt))}.`}`;
 }

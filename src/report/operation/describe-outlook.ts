@@ -1,6 +1,6 @@
 import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 
-/** How an operation goes on after a pause. `approvedUntil` is in Unix milliseconds. */
+/** How an operation goes on after a pause. `approvedUntil` is in Unix milliseconds, or infinite. */
 export type PauseOutlook =
   | { readonly kind: "scheduled" | "by-command"; readonly approvedUntil: number }
   | { readonly kind: "needs-approval" };
@@ -16,7 +16,9 @@ function outlookText(outlook: PauseOutlook): string {
   if (outlook.kind === "needs-approval") return `**Next:** ${byCommand} The rest needs a new approval. ${cancel}`;
 
   const scheduled = "The next scheduled run tries again. To try now, comment `continue`.";
-  const until = new Date(outlook.approvedUntil).toISOString().slice(0, 16).replace("T", " ");
   const next = outlook.kind === "scheduled" ? scheduled : byCommand;
+  if (!Number.isFinite(outlook.approvedUntil)) return `**Next:** ${next} ${cancel}`;
+
+  const until = new Date(outlook.approvedUntil).toISOString().slice(0, 16).replace("T", " ");
   return `**Next:** ${next} The approval is valid until ${until} UTC. ${cancel}`;
 }

@@ -14,7 +14,7 @@ import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import type { Role } from "../../talos/role.ts";
-import { completeHint, completeHints, inComment, type Reader, withConsents } from "../complete-hint.ts";
+import { completeHint, completeHints, inComment, type Reader, withConsents, withPlanId } from "../complete-hint.ts";
 import { collectNotes } from "../plan/plan-facts.ts";
 import { type AlertLine, isAlert } from "../render-alerts.ts";
 import { describeConsequences } from "./describe-consequences.ts";
@@ -81,6 +81,7 @@ export type NextStep =
 
 /** The parts of the operate journey's plan that are shown. */
 interface UnredactedPlan {
+  readonly id?: string;
   readonly resumes?: OperationRecord;
   readonly hasNeighbors?: boolean;
   readonly command: OperationCommand;
@@ -124,7 +125,7 @@ export function describePreparation(
   });
   const { hasNeighbors } = rest;
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
-  const consenting = { ...subject, command: withConsents(subject.command, findings) };
+  const consenting = { ...subject, command: withPlanId(withConsents(subject.command, findings), rest) };
 
   return {
     command: subject.command,
@@ -144,7 +145,9 @@ export function describePreparation(
     safeguard: redactor.data(describeSafeguard(rest, planned)),
     findings: redactor
       .data(findings)
-      .map((finding) => completeHints(finding, finding.consent ? consenting : subject, reader)),
+      .map((finding) =>
+        completeHints(finding, finding.consent || finding.code === "plan_outdated" ? consenting : subject, reader),
+      ),
     consequences: (
       consequences ??
       stages?.flatMap((stage) => stage.consequences) ??

@@ -131,6 +131,7 @@ export function withoutRepeats(progress: Safe<OperationProgress>): Safe<Operatio
   const isOver = state === "failed" || state === "succeeded";
   const isPausedFor = (text: string) => state === "paused" && reason?.message.startsWith(text);
   const findings = progress.findings
+    .filter(({ severity }) => severity !== "info")
     .filter(({ code }) => !(isOver && code === "budget_blocks_drain"))
     .filter(({ message }) => !isPausedFor(message));
   const steps = progress.steps.filter(({ detail }) => !(detail && isPausedFor(detail)));

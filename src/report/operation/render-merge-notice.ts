@@ -18,7 +18,7 @@ export interface MergeNoticeContext extends ReportContext {
   readonly cluster: string;
   /** As `HintSubject.hasNeighbors`. */
   readonly hasNeighbors?: boolean;
-  /** The login of the person who merged. */
+  /** The login of the person who is needed, if one is. */
   readonly mention: string | undefined;
   /** The commit of a push without a pull request. */
   readonly pushed?: string;
@@ -50,8 +50,13 @@ export function renderMergeNotice(notice: MergeNotice, context: MergeNoticeConte
 }
 
 /** Writes the heading of that comment, as Markdown. */
-export function mergeHeading({ kind }: MergeNotice, { cluster, pushed }: MergeNoticeContext): string {
-  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${stateOf(kind, pushed)}`;
+export function mergeHeading(notice: MergeNotice, { cluster, pushed }: MergeNoticeContext): string {
+  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${stateOf(shownKind(notice), pushed)}`;
+}
+
+/** An error that has outlasted a run's patience blocks the sync, as the finding of a gate does. */
+function shownKind(notice: MergeNotice): MergeNotice["kind"] {
+  return notice.kind === "waiting" && notice.isError ? "blocked" : notice.kind;
 }
 
 /** The pushes share one issue, so the state says which one it is about. */
@@ -68,17 +73,16 @@ const calls: Partial<Record<MergeNotice["kind"], string>> = {
 };
 
 /** Checks whether a person should look at the sync. */
-export const needsPerson = (notice: MergeNotice): boolean =>
-  calls[notice.kind] !== undefined || notice.kind === "partial" || ("isError" in notice && notice.isError === true);
+export const needsPerson = (notice: MergeNotice): boolean => calls[shownKind(notice)] !== undefined;
 
 /** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
 export function callPerson(
   notice: MergeNotice,
-  context: MergeNoticeContext & { pullRequest: number },
+  context: MergeNoticeContext & { pullRequest: number | undefined },
   known?: { readonly service: Service; readonly findings: readonly GateFinding[] },
 ): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
-  const state = calls[notice.kind];
+  const state = calls[shownKind(notice)];
   if (state === undefined) return undefined;
 
   const { message, hint = "", node } = findCause(notice, known?.findings ?? [], context);
@@ -92,7 +96,7 @@ export function callPerson(
     text: `${service} ${shorten(redactor.text(message), 300)}.`,
     hint: shortenHint(completeHint(redactor.text(hint), subject, inComment)),
     url: context.runUrl,
-    threadUrl: repositoryUrl && `${repositoryUrl}/issues/${pullRequest}`,
+    threadUrl: repositoryUrl && pullRequest ? `${repositoryUrl}/issues/${pullRequest}` : undefined,
   };
 }
 
@@ -103,6 +107,7 @@ function findCause(
   { command, environment }: MergeNoticeContext,
 ): Problem & { readonly node?: string } {
   const request = `Read the plan, then comment \`${command}\`.`;
+  if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run checks again." };
   if ("reason" in notice) {
     return { message: notice.reason ?? "", hint: environment ? "Read the plan, then approve its run." : request };
   }
@@ -116,14 +121,14 @@ function findCause(
 /** Writes the state and the text of a merge's notice, as Markdown. */
 export function describeNotice(notice: MergeNotice, context: MergeNoticeContext) {
   return {
-    state: stateOf(notice.kind, context.pushed),
+    state: stateOf(shownKind(notice), context.pushed),
     text: paragraphsOf(notice, context).filter(Boolean).join("\n\n"),
   };
 }
 
 function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonly (string | undefined)[] {
   const { environment, mention = "", redactor } = context;
-  const person = isPerson(mention) ? `@${mention} ` : "";
+  const person = needsPerson(notice) && isPerson(mention) ? `@${mention} ` : "";
   const advise = (hint: string) => hintText(completeHint(redactor.text(hint), context, inComment));
   const reason = "reason" in notice && notice.reason ? `${advise(notice.reason)}.` : "";
   const cancel = advise("To cancel, comment `abort`.");
@@ -146,7 +151,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "superseded":
       return [`This sync hadn't ended when ${notice.by} came, so one sync does both.`];
     case "waiting":
-      return [`${reason} The next scheduled run checks again. ${cancel}`];
+      return [`${person}${reason} The next scheduled run checks again. ${cancel}`];
     case "held":
       return [
         `${reason} Each run checks again. ${cancel}`,

@@ -50,6 +50,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     ...composeAlerts(listAlerts(operation, codeSpan)),
     ...composeFindings(findings.rest),
     ...composeOrder(operation),
+    ...composeFindings(findings.lines),
     ...composeObjects(operation.objects),
     ...composeStagePlan(operation.stages ?? []),
     ...composeUpgrades(operation, context),

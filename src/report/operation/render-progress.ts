@@ -2,14 +2,9 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafeNodeDiff, SafeText } from "../../diff/redaction/redacted.ts";
-import type {
-  OperationProgress,
-  OperationState,
-  StepName,
-  StepProgress,
-  SuggestedChange,
-} from "../../operations/state/operation.ts";
+import type { OperationProgress, StepName, StepProgress, SuggestedChange } from "../../operations/state/operation.ts";
 import { isLateWarning } from "../../operations/state/operation.ts";
+import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
@@ -35,6 +30,7 @@ import { describeRemaining } from "./describe-remaining.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { canResume, completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
+import { type ShownState, shownState } from "./shown-state.ts";
 import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
 
 export interface ProgressContext extends ReportContext {
@@ -88,12 +84,13 @@ function foldedLast(pieces: readonly Piece[]): readonly Piece[] {
   return pieces.toSorted((a, b) => Number(isFolded(a)) - Number(isFolded(b)));
 }
 
-export const operationStates: Readonly<Record<OperationState, string>> = {
+export const operationStates: Readonly<Record<ShownState, string>> = {
   running: openStates.running,
   succeeded: "✅ done",
   failed: "❌ failed",
   refused: "⛔ refused",
   paused: "⏸️ paused",
+  scheduled: "🗓️ scheduled",
   cancelled: "🛑 stopped",
   "handed-over": "🤝 left for another runner",
 };
@@ -102,22 +99,36 @@ function titleOf(progress: Progress): string {
   const { state, nodes } = progress;
   const working = nodes.filter((node) => node.state !== "unchanged");
   const done = working.filter((node) => node.state === "done").length;
-  const count = working.length === 0 ? "" : `, ${done} of ${plural(working.length, "node")}`;
+  const isYetToStart = shownState(progress) === "scheduled" && done === 0;
+  const count = working.length === 0 || isYetToStart ? "" : `, ${done} of ${plural(working.length, "node")}`;
   const hasWarning = state === "succeeded" && progress.findings.some(isLateWarning);
-  return `${commandTitle(progress)}: ${hasWarning ? "⚠️ done with a warning" : operationStates[state]}${count}`;
+  return `${commandTitle(progress)}: ${hasWarning ? "⚠️ done with a warning" : operationStates[shownState(progress)]}${count}`;
 }
 
 function leadText(progress: Progress, context: ProgressContext): string {
-  const { requester, revision, startedAt, endedAt } = progress;
+  const { requester, revision } = progress;
   const approval = approvalText(context.approvedBy ?? []);
-  const start = `${new Date(startedAt).toISOString().slice(11, 19)} UTC`;
-  const time = endedAt === undefined ? `Started at ${start}` : `Took ${durationText(endedAt - startedAt)}`;
-  return `Requested by ${bold(requester)} at ${linkRevision(revision, context)}${approval && `, ${approval}`}. ${time}.`;
+  const request = `Requested by ${bold(requester)} at ${linkRevision(revision, context)}${approval && `, ${approval}`}.`;
+  return [request, timeText(progress)].filter(Boolean).join(" ");
+}
+
+/** Says since when the current run works, or how long all runs have worked. A pause shows no duration. */
+function timeText(progress: Progress): string | undefined {
+  const { startedAt, endedAt, resumed } = progress;
+  if (progress.state === "paused") return undefined;
+  if (endedAt !== undefined) return `Took ${durationText(workedMs(progress, endedAt))}.`;
+
+  const time = new Date(resumed?.at ?? startedAt).toISOString().slice(11, 19);
+  return `${resumed ? "Resumed" : "Started"} at ${time} UTC.`;
 }
 
 function composeReason(progress: Progress, context: ProgressContext): readonly Piece[] {
   const { reason, state } = progress;
   if (reason === undefined) return [];
+  if (reason.isScheduled) {
+    return [paragraph(alertBlock("NOTE", bold(reason.message), hintText(reason.hint ?? "")), "the reason")];
+  }
+
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
   const help =

@@ -1,14 +1,9 @@
 /** An operation's plan and outcome for a terminal. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
-import type {
-  NodeProgress,
-  NodeState,
-  OperationProgress,
-  OperationState,
-  Reason,
-} from "../../operations/state/operation.ts";
+import type { NodeProgress, NodeState, OperationProgress, Reason } from "../../operations/state/operation.ts";
 import { isLateWarning } from "../../operations/state/operation.ts";
+import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
 import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
@@ -33,6 +28,7 @@ import { consequencesTitle, describeScope, listAlerts, type OperationPlanView } 
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
+import { type ShownState, shownState } from "./shown-state.ts";
 import { byUrgency } from "./summarize-progress.ts";
 
 /** Renders the plan that a person confirms: the order, diffs, findings and consequences. */
@@ -52,6 +48,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
     describeJobs(operation.kubernetesJobs)
       .map((line) => wrapText(logLine(line), options.width))
       .join("\n"),
+    ...terminalFindings(findings.lines, options),
     ...terminalChanges(plan, options),
     terminalObjects(operation.objects ?? [], options),
     ...terminalFindings(findings.rest, options),
@@ -124,22 +121,21 @@ function resumeText(progress: Safe<OperationProgress>, hint: string | undefined,
   return hint?.includes(command) ? "" : logLine(`To resume, run ${command}.`);
 }
 
-const states: Readonly<Record<OperationState, Cell>> = {
+const states: Readonly<Record<ShownState, Cell>> = {
   running: { text: "is running", color: "cyan" },
   succeeded: { text: "done", color: "green" },
   failed: { text: "failed", color: "red" },
   refused: { text: "refused, nothing was changed", color: "red" },
   cancelled: { text: "stopped", color: "yellow" },
+  scheduled: { text: "scheduled", color: "cyan" },
   paused: { text: "paused", color: "yellow" },
   "handed-over": { text: "left for another runner", color: "yellow" },
 };
 
-function titleText(
-  { command, cluster, state, startedAt, endedAt }: Safe<OperationProgress>,
-  options: TerminalOptions,
-): string {
-  const { text, color } = states[state];
-  const took = endedAt === undefined ? "" : ` after ${durationText(endedAt - startedAt)}`;
+function titleText(progress: Safe<OperationProgress>, options: TerminalOptions): string {
+  const { command, cluster, state, endedAt } = progress;
+  const { text, color } = states[shownState(progress)];
+  const took = endedAt === undefined || state === "paused" ? "" : ` after ${durationText(workedMs(progress, endedAt))}`;
   return `${paint(`${logText(command)} on ${logText(cluster)}:`, "bold", options)} ${paint(text, color, options)}${took}`;
 }
 

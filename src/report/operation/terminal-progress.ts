@@ -2,6 +2,7 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
+import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
 import { alignColumns, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
@@ -22,8 +23,8 @@ type Step = Safe<StepProgress>;
 /** Draws the live view in at most `height` lines. Nodes that don't fit are counted. */
 export function terminalProgress(whole: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
   const progress = withIdleNodes(whole);
-  const { command, cluster, startedAt, nodes, steps } = progress;
-  const title = `${logText(command)} on ${logText(cluster)} · ${durationText(options.now - startedAt)}`;
+  const { command, cluster, nodes, steps } = progress;
+  const title = `${logText(command)} on ${logText(cluster)} · ${durationText(workedMs(progress, options.now))}`;
   if (progress.stages) return [paint(cut(title, options.width), "bold", options), ...stageLines(progress, options)];
 
   const width = Math.max(0, ...nodes.map(({ name }) => logText(name).length));

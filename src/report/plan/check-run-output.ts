@@ -1,12 +1,10 @@
 import type { SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { plural, visibleText } from "../../shared/plain-text.ts";
-import { formatPath } from "../../talos/tree/config-node.ts";
-import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import type { ReportContext } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeLead, composeOverview } from "./compose-plan.ts";
-import { collectNotes, nameNodes } from "./plan-facts.ts";
+import { collectNotes, nameField, nameNodes } from "./plan-facts.ts";
 import { composeFooter } from "./render-comment.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
@@ -95,10 +93,7 @@ function locatedChanges(plan: SafePlan) {
     node.kind === "changed" ? node.documents.map((document) => ({ node: node.name, ...document })) : [],
   );
   return documents.flatMap(({ node, id, changes }) =>
-    changes.flatMap(({ path, origin }) => {
-      const prefix = id.kind === undefined ? "" : `${formatDocumentId(id)} `;
-      return origin === undefined ? [] : [{ node, path: `${prefix}${formatPath(path)}`.trim(), origin }];
-    }),
+    changes.flatMap(({ path, origin }) => (origin === undefined ? [] : [{ node, path: nameField(id, path), origin }])),
   );
 }
 

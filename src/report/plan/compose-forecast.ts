@@ -18,6 +18,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly onMerge: Cluster["onMerge"];
   /** Who has to merge or review, such as `a reviewer of talos-main`. Missing if any person with permission will do. */
   readonly approver?: string;
+  /** Why the sync wouldn't start by itself. */
+  readonly asksBecause?: string;
   /** Missing if the sync couldn't be planned. */
   readonly work?: {
     /** The nodes that change, in order. */
@@ -58,8 +60,9 @@ const behindText =
 export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState): Piece {
   if (state.isBehind) return paragraph(behindText, "the forecast");
 
-  const { work, blockers, delays, unknown } = forecast;
+  const { work, blockers, delays, unknown, asksBecause } = forecast;
   const obstacles = [
+    ...reasonsText("⚠️", asksBecause ? [asksBecause] : []),
     ...reasonsText("⛔ **Blocked now:**", blockers),
     ...reasonsText("⏳", delays),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
@@ -85,8 +88,9 @@ function subjectText(forecast: SyncForecast, { hasPending, hasTuppr }: BranchSta
     const merge = onMerge === "plan" ? "Merging applies no config." : "After a merge, the sync waits.";
     return `${merge} **To apply ${what}, turn off the other upgrader first**, then ${comment}`;
   }
-  if (onMerge === "sync") return `**Merging starts a sync of ${what}**`;
-  if (onMerge === "ask") return `**Merging requests approval to sync ${what}**`;
+  // A reviewer's merge approves only the pull request's own changes.
+  if (onMerge === "sync" && !(hasPending && forecast.approver)) return `**Merging starts a sync of ${what}**`;
+  if (onMerge !== "plan") return `**Merging requests approval to sync ${what}**`;
   return `Merging ${hasTuppr ? "applies no config" : "changes no node"}. **To apply ${what}, ${comment}**`;
 }
 
@@ -101,7 +105,9 @@ export function describeApproval(
 
   return [
     `The sync asks for approval first, unless ${escapeMarkdown(approver)} approves or merges this commit.`,
-    ...(hasPending ? ["It also asks if no earlier merge has approved the pending changes."] : []),
+    ...(hasPending
+      ? ["The merge doesn't approve the pending changes, so the sync also asks while the nodes lack those."]
+      : []),
     `Before you approve, compare this comment with ${link("the job summary", runUrl)}, which nobody can edit.`,
   ].join(" ");
 }

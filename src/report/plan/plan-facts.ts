@@ -1,5 +1,6 @@
 /** The facts about a plan that all output formats share. */
 
+import { absentCode } from "../../diff/note-absent.ts";
 import type {
   SafeChange,
   SafeImage,
@@ -11,6 +12,8 @@ import type {
 } from "../../diff/redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { formatPath } from "../../talos/tree/config-node.ts";
+import { type DocumentId, formatDocumentId } from "../../talos/tree/machine-config.ts";
 import { controllerCode, isRefusedByTalos } from "../../talos/validation/finding.ts";
 import { isLarge, listNames } from "../text/node-tables.ts";
 
@@ -170,3 +173,36 @@ export function nameUpgrade({ upgrade, liveVersion, desiredVersion }: SafeImage)
 function versionText(tag = ""): string {
   return parseTalosVersion(tag) === undefined ? "unknown" : tag.replace(/^v/, "");
 }
+
+/** Checks whether a node doesn't run what Git says, also if it only stores that config. */
+export function hasDrifted(node: SafeNodeDiff): boolean {
+  const isInEffect = node.notes.every(({ code }) => code !== "config_not_in_effect");
+  return node.kind === "changed" || node.kind === "withheld" || needsUpgrade(node) || !isInEffect;
+}
+
+/** Names the fields that change on a node, without those that only repeat a new version. */
+export function listChangedFields(node: SafeNodeDiff): readonly string[] {
+  if (node.kind !== "changed") return [];
+  return node.documents.flatMap(({ id, changes }) =>
+    changes.filter((change) => !isExplained(id.kind, change, node)).map(({ path }) => nameField(id, path)),
+  );
+}
+
+/** Writes `machine.certSANs`, or the field of another document after that document's name. */
+export function nameField(id: DocumentId, path: SafeChange["path"]): string {
+  return `${id.kind === undefined ? "" : formatDocumentId(id)} ${formatPath(path)}`.trim();
+}
+
+/** Checks for a node that doesn't answer, and that a sync can't do without. */
+export function isMissing({ kind, notes }: SafeNodeDiff): boolean {
+  return kind === "unreachable" && !notes.some(({ code }) => code === absentCode);
+}
+
+/** Checks whether a node is known to run what Git says. */
+export function isMatch(node: SafeNodeDiff): boolean {
+  return node.kind === "unchanged" && !hasDrifted(node) && node.notes.every(({ code }) => code !== "effect_unreadable");
+}
+
+/** Checks whether a node matches Git, or is off as the settings allow. */
+export const isSettled = (node: SafeNodeDiff): boolean =>
+  isMatch(node) || (node.kind === "unreachable" && !isMissing(node));

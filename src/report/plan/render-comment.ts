@@ -45,15 +45,6 @@ export function renderSummary(plan: SafePlan, context: CommentContext): string {
   return renderPages(plan, context, { ...summaryLimits, fullText }).join("");
 }
 
-/** Renders the text that reports drift. */
-export function renderDriftIssue(plan: SafePlan, context: ReportContext): string {
-  return [
-    "The nodes don't run what the default branch says. Lines with `-` are live, and lines with `+` are in Git.",
-    "Comment `/talos sync` to apply Git, or commit the change. Each scheduled run updates this text.\n",
-    ...renderComment(plan, { ...context, maxParts: 1 }),
-  ].join("\n");
-}
-
 function renderPages(
   plan: SafePlan,
   context: CommentContext,

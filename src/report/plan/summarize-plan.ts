@@ -77,6 +77,8 @@ const newsCodes = [
   "recipients_changed",
   "secrets_decrypted",
   "secrets_committed",
+  "version_differs",
+  "patches_moved",
   "node_moved",
   "address_changed",
   "base_invalid",

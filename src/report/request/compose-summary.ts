@@ -90,7 +90,7 @@ function lastStep({ begun, outcome }: RequestEnd, { snapshot }: RequestState): S
 }
 
 function currentMark({ progress }: RequestState): string {
-  if (progress.kind !== "ended") return marks.now;
+  if (progress.kind !== "ended" || progress.outcome === "scheduled") return marks.now;
   if (["answered", "nothing-to-do", "succeeded"].includes(progress.outcome)) return marks.done;
   return ["rejected", "cancelled", "paused", "expired"].includes(progress.outcome) ? marks.off : marks.not;
 }
@@ -180,6 +180,7 @@ const ends = {
   succeeded: "done",
   cancelled: "cancelled",
   paused: "paused",
+  scheduled: "scheduled",
   "timed-out": "the workflow run timed out",
   rejected: "rejected",
   expired: "expired",

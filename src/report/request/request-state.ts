@@ -75,6 +75,8 @@ function afterEnd({ outcome, code, begun }: RequestEnd, run: string, command: st
     case "timed-out":
     case "expired":
       return advise(begun ? "comment `continue` to resume." : "post `<command>` in a new comment.");
+    case "scheduled":
+      return "wait for the maintenance window. The operation's comment on the pull request says when it opens.";
     case "paused":
       return "see the operation's comment on the pull request. It says what the operation waits for, and how it goes on.";
     case "rejected":

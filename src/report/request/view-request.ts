@@ -53,6 +53,7 @@ function concludeEnd({ outcome, code, begun }: RequestEnd): NonNullable<RequestV
     cancelled: "cancelled",
     "timed-out": "timed_out",
     paused: "neutral",
+    scheduled: "neutral",
     rejected: "neutral",
     expired: begun ? "failure" : "neutral",
   } as const;
@@ -68,7 +69,7 @@ function reactionTo({ progress, snapshot }: RequestState): RequestView["reaction
     case "finishing":
       return isHandover || (snapshot.run?.kind === "found" && snapshot.run.operate?.hasRunner) ? "rocket" : "eyes";
     case "ended":
-      if (progress.outcome === "paused") return "eyes";
+      if (progress.outcome === "paused" || progress.outcome === "scheduled") return "eyes";
       return concludeEnd(progress) === "success" ? "+1" : "-1";
     default:
       return isHandover ? "rocket" : "eyes";
@@ -128,6 +129,7 @@ function endTitle({ outcome, code, by, begun }: RequestEnd, { run }: RequestSnap
     failed: `Failed: ${reasonText(code).text}`,
     cancelled: begun ? "Cancelled while running" : "Cancelled; nothing was changed",
     paused: pauseTitles.get(code) ?? "Paused before the next node",
+    scheduled: "Scheduled for the next maintenance window",
     "timed-out": "The workflow run timed out",
     rejected: `Rejected by ${by ?? "a reviewer"}; nothing was changed`,
     expired: begun ? "Expired before another run resumed it" : expired,

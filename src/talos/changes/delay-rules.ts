@@ -1,7 +1,16 @@
 /** The changes that Talos accepts at once, but that take effect, or are safe, only after something else has happened. */
 
+import { withBothForms } from "../forms/spellings.ts";
 import type { Feature } from "../releases.ts";
-import { changesIpv6, forwardsPodDns, ipv6Key, type Transition } from "./transitions.ts";
+import {
+  changesIpv6,
+  etcdSubnetFields,
+  forwardsPodDns,
+  ipv6Key,
+  isolatesWorkloads,
+  keepsEtcdAddresses,
+  type Transition,
+} from "./transitions.ts";
 
 export type Trigger =
   | "reboot"
@@ -17,6 +26,8 @@ export interface DelayRule {
   readonly waitsFor: Trigger;
   /** Each covers everything below it. It starts with the document's kind, if that has one. `*` is any key or position. */
   readonly fields: readonly string[];
+  /** Fields of the root document below `fields` that have a rule of their own. */
+  readonly except?: readonly string[];
   /** It takes effect at once if this is new: the value, the entry that has the field, or the document. */
   readonly unlessNew?: "value" | "parent" | "document";
   /** With this feature, the change takes effect at once. */
@@ -25,33 +36,41 @@ export interface DelayRule {
   readonly key?: RegExp;
   /** The rule holds only if the diff as a whole does this. A setting may move to another document in the same diff. */
   readonly when?: (transition: Transition) => boolean;
-  /** Explains a reboot that Talos itself doesn't need. */
+  /** Explains a reboot that would be a surprise. */
   readonly reason?: { readonly message: string; readonly hint?: string };
 }
 
 /** The command that gives CoreDNS' pods their new upstream. */
 export const restartCoreDns = "kubectl -n kube-system rollout restart deployment coredns";
 
-const hostDns = ["machine.features.hostDNS", "ResolverConfig.hostDNS"];
+const hostDns = ["machine.features.hostDNS"];
 
 const ofUserVolumes = (...fields: readonly string[]) =>
   ["UserVolumeConfig", "RawVolumeConfig", "SwapVolumeConfig"].flatMap((kind) =>
     fields.map((field) => `${kind}.${field}`),
   );
 
-export const delayRules: readonly DelayRule[] = [
+const listedRules: readonly DelayRule[] = [
   // Read by a task of the boot sequence, or by a service that Talos never restarts.
   {
     waitsFor: "reboot",
-    fields: [
-      "machine.type",
-      "machine.files",
-      "machine.disks",
-      "machine.env",
-      "cluster.etcd",
-      "EnvironmentConfig",
-      "SecurityProfileConfig",
-    ],
+    fields: ["machine.type", "machine.files", "machine.disks", "machine.env", "cluster.etcd"],
+    except: etcdSubnetFields,
+  },
+  { waitsFor: "reboot", fields: etcdSubnetFields, when: (transition) => !keepsEtcdAddresses(transition) },
+  {
+    waitsFor: "reboot",
+    fields: ["SecurityProfileConfig"],
+    when: ({ live, desired }) => isolatesWorkloads(live) && !isolatesWorkloads(desired),
+  },
+  {
+    waitsFor: "reboot",
+    fields: ["SecurityProfileConfig"],
+    when: ({ live, desired }) => !isolatesWorkloads(live) && isolatesWorkloads(desired),
+    reason: {
+      message: "Workload isolation starts with a reboot, and hides the host's processes and mounts from all pods",
+      hint: "That breaks in-tree iSCSI volumes, and can break node-exporter and GPU plugins. To keep it off, set `workloadIsolation: false`.",
+    },
   },
   // Read when a volume is opened and mounted.
   {
@@ -75,7 +94,7 @@ export const delayRules: readonly DelayRule[] = [
   // A running API server goes on calling itself at [::1]. It then refuses new pods, but still reports that it is ready.
   {
     waitsFor: "reboot",
-    fields: ["machine.sysctls", "SysctlConfig.params"],
+    fields: ["machine.sysctls"],
     key: ipv6Key,
     when: changesIpv6,
     reason: {
@@ -113,7 +132,6 @@ export const delayRules: readonly DelayRule[] = [
   {
     waitsFor: "manifests",
     fields: [
-      ...["disabled", "mode", "extraArgs"].map((field) => `cluster.proxy.${field}`),
       ...["enabled", "mode", "config", "extraArgs", "resources"].map((field) => `KubeProxyConfig.${field}`),
       "cluster.coreDNS",
       "cluster.network",
@@ -126,12 +144,7 @@ export const delayRules: readonly DelayRule[] = [
   { waitsFor: "schematic", fields: ["machine.install.extraKernelArgs", "machine.install.extensions"] },
   {
     waitsFor: "first-install",
-    fields: [
-      "machine.install.disk",
-      "machine.install.diskSelector",
-      "machine.install.wipe",
-      "UnattendedInstallConfig.provisioning",
-    ],
+    fields: ["machine.install.disk", "machine.install.diskSelector", "UnattendedInstallConfig.provisioning"],
   },
   { waitsFor: "new-volume", fields: ["VolumeConfig.provisioning", "VolumeConfig.filesystem"] },
   {
@@ -140,3 +153,5 @@ export const delayRules: readonly DelayRule[] = [
     unlessNew: "document",
   },
 ];
+
+export const delayRules = listedRules.map(withBothForms);

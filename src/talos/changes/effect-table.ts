@@ -1,8 +1,11 @@
 /**
  * What shows that a change to a config field is in effect. The source is the controllers in Talos' `machined`.
  *
- * Every field is in this table, also those whose effect Talos doesn't show. After a change, run `npm run generate:docs`.
+ * Every field is in this table, also those whose effect Talos doesn't show. A field that
+ * has moved is listed in one form. After a change, run `npm run generate:docs`.
  */
+
+import { withBothForms } from "../forms/spellings.ts";
 
 export interface Effect {
   /** For the reference. */
@@ -25,23 +28,18 @@ const kinds = (stems: string) => stems.split(/\s+/).map((stem) => `${stem}Config
 const table = {
   kubelet: {
     seen: "The kubelet has started with its latest config, and has an address in `validSubnets`",
-    fields: [
-      "machine.kubelet",
-      ...kinds("Kubelet KubeCredentialProvider"),
-      ...below("KubeNodeConfig", "skipNodeRegistration registerWithFQDN nodeIP"),
-    ],
+    fields: ["machine.kubelet", ...kinds("Kubelet KubeCredentialProvider")],
     stoppedBy: /^k8s\.Kubelet(Config|Spec|Service)Controller$/,
     isNeededToBoot: true,
   },
   "control-plane": {
     seen: "The manifest of each static pod has the version of its config, and the mirror pod that of the manifest",
     fields: [
-      "machine.controlPlane",
       ...below("cluster", "apiServer controllerManager scheduler controlPlane ca acceptedCAs aggregatorCA"),
-      ...below("cluster", "serviceAccount aescbcEncryptionSecret secretboxEncryptionSecret network"),
+      ...below("cluster", "serviceAccount aescbcEncryptionSecret secretboxEncryptionSecret"),
       "cluster.externalCloudProvider.enabled",
       ...kinds(`KubeAPIServer KubeControllerManager KubeScheduler KubeAdmissionControl KubeAuditPolicy KubeAuthentication
-        KubeAuthorizer KubeAPIServerCA KubeAggregatorCA KubeServiceAccount KubeEtcdEncryption KubeCluster KubeNetwork`),
+        KubeAuthorizer KubeAPIServerCA KubeAggregatorCA KubeServiceAccount KubeEtcdEncryption KubeNetwork`),
     ],
     stoppedBy: /^k8s\.(ControlPlane(?!\w+Manifests)|Render)\w+Controller$/,
     isNeededToBoot: true,
@@ -56,7 +54,6 @@ const table = {
     fields: [
       ...below("machine", "nodeLabels nodeAnnotations nodeTaints"),
       ...below("cluster", "allowSchedulingOnControlPlanes allowSchedulingOnMasters"),
-      ...below("KubeNodeConfig", "labels annotations taints"),
     ],
     stoppedBy: /^k8s\.NodeApplyController$/,
   },
@@ -87,7 +84,7 @@ const table = {
   },
   "kernel-parameters": {
     seen: "The kernel has accepted each value",
-    fields: ["machine.sysctls", "machine.sysfs", ...kinds("Sysctl Sysfs")],
+    fields: kinds("Sysctl Sysfs"),
     needsImage: ["runtime.KernelParamSpecController"],
   },
   "kernel-modules": {
@@ -99,7 +96,7 @@ const table = {
   controllers: {
     seen: "The controller that does the work succeeds",
     fields: [
-      ...below("machine", "network.hostname network.extraHostEntries network.disableSearchDomain"),
+      ...below("machine", "network.extraHostEntries network.disableSearchDomain"),
       ...below("machine.features", "kubePrism kubernetesTalosAPIAccess nodeAddressSortAlgorithm stableHostname"),
       ...kinds(`Hostname StaticHost Ethernet RoutingRule WatchdogTimer PCIDriverRebind Zswap OOM EtcFile KubePrism
         KubeTalosAPIAccess`),
@@ -109,33 +106,31 @@ const table = {
     seen: "The node passes the probes that it passed before, and accepts a new connection",
     fields: [
       ...below("machine", "ca acceptedCAs features.rbac features.apidCheckExtKeyUsage"),
-      ...below("machine", "time registries features.hostDNS network.nameservers"),
+      ...below("machine", "registries.mirrors features.hostDNS network.nameservers"),
       ...below("machine.network.interfaces.*", "vip vlans.*.vip"),
-      ...kinds("NetworkDefaultAction NetworkRule Resolver TimeSync Layer2VIP HCloudVIP RegistryMirror"),
+      ...kinds("NetworkDefaultAction NetworkRule TimeSync Layer2VIP HCloudVIP RegistryMirror"),
     ],
   },
   boot: {
     seen: "The node is healthy after the reboot or the upgrade that activates the change",
     fields: [
       ...["version", "debug", "persist", "cluster.etcd"],
-      ...below("machine", "type install files env disks systemDiskEncryption features.diskQuotaSupport"),
+      ...below("machine", "type install files disks systemDiskEncryption features.diskQuotaSupport"),
       ...kinds("Environment SecurityProfile Volume UnattendedInstall"),
     ],
   },
   none: {
     seen: "Nothing. The report says “applied, not verified”",
     fields: [
-      ...below("machine", "token certSANs logging udev seccompProfiles baseRuntimeSpecOverrides"),
+      ...below("machine", "token certSANs logging seccompProfiles registries.config"),
       // The kubelet reads these only when it registers its Node.
       ...below(
         "machine.kubelet",
         "extraConfig.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels",
       ),
-      ...below("KubeletConfig", "config.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels"),
-      "machine.features.imageCache",
-      ...below("machine.network", "searchDomains kubespan"),
+      "machine.network.searchDomains",
       ...below("machine.network.interfaces.*", "dhcp dhcpOptions wireguard.peers vlans.*.dhcp"),
-      ...below("cluster", "id secret token clusterName discovery adminKubeconfig proxy coreDNS"),
+      ...below("cluster", "token clusterName discovery network.cni adminKubeconfig proxy"),
       "WireguardConfig.peers",
       ...kinds(`DHCPv4 DHCPv6 KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe
         RegistryAuth RegistryTLS TrustedRoots ImageCache ImageVerification CRIBaseRuntimeSpec
@@ -146,6 +141,9 @@ const table = {
 } as const satisfies Record<string, Effect>;
 
 export type EffectName = keyof typeof table;
-export const effectTable: Readonly<Record<EffectName, Effect>> = table;
+// `Object.fromEntries` doesn't keep the type of the keys.
+export const effectTable = Object.fromEntries(
+  Object.entries<Effect>(table).map(([name, effect]) => [name, withBothForms(effect)]),
+) as Readonly<Record<EffectName, Effect>>;
 // `Object.keys` doesn't keep the type of the keys.
 export const effectNames = Object.keys(table) as readonly EffectName[];

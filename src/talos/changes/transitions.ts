@@ -1,13 +1,18 @@
 /** Reads the settings whose delay depends on their values, in whichever form a config has them. */
 
-import { flagOf } from "../forms/values.ts";
-import { type ConfigNode, childrenOf, meaning, nodeAt } from "../tree/config-node.ts";
+import { isInSubnet } from "../fields/parse-scalar.ts";
+import { effectiveSettings } from "../forms/effective-config.ts";
+import { flagOf, textOf } from "../forms/values.ts";
+import { childrenOf, meaning, nodeAt, type ScalarNode, scalarsOf } from "../tree/config-node.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
+import { rootDocument } from "../tree/machine-config.ts";
 
 /** The documents that a diff changes, before and after. */
 export interface Transition {
   readonly live: MachineConfig;
   readonly desired: MachineConfig;
+  /** What the node's etcd member advertises. Undefined if that is unknown. */
+  readonly etcdAddresses?: readonly string[];
 }
 
 /** The sysctl of any interface. Talos accepts dots and slashes in its name. */
@@ -19,8 +24,8 @@ export function changesIpv6({ live, desired }: Transition): boolean {
 }
 
 function listIpv6Sysctls(config: MachineConfig): readonly string[] {
-  return [...sectionsOf(config, undefined, "machine.sysctls"), ...sectionsOf(config, "SysctlConfig", "params")]
-    .flatMap((sysctls) => [...childrenOf(sysctls)])
+  const sysctls = nodeAt(effectiveSettings(config, "SysctlConfig"), "params");
+  return [...(sysctls ? childrenOf(sysctls) : [])]
     .filter(([key]) => ipv6Key.test(String(key)))
     .map(([key, value]) => `${key}=${meaning(value)}`)
     .sort();
@@ -28,13 +33,39 @@ function listIpv6Sysctls(config: MachineConfig): readonly string[] {
 
 /** Checks whether the host's DNS cache answers CoreDNS. Both flags are off by default. */
 export function forwardsPodDns(config: MachineConfig): boolean {
-  const sections = [
-    ...sectionsOf(config, undefined, "machine.features.hostDNS"),
-    ...sectionsOf(config, "ResolverConfig", "hostDNS"),
-  ];
-  return sections.some((hostDns) => flagOf(hostDns, "enabled") && flagOf(hostDns, "forwardKubeDNSToHost"));
+  const hostDns = nodeAt(effectiveSettings(config, "ResolverConfig"), "hostDNS");
+  return flagOf(hostDns, "enabled") === true && flagOf(hostDns, "forwardKubeDNSToHost") === true;
 }
 
-function sectionsOf({ documents }: MachineConfig, kind: string | undefined, path: string): readonly ConfigNode[] {
-  return documents.filter(({ id }) => id.kind === kind).flatMap(({ root }) => nodeAt(root, path) ?? []);
+/** Checks whether pods get namespaces apart from the host's. Without the document, they don't. */
+export function isolatesWorkloads(config: MachineConfig): boolean {
+  return flagOf(effectiveSettings(config, "SecurityProfileConfig"), "workloadIsolation") !== false;
+}
+
+export const etcdSubnetFields = ["subnet", "advertisedSubnets", "listenSubnets"].map((key) => `cluster.etcd.${key}`);
+
+/**
+ * Checks whether a config only writes down the subnets that the etcd member is in already.
+ *
+ * For a member at 192.0.2.11, a new `advertisedSubnets: [192.0.2.0/24]` does. A second subnet, or `0.0.0.0/0`,
+ * could give it another address, and so could any edit of a list that was there.
+ * Source: `controllers/etcd/spec.go` of Talos.
+ */
+export function keepsEtcdAddresses({ live, desired, etcdAddresses = [] }: Transition): boolean {
+  const describesMember = (subnets: readonly string[]) =>
+    etcdAddresses.every((address) => subnets.some((subnet) => isInSubnet(address, subnet))) &&
+    subnets.every((subnet) => !subnet.endsWith("/0") && etcdAddresses.some((address) => isInSubnet(address, subnet)));
+
+  return etcdSubnetFields.every((field) => {
+    const [before, after] = [subnetsAt(live, field), subnetsAt(desired, field)];
+    if (before.length > 0) return before.map(textOf).join() === after.map(textOf).join();
+
+    // A secret is read as its reference. Its value would tell a pull request whether it fits into a subnet.
+    return after.length === 0 || describesMember(after.map(({ text }) => text));
+  });
+}
+
+function subnetsAt(config: MachineConfig, field: string): readonly ScalarNode[] {
+  const value = nodeAt(rootDocument(config)?.root, field);
+  return value === undefined ? [] : scalarsOf(value);
 }

@@ -34,13 +34,7 @@ export function pairsFor(...configs: readonly MachineConfig[]): readonly FormPai
  */
 export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[]): MachineConfig {
   const root = rootDocument(config);
-  const bodies = config.documents.map((document) => without(document.root, "apiVersion"));
-  const byKind = Map.groupBy(bodies, (_, index) => config.documents[index]?.id.kind);
-  const source: Source = {
-    root: root?.root,
-    isControlPlane: !["worker", "join"].includes(revealTextAt(root?.root, "machine.type") ?? ""),
-    documents: (kind) => byKind.get(kind) ?? [],
-  };
+  const source = sourceOf(config);
 
   const read = pairs.filter((pair) => source.isControlPlane || !pair.isControlPlaneOnly);
   const rest = root && {
@@ -50,6 +44,21 @@ export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[
   const kinds = new Set(pairs.flatMap((pair) => pair.kinds));
   const others = config.documents.filter(({ id }) => id.kind !== undefined && !kinds.has(id.kind));
   return { documents: [rest ?? [], read.flatMap((pair) => pair.read(source)).map(toDocument), others].flat() };
+}
+
+/** Reads the settings of one kind of document, with Talos' defaults, in whichever form the config has them. */
+export function effectiveSettings(config: MachineConfig, kind: string): MapNode | undefined {
+  return formPairs.find(({ kinds }) => kinds.includes(kind))?.read(sourceOf(config))[0];
+}
+
+function sourceOf(config: MachineConfig): Source {
+  const root = rootDocument(config)?.root;
+  return {
+    root,
+    isControlPlane: !["worker", "join"].includes(revealTextAt(root, "machine.type") ?? ""),
+    documents: (kind) =>
+      config.documents.flatMap(({ id, root }) => (id.kind === kind ? without(root, "apiVersion") : [])),
+  };
 }
 
 const toDocument = (root: MapNode): ConfigDocument => ({ id: documentId(root), root });

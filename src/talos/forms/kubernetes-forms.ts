@@ -17,6 +17,7 @@ import {
   overlay,
   textOf,
   update,
+  updateItems,
   without,
   withSets,
   withValue,
@@ -175,13 +176,19 @@ function pick(...keys: readonly string[]): (parent: ConfigNode) => MapData {
 
 const hasApiServerDocument = ({ documents }: Source) => documents("KubeAPIServerConfig").length > 0;
 
-/** Requests for the API server's health don't count. Kubernetes allows the others, unless it is told not to. */
 function allowsAnonymous(source: Source): boolean {
   if (!hasApiServerDocument(source)) return flagOf(source.root, "cluster.apiServer.extraArgs.anonymous-auth") === true;
 
-  const [document] = source.documents("KubeAuthenticationConfig");
+  return source.documents("KubeAuthenticationConfig").some(opensToAnonymous);
+}
+
+/**
+ * Checks whether a KubeAuthenticationConfig allows requests without a login. Kubernetes does, unless it is told not to.
+ * Requests for the API server's health don't count.
+ */
+export function opensToAnonymous(document: ConfigNode): boolean {
   const anonymous = nodeAt(document, "configuration.anonymous");
-  if (anonymous === undefined) return document !== undefined;
+  if (anonymous === undefined) return true;
 
   const paths = itemsAt(anonymous, "conditions").map((condition) => textOf(nodeAt(condition, "path")));
   const isLimited = paths.length > 0 && paths.every((path) => [...probePaths, "/healthz"].includes(path));
@@ -284,9 +291,25 @@ const keyForms: readonly FormPair[] = [
     alsoReads: encryptionSecrets,
     inRoot: (root) => encryptionSecrets.some((path) => writtenAt(root, path) !== ""),
     rootAdds: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
-    spell: withoutType("config"),
+    spell: (settings) => updateItems(withoutType("config")(settings), "config.resources", withoutFallback),
   }),
+  behaviour(
+    "reading of Secrets that were stored without encryption",
+    { needs: ["KubeEtcdEncryptionConfig"], isControlPlaneOnly },
+    ({ documents }) =>
+      documents("KubeEtcdEncryptionConfig")
+        .flatMap((document) => itemsAt(document, "config.resources"))
+        .every((entry) => itemsAt(entry, "providers").some(isIdentity)),
+  ),
 ];
+
+const isIdentity = (provider: ConfigNode) => nodeAt(provider, "identity") !== undefined;
+
+/** The first provider writes. In a later position, `identity` only reads, and that has its own line. */
+function withoutFallback(entry: MapNode): MapNode {
+  const items = itemsAt(entry, "providers").filter((provider, index) => index === 0 || !isIdentity(provider));
+  return update(entry, "providers", ({ origin }) => ({ kind: "list", items, origin }));
+}
 
 /** A CA always accepts its own certificate. A worker has no key, and so issues nothing. */
 function authority(kind: string, issuing: string, accepted?: string): FormPair {
@@ -313,11 +336,10 @@ function withDefaultAudience(settings: MapNode): MapNode {
 
 /** The names of the keys are stored with each Secret, so a document has to repeat them. */
 function providersOf(root: MapNode | undefined): readonly MapData[] {
-  const keys = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) => {
+  return Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) => {
     const secret = scalarAt(root, `cluster.${provider}EncryptionSecret`);
     return secret === undefined ? [] : [{ [provider]: { keys: [{ name, secret }] } }];
   });
-  return [...keys, { identity: {} }];
 }
 
 const discovers = (root: MapNode | undefined, registry: string) =>

@@ -78,6 +78,7 @@ const hostForms: readonly FormPair[] = [
   single("UdevRulesConfig", keep("machine.udev", "rules")),
   single("EnvironmentConfig", [same("machine.env", "variables")]),
   named("KernelModuleConfig", ["machine.kernel.modules"], { fromRoot: modules }),
+  single("SecurityProfileConfig", [], { defaults: { workloadIsolation: false } }),
 ];
 
 /** The root document lists a PTP device among the servers. */
@@ -254,7 +255,7 @@ function systemVolumes({ root, documents }: Source): readonly MapNode[] {
   const encrypted = encryptable.map((name) => {
     const encryption = nodeAt(root, `machine.systemDiskEncryption.${name.toLowerCase()}`);
     const written = documents(kind).filter((one) => writtenAt(one, "name") === name);
-    const volume = overlay(build({ kind, name, encryption }), ...written);
+    const volume = overlay(build({ kind, name, encryption, mount: { secure: true } }), ...written);
     return updateItems(volume, "encryption.keys", (key) => overlay(build({ lockToState: false }), key));
   });
   return [...encrypted, ...documents(kind).filter((one) => !encryptable.includes(writtenAt(one, "name")))];

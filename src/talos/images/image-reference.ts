@@ -18,7 +18,7 @@ export interface ImageReference {
 }
 
 export interface FactoryInstaller {
-  /** Undefined in the older form, which serves every platform. */
+  /** Undefined in the older form. See `platformOf`. */
   readonly platform?: string;
   readonly secureBoot: boolean;
   /** Not validated. See `isSchematicId`. */
@@ -81,6 +81,15 @@ export function isCustomInstaller(reference: string): boolean {
 export function isSecureBootInstaller(reference: string): boolean | undefined {
   if (reference.includes("-secureboot")) return true;
   return isCustomInstaller(reference) ? undefined : false;
+}
+
+/**
+ * Tells from its name which platform an installer puts into the kernel's arguments. Undefined for a custom one.
+ *
+ * The Image Factory builds the older name `installer/<schematic>` for metal, and Sidero its stock installer too.
+ */
+export function platformOf({ installer, reference }: ImageReference): string | undefined {
+  return installer?.platform ?? (isCustomInstaller(reference) ? undefined : "metal");
 }
 
 /** Checks whether the first component is a registry. Without a dot or a port, it is a Docker Hub namespace. */

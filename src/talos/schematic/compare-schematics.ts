@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../../shared/errors.ts";
 import { equalNodes } from "../tree/config-node.ts";
+import type { SchematicFacts } from "./create-schematic-lookup.ts";
 import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.ts";
 
 /**
@@ -16,6 +17,27 @@ export function compareSchematics(live: string | undefined, desired: string): re
   if (from === undefined) return ["replaces a schematic with unknown fields"];
   if (to === undefined) return ["has a schematic that can't be read"];
   return explain(from, to);
+}
+
+/**
+ * Checks whether a node has all that a schematic would give it. A target without one asks for nothing.
+ *
+ * The order of the extensions changes the id, but not the system. The node gets that id with its next upgrade.
+ * Only a text from Git counts: `status` doesn't ask the factory, and must give the same answer as a sync.
+ */
+export function runsSchematic(node: SchematicFacts, target: SchematicFacts): boolean {
+  if (target.schematicId === undefined || target.schematicId === node.schematicId) return true;
+  if (!node.schematic || !target.schematic || target.isLookedUp) return false;
+
+  const [from, to] = [read(node.schematic), read(target.schematic)];
+  if (from === undefined || to === undefined) return false;
+
+  const isReordered = compareExtensions(from.officialExtensions, to.officialExtensions).moved;
+  return isReordered && explain(withSortedExtensions(from), withSortedExtensions(to)).length === 0;
+}
+
+function withSortedExtensions(schematic: Schematic): Schematic {
+  return { ...schematic, officialExtensions: schematic.officialExtensions.toSorted() };
 }
 
 /** Checks whether two schematics differ in their kernel arguments, or in the order of them. False if one can't be read. */

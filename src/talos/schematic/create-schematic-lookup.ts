@@ -8,6 +8,8 @@ export interface SchematicFacts {
   readonly schematicId?: string;
   /** The schematic's YAML. */
   readonly schematic?: string;
+  /** The YAML is the factory's, because Git has only the id. */
+  readonly isLookedUp?: true;
   /** Why the factory didn't give the YAML. */
   readonly schematicProblem?: string;
 }
@@ -38,7 +40,7 @@ async function read(
   signal: AbortSignal,
 ): Promise<SchematicFacts> {
   try {
-    return { schematic: await factory.readSchematic(id, { signal }) };
+    return { schematic: await factory.readSchematic(id, { signal }), isLookedUp: true };
   } catch (error) {
     if (!(error instanceof UserError) || signal.aborted) throw error;
     return { schematicProblem: error.message };

@@ -14,8 +14,13 @@ import { oldestUpgradable } from "../releases.ts";
  *
  * Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning.
  * With `isOffline`, `from` is only what Git had before, so no note says that a node runs it.
+ * With `isRevert`, the step undoes the node's last upgrade.
  */
-export function checkVersionPath(from: string, to: string, { isOffline = false } = {}): readonly Note[] {
+export function checkVersionPath(
+  from: string,
+  to: string,
+  { isOffline = false, isRevert = false } = {},
+): readonly Note[] {
   const [running, target] = [from, to].map((version) => parseTalosVersion(releaseOf(version)));
   if (running === undefined || target === undefined) {
     const which = running === undefined ? "The running Talos version" : "The target Talos version";
@@ -36,10 +41,14 @@ export function checkVersionPath(from: string, to: string, { isOffline = false }
   if (compareTalosVersions(target, running) >= 0) return [];
   const current = isOffline ? formatTalosVersion(running) : `the running ${formatTalosVersion(running)}`;
   const message = `${formatTalosVersion(target)} is older than ${current}`;
-  const hint =
-    "If the repository is behind the node, commit the running version. A downgrade needs `--allow downgrade`, so a merge alone won't install it.";
+  const hint = isRevert
+    ? revertHint
+    : "If the repository is behind the node, commit the running version. A downgrade needs `--allow downgrade`, so a merge alone won't install it.";
   return [note("warning", "version_downgrade", message, hint)];
 }
+
+export const revertHint =
+  "This undoes the node's last upgrade. If your branch or checkout is only behind, update it first.";
 
 function isAccepted(running: TalosVersion, target: TalosVersion): boolean {
   if (running.major !== target.major) return false;

@@ -16,10 +16,10 @@ export function createAgent(url: URL, options: AgentOptions, route: AgentRoute):
   const proxy = chooseClusterProxy(target, route);
   if (proxy === undefined) return agent;
 
-  const { ca, cert, key, minVersion, servername } = options;
+  const { secureContext, servername } = options;
   agent.createConnection = (_, done) => {
     openTunnel(proxy, target, route.connectMs)
-      .then((socket) => done?.(null, connect({ socket, host: target.host, ca, cert, key, minVersion, servername })))
+      .then((socket) => done?.(null, connect({ socket, host: target.host, secureContext, servername })))
       // Node ignores the socket after an error, but its type requires one.
       .catch((error: Error) => done?.(error, undefined as never));
     return undefined;

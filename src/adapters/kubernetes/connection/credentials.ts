@@ -1,7 +1,7 @@
 /** Loads the kubeconfig on first use, and again after its certificate is rejected. */
 import type { Agent } from "node:https";
 import { isIP, isIPv6 } from "node:net";
-import { createSecureContext } from "node:tls";
+import { createSecureContext, type SecureContext } from "node:tls";
 import { UserError } from "../../../shared/errors.ts";
 import { withoutBrackets } from "../../../shared/proxy/parse-proxy.ts";
 import { type AgentRoute, createAgent } from "./create-agent.ts";
@@ -70,33 +70,40 @@ export function createCredentials(
 function accessOf(text: string, servers: readonly string[], route: AgentRoute): Access {
   const kubeconfig = parseKubeconfig(text);
   const urls = new Set([new URL(kubeconfig.server).href, ...servers.map(serverUrl)]);
-  return { kubeconfig: text, servers: [...urls].map((url) => openServer(new URL(url), kubeconfig, route)) };
+  const secureContext = secureContextOf(kubeconfig);
+  return {
+    kubeconfig: text,
+    servers: [...urls].map((url) => openServer(new URL(url), kubeconfig, secureContext, route)),
+  };
 }
 
-function openServer(
-  url: URL,
-  { authorities, certificate, key, serverName, token }: Kubeconfig,
-  route: AgentRoute,
-): Server {
-  const host = withoutBrackets(url.hostname);
-  // SNI doesn't allow IP addresses. Node checks those against the certificate through `host`.
-  const servername = serverName ?? (isIP(host) === 0 ? host : "");
-
-  const tls = { ca: authorities, cert: certificate, key, minVersion: "TLSv1.2" } as const;
+/** All connections share the context. Without one, Node.js parses the certificates and the key for each connection. */
+function secureContextOf({ authorities, certificate, key }: Kubeconfig): SecureContext {
   try {
-    createSecureContext(tls);
+    return createSecureContext({ ca: authorities, cert: certificate, key, minVersion: "TLSv1.2" });
   } catch (error) {
     throw new UserError("Cannot use the kubeconfig: its certificates or its key cannot be read", {
       code: "kubernetes_failed",
       cause: error,
     });
   }
+}
+
+function openServer(
+  url: URL,
+  { serverName, token }: Kubeconfig,
+  secureContext: SecureContext,
+  route: AgentRoute,
+): Server {
+  const host = withoutBrackets(url.hostname);
+  // SNI doesn't allow IP addresses. Node checks those against the certificate through `host`.
+  const servername = serverName ?? (isIP(host) === 0 ? host : "");
 
   return {
     url,
     label: url.host,
-    agent: createAgent(url, { ...tls, servername, keepAlive: true, maxSockets: connectionsPerServer }, route),
-    createUnpooledAgent: () => createAgent(url, { ...tls, servername }, route),
+    agent: createAgent(url, { secureContext, servername, keepAlive: true, maxSockets: connectionsPerServer }, route),
+    createUnpooledAgent: () => createAgent(url, { secureContext, servername }, route),
     headers: token ? { authorization: `Bearer ${token}` } : {},
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The checkpoint says which version of the journal is current, when `abort` last ran, which merges are handled, and
+ * The checkpoint says which version of the journal is current, when `abort` last ran, what was last applied, and
  * which nodes keep a bad change.
  * It is in annotations of the Namespace itself, because many controllers may write every Lease and ConfigMap of a cluster.
  */
@@ -18,6 +18,7 @@ const keys = {
   abortedAt: "talos-chatops/aborted-at",
   abortedBy: "talos-chatops/aborted-by",
   handled: "talos-chatops/handled-merges",
+  applied: "talos-chatops/last-applied",
   soak: "talos-chatops/soak",
   badChanges: "talos-chatops/bad-changes",
 } as const;

@@ -5,7 +5,7 @@ import type { Abortable } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
 import type { BadChange } from "../../../operations/state/bad-changes.ts";
-import type { MergeState, MergeStateChange } from "../../../operations/state/merge-state.ts";
+import type { MergeState, MergeStateChange } from "../../../operations/state/merge-schema.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
@@ -32,8 +32,8 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
   const lock = new LeaseLock(call, options);
   return {
     read: (abortable) => attempt("read the cluster lock", () => lock.read(abortable)),
-    readMerges: (abortable) => attempt("read which merges are handled", () => lock.readMerges(abortable)),
-    saveMerges: (change, abortable) => attempt("record the merge", () => lock.saveMerges(change, abortable)),
+    readMerges: (abortable) => attempt("read the record of earlier syncs", () => lock.readMerges(abortable)),
+    saveMerges: (change, abortable) => attempt("record the sync", () => lock.saveMerges(change, abortable)),
     saveBadChanges: (changes, abortable) =>
       attempt("record the bad change", () => lock.saveBadChanges(changes, abortable)),
     acquire: (holder, abortable) => attempt("acquire the cluster lock", () => lock.acquire(holder, abortable)),
@@ -126,7 +126,7 @@ class LeaseLock {
     await this.#update<Lease | undefined>(abortable, (lease) => {
       if (lease?.holder === undefined) return { result: lease };
       if (this.#isRunning(lease)) throw this.#heldError(lease, lease.holder);
-      return { change: released() };
+      return { change: released(this.#clock.stamp()) };
     });
   }
 
@@ -187,16 +187,13 @@ class LeaseLock {
     const record = journal && withPermit(journal, await this.#permits.read(abortable));
     const hasInvalidJournal = (lease?.journal || checkpoint.failed) && record === undefined ? true : undefined;
     const badChanges = verifyBadChanges(checkpoint, this.#signer);
-    const journalState = {
-      record,
-      hasInvalidJournal,
-      badChanges,
-      abortedAt: readTime(checkpoint.abortedAt)?.getTime(),
-    };
+    const abortedAt = readTime(checkpoint.abortedAt)?.getTime();
+    const journalState = { record, hasInvalidJournal, badChanges, abortedAt };
 
     const { holder, person, renewedAt, since = "" } = lease ?? {};
-    if (lease === undefined || holder === undefined) return { kind: "free", ...journalState };
-    if (person !== undefined) return { kind: "person", holder, since, badChanges, ...person };
+    if (lease === undefined || holder === undefined) return { kind: "free", unlockedAt: renewedAt, ...journalState };
+    if (person !== undefined)
+      return { kind: "person", holder, since, abortedAt, badChanges, suspended: record, ...person };
 
     const expiresInMs = this.#clock.untilExpiry(lease);
     return { kind: "operation", holder, since, expired: expiresInMs === 0, expiresInMs, renewedAt, ...journalState };

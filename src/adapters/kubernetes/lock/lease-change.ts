@@ -71,7 +71,7 @@ export function heldByPerson(
 }
 
 /** Returns the change that frees the lock. Keeps the journal. */
-export function released(): LeaseChange {
+export function released(unlockedAt?: Date): LeaseChange {
   const notes: Record<string, string | null> = {
     [annotations.holder]: null,
     [annotations.acquisition]: null,
@@ -79,7 +79,8 @@ export function released(): LeaseChange {
     [annotations.abort]: null,
   };
 
-  return { notes, spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime: null } };
+  const renewTime = unlockedAt ? microTime(unlockedAt) : null;
+  return { notes, spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime } };
 }
 
 /** Returns the change that asks the holder to stop. */

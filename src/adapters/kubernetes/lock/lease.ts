@@ -3,6 +3,7 @@
 import type { V1Lease } from "@kubernetes/client-node";
 import * as z from "zod/mini";
 import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
+import { holderSchema } from "../../../operations/state/holder-schema.ts";
 import { expectPresent } from "../connection/api-failure.ts";
 
 export const leaseName = "talos-chatops";
@@ -49,7 +50,6 @@ export const leaseSeconds = 60;
 /** One write to the Lease must not block repairs for good. */
 const maxLeaseSeconds = 600;
 
-const holderSchema = z.object({ name: z.string(), identity: z.string(), url: z.optional(z.string()) });
 const personSchema = z.object({ reason: z.optional(z.string()) });
 const abortSchema = z.object({ by: z.string() });
 
@@ -84,11 +84,9 @@ export function readTime(time: Date | string | undefined): Date | undefined {
 }
 
 /** Returns the holder. The annotation counts only if it matches the holder identity. */
-function holderOf(identity: string, note: z.infer<typeof holderSchema> | undefined): LockHolder {
+function holderOf(identity: string, note: LockHolder | undefined): LockHolder {
   if (note?.identity !== identity) return { name: describeHolder({ name: identity }), identity };
-
-  const holder = { name: describeHolder(note), identity };
-  return note.url === undefined ? holder : { ...holder, url: note.url };
+  return { ...note, name: describeHolder(note) };
 }
 
 function withoutUndefined({ reason }: z.infer<typeof personSchema>): { readonly reason?: string } {

@@ -1,11 +1,11 @@
 /** Signs the whole journal, and accepts one only if it is authentic and current. */
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
+import { journalSchema } from "../../../operations/state/journal-schema.ts";
 import type { OperationRecord } from "../../../operations/state/operation-record.ts";
 import { maxPlainBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
-import { recordSchema } from "./record-schema.ts";
 
 interface Position {
   readonly version: string;
@@ -59,8 +59,7 @@ export function verifyJournal(
   if (!isCurrent || (packed !== undefined && !isSignedFor(packed.at))) return undefined;
 
   const json = packed === undefined ? journal.record : unpackJournal(packed.brotli);
-  // We wrote it from an OperationRecord, and the schema checks every field that we read.
-  const record = readAnnotation(json, recordSchema) as OperationRecord | undefined;
+  const record = readAnnotation(json, journalSchema);
   return record !== undefined && isSignedFor(signedTimeOf(record)) ? { ...position, record } : undefined;
 }
 

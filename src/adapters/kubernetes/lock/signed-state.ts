@@ -1,29 +1,21 @@
 /** Signs what the checkpoint says about merges and bad changes. A field without a valid signature counts as missing. */
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
+import { badChangeSchema } from "../../../operations/state/bad-change-schema.ts";
 import type { BadChange } from "../../../operations/state/bad-changes.ts";
-import type { MergeState, MergeStateChange } from "../../../operations/state/merge-state.ts";
+import {
+  handledSchema,
+  lastAppliedSchema,
+  type MergeState,
+  type MergeStateChange,
+  soakSchema,
+} from "../../../operations/state/merge-schema.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { maxUnpackedBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
-const markSchema = z.object({ id: z.int(), at: z.number() });
-const handledSchema = z.object({
-  latest: markSchema,
-  hasFailed: z.optional(z.literal(true)),
-  absent: z.record(z.string(), markSchema),
-});
-const soakSchema = z.object({
-  state: z.string(),
-  since: z.number(),
-  push: z.optional(z.object({ id: z.int(), checkedSha: z.string() })),
-});
-const badChangesSchema = z.array(
-  z.object({
-    operation: z.string(),
-    failedOn: z.string(),
-    nodes: z.array(z.object({ name: z.string(), state: z.optional(z.string()) })),
-  }),
-);
+const badChangesSchema = z.array(badChangeSchema);
 const signedSchema = z.object({ at: z.number(), text: z.string(), signature: z.string() });
 
 /**
@@ -31,15 +23,32 @@ const signedSchema = z.object({ at: z.number(), text: z.string(), signature: z.s
  *
  * @param at the current time, in Unix milliseconds
  */
-export function signMergeState({ handled, soak }: MergeStateChange, at: number, signer: ClusterSigner) {
-  return { handled: handled && sign(handled, "merges", at, signer), soak: soak && sign(soak, "merges", at, signer) };
+export function signMergeState({ applied, handled, soak }: MergeStateChange, at: number, signer: ClusterSigner) {
+  return {
+    applied: applied && sign(pack(applied), "merges", at, signer),
+    handled: handled && sign(handled, "merges", at, signer),
+    soak: soak && sign(soak, "merges", at, signer),
+  };
 }
 
-/** Reads the state. Without one, no merge is handled and no soak has begun. */
-export function verifyMergeState({ handled, soak }: Checkpoint, signer: ClusterSigner): MergeState {
-  const noMerges = { latest: { id: 0, at: 0 }, absent: {} };
+/** All annotations of the Namespace share 256 KiB, and an `abort` must always find room. */
+const maxPackedBytes = 192 * 1024;
+
+function pack(applied: MergeState["applied"]): string {
+  const json = JSON.stringify(applied);
+  const packed = packJournal(json);
+  if (json.length <= maxUnpackedBytes && packed.length <= maxPackedBytes) return packed;
+
+  const hint = "Set `onMerge: ask` for this cluster.";
+  throw new UserError("Cannot record the nodes: they have too many fields", { code: "kubernetes_failed", hint });
+}
+
+/** Reads the parts of the state that are authentic. */
+export function verifyMergeState({ applied, handled, soak }: Checkpoint, signer: ClusterSigner): MergeState {
+  const packed = verify(applied, "merges", signer);
   return {
-    handled: readAnnotation(verify(handled, "merges", signer), handledSchema) ?? noMerges,
+    applied: readAnnotation(packed && unpackJournal(packed), lastAppliedSchema),
+    handled: readAnnotation(verify(handled, "merges", signer), handledSchema),
     soak: readAnnotation(verify(soak, "merges", signer), soakSchema),
   };
 }
@@ -54,8 +63,8 @@ export function verifyBadChanges({ badChanges }: Checkpoint, signer: ClusterSign
   return readAnnotation(verify(badChanges, "bad-changes", signer), badChangesSchema);
 }
 
-function sign(value: object, purpose: Statement["purpose"], at: number, signer: ClusterSigner): string {
-  const text = JSON.stringify(value);
+function sign(value: object | string, purpose: Statement["purpose"], at: number, signer: ClusterSigner): string {
+  const text = typeof value === "string" ? value : JSON.stringify(value);
   return JSON.stringify({ at, text, signature: signer.sign({ purpose, at, fields: [text] }) });
 }
 

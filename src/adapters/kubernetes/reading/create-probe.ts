@@ -9,7 +9,7 @@ import type {
   V1PodStatus,
   VersionInfo,
 } from "@kubernetes/client-node";
-import * as z from "zod/mini";
+import { cordonMarkSchema } from "../../../health/cordon-mark-schema.ts";
 import type {
   CordonMark,
   DisruptionBudget,
@@ -165,13 +165,11 @@ function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] 
   return strict.length === 0 ? undefined : strict.map(({ key, value, effect }) => ({ key, value, effect }));
 }
 
-const markSchema = z.object({ operation: z.string(), at: z.string() });
-
 /** Parses our cordon annotation. An unreadable annotation still marks the cordon as ours. */
 function readCordonMark(text: string | undefined): CordonMark | undefined {
   if (text === undefined) return undefined;
   try {
-    return markSchema.parse(JSON.parse(text));
+    return cordonMarkSchema.parse(JSON.parse(text));
   } catch {
     return { operation: "unknown", at: "" };
   }

@@ -38,6 +38,12 @@ export const securityCall = resourceCall(
   z.object({ secureBoot: z.optional(z.boolean()) }),
 );
 
+export const etcdSpecCall = resourceCall(
+  "read the addresses of etcd",
+  { namespace: "etcd", type: "EtcdSpecs.etcd.talos.dev", id: "etcd" },
+  z.object({ advertisedAddresses: z.nullish(z.array(z.string())) }),
+);
+
 const extensionSchema = z.object({
   metadata: z.object({ name: z.string(), version: z.string(), extraInfo: z.optional(z.string()) }),
 });

@@ -5,7 +5,15 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { BootFacts } from "../../../diff/install-record.ts";
 import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";
-import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
+import {
+  bootTimeCall,
+  describeImage,
+  etcdSpecCall,
+  extensionsCall,
+  hostnameCall,
+  securityCall,
+  versionCall,
+} from "./node-calls.ts";
 import { readEntry, statusCall } from "./observe-node.ts";
 import { type ApiCall, type CallTalosApi, getResource, ifPresent, type QueryOptions, queryNode } from "./query-node.ts";
 import { type Meta, metaCall, unknownInstall } from "./read-meta.ts";
@@ -15,12 +23,12 @@ const neededRole = "os:admin";
 
 /** Reads the node's live config and system for a diff. A node's failure is returned, not thrown. */
 export async function readLiveNode(node: Node, options: Omit<QueryOptions, "neededRole">): Promise<LiveReading> {
-  const result = await queryNode(node, readAll, { ...options, neededRole });
+  const result = await queryNode(node, (callApi) => readAll(node, callApi), { ...options, neededRole });
   return result.kind === "read" ? { kind: "read", live: result.value } : result;
 }
 
-async function readAll(callApi: CallTalosApi): Promise<LiveNode> {
-  const [system, hostname, config, persistentConfig, image, security, bootTime, { install, ...boot }] =
+async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode> {
+  const [system, hostname, config, persistentConfig, image, security, bootTime, etcd, { install, ...boot }] =
     await Promise.all([
       callApi(versionCall),
       callApi(hostnameCall),
@@ -29,6 +37,7 @@ async function readAll(callApi: CallTalosApi): Promise<LiveNode> {
       ifPresent(callApi(extensionsCall)),
       ifPresent(callApi(securityCall)),
       ifPresent(callApi(bootTimeCall)),
+      role === "controlplane" ? ifPresent(callApi(etcdSpecCall)) : undefined,
       readBoot(callApi),
     ]);
 
@@ -42,6 +51,7 @@ async function readAll(callApi: CallTalosApi): Promise<LiveNode> {
     ...describeImage(image ?? []),
     secureBoot: security?.secureBoot ?? false,
     bootTime,
+    etcdAddresses: etcd?.advertisedAddresses ?? undefined,
   };
   return { ...live, install: install === "damaged" ? unknownInstall(live) : install };
 }

@@ -1,6 +1,7 @@
 /** Reads machined's copy of the META partition. The role os:reader is enough. */
 import * as z from "zod/mini";
 import type { BootFacts, InstallRecord, TalosSystem } from "../../../diff/install-record.ts";
+import { installSchema, unknownVersion } from "../../../diff/install-schema.ts";
 import { parseJson } from "../../../shared/untrusted-json.ts";
 import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
 
@@ -15,8 +16,6 @@ export const fallbackKey = 0x06;
 /** Talos reserves these for users. Other tools tend to start with the lowest. */
 const userKeys = [0x0e, 0x0d, 0x0c];
 const recordPrefix = "talos-chatops ";
-/** The `version` of an install whose record was damaged. */
-const unknownVersion = "an unknown Talos";
 
 export const metaCall: ApiCall<Meta> = {
   action: "read the META keys",
@@ -43,31 +42,14 @@ export const metaCall: ApiCall<Meta> = {
 /** Another tool's value can be binary. */
 const keySchema = z.object({ value: z.coerce.string() });
 
-/** Strict, because plans show these values. */
-const system = {
-  version: z.string().check(z.regex(/^v\d+\.\d+\.\d+[\w.+-]{0,128}$/)),
-  schematicId: z.optional(z.string().check(z.regex(/^[\w-]{1,64}$/))),
-  entry: z.optional(z.string()),
-};
-
-const recordSchema = z.object({
-  ...system,
-  version: z.union([system.version, z.literal(unknownVersion)]),
-  imageHash: z.string(),
-  previous: z.object(system),
-  bootId: z.string(),
-  startedAt: z.number(),
-  state: z.enum(["started", "installed", "at-once"]),
-});
-
-/** Returns the value for META. Throws for a record that couldn't be read again. */
-export function formatInstallRecord(record: InstallRecord): string {
-  return recordPrefix + JSON.stringify(recordSchema.parse(record));
+/** Returns the value for META, which replaces a damaged one. Throws for a record that couldn't be read again. */
+export function formatInstallRecord({ isDamaged: _, ...record }: InstallRecord): string {
+  return recordPrefix + JSON.stringify(installSchema.parse(record));
 }
 
 /** Parses the install record. A damaged record must not pass for "nothing is installed". */
 function parseRecord(value: string): InstallRecord | "damaged" {
-  return recordSchema.safeParse(parseJson(value.slice(recordPrefix.length))).data ?? "damaged";
+  return installSchema.safeParse(parseJson(value.slice(recordPrefix.length))).data ?? "damaged";
 }
 
 /** Stands in for a damaged record. It assumes the worst: an installer ran in this boot, and may have failed. */

@@ -1,11 +1,13 @@
 /** Decides which workflow files a repository needs, and what each of them contains. */
-import { type Settings, syncFrequency, usesSyncWorkflow } from "../../../desired/cluster/cluster.ts";
+
+import { readWorkflow, type Workflow } from "../../../adapters/github/read-workflow.ts";
+import { type Settings, usesSyncWorkflow } from "../../../desired/cluster/cluster.ts";
+import { syncSchedule } from "../../../desired/cluster/sync-schedule.ts";
 import { logLine } from "../../../report/text/terminal.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
 import { hasBackups } from "../../doctor/check-settings.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
-import { readWorkflow, type Workflow } from "../../doctor/read-workflow.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { currentRunner } from "../choose.ts";
 import type { ActionSource } from "../find-action.ts";
@@ -146,7 +148,7 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
     hasBackups: clusters.some(hasBackups),
     canRestore: clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli"),
     usesOidc: clusters.some(({ secrets: { akeyless } }) => akeyless?.accessType === "github"),
-    syncs: clusters.some(usesSyncWorkflow) ? syncFrequency(clusters) : undefined,
+    syncs: clusters.some(usesSyncWorkflow) ? syncSchedule(clusters) : undefined,
   };
 }
 

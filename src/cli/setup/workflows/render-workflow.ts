@@ -2,8 +2,9 @@
 import { join } from "node:path";
 import nunjucks, { type Environment } from "nunjucks";
 import { stringify } from "yaml";
+import { secretsEnvironment } from "../../../adapters/github/read-workflow.ts";
+import type { ScheduleEntry } from "../../../desired/cluster/sync-schedule.ts";
 import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
-import { secretsEnvironment } from "../../doctor/read-workflow.ts";
 import { packageRoot } from "../find-action.ts";
 
 export type Purpose = "diff" | "commands" | "schedule";
@@ -28,8 +29,8 @@ export interface WorkflowValues {
   /** The job then gets the snapshot key, so that you only have to add that secret on the day of a restore. */
   readonly canRestore: boolean;
   readonly usesOidc: boolean;
-  /** How often to look for merges that had to wait. Undefined if none can. */
-  readonly syncs: keyof typeof syncCrons | undefined;
+  /** When to look for merges that had to wait. Undefined if none can. */
+  readonly syncs: readonly ScheduleEntry[] | undefined;
 }
 
 export const defaultDiffName = "Talos config diff";
@@ -37,11 +38,9 @@ export const defaultDiffName = "Talos config diff";
 /** The templates tell these tasks by their minute. Every other schedule starts a sync. */
 export const taskCrons = { drift: "17 5 * * *", snapshot: "43 2 * * *" } as const;
 
-export const syncCrons = { daily: "7 4 * * *", hourly: "7 * * * *", "half-hourly": "7,37 * * * *" } as const;
-
 /** Renders one workflow as YAML. */
 export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string {
-  const { secrets, syncs = "daily" } = values;
+  const { secrets } = values;
   // The action takes these two as inputs.
   const variables = secrets.filter((name) => name !== "TALOSCONFIG" && name !== "TEAM_TOKEN");
   const urlVariables = variables.filter((name) => /^TALOS_\w+_URL$/.test(name));
@@ -52,7 +51,7 @@ export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string
     urlVariables,
     backupVariables: [...variables.filter((name) => name.startsWith("S3_")), ...urlVariables],
     usesTeams: secrets.includes("TEAM_TOKEN"),
-    crons: { ...taskCrons, sync: syncCrons[syncs] },
+    crons: taskCrons,
     environment: secretsEnvironment,
     version: workflowVersion,
     versionVariable,

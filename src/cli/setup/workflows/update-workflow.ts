@@ -18,9 +18,10 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from "yaml";
+import { isOurs } from "../../../adapters/github/read-workflow.ts";
+import { dailySync, isDerived } from "../../../desired/cluster/sync-schedule.ts";
 import { versionVariable } from "../../../shared/workflow-version.ts";
-import { isOurs } from "../../doctor/read-workflow.ts";
-import { syncCrons, taskCrons } from "./render-workflow.ts";
+import { taskCrons } from "./render-workflow.ts";
 
 export interface UpdatedWorkflow {
   /** The existing text itself if it needs no change. */
@@ -37,7 +38,7 @@ interface Merge {
 
 /** The paths of the wiring. Of a job's steps, only the one with our action counts. */
 const wiring = [
-  /^run-name$/,
+  /^(run-name|concurrency\.group)$/,
   /^on\.(issue_comment|workflow_run)\.types$/,
   /^jobs\.[^.]+\.(if|name|strategy|concurrency|permissions\.[^.]+|outputs\.[^.]+)$/,
   /^jobs\.[^.]+\.steps\.with\.(mode|phase|operation|plan-digest)$/,
@@ -48,9 +49,11 @@ const derived = new RegExp(
   `^(env\\.${versionVariable}|on\\.workflow_dispatch\\.inputs\\.mode|jobs\\.report\\.(needs|steps\\.with\\.mode))$`,
 );
 
-/** What `setup` writes only for some settings, and so also removes. */
-const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.request-id)$/;
-const optionalJobs = /^jobs\.(snapshot|plan|operate|close)$/;
+/** What `setup` writes only for some settings or versions, and so also removes. */
+const optionalKeys =
+  /^on\.(issue_comment|workflow_dispatch\.inputs\.request-id)$|^jobs\.drift\.steps\.with\.fail-on-unreachable$/;
+const optionalJobs = /^jobs\.(snapshot|plan|wait|operate|close)$/;
+const waitInput = "on.workflow_dispatch.inputs.until";
 
 /** A trigger without these gets none: its owner wants everything, or uses `paths-ignore`, which excludes `paths`. */
 const filters = /^on\.\w+\.(paths|branches|workflows)$/;
@@ -109,6 +112,7 @@ function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Me
 
 function isOptional({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
   const path = prefix + String(key);
+  if (path === waitInput) return true;
   if (optionalKeys.test(path)) return rewires;
   return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
 }
@@ -160,13 +164,14 @@ function mergePatterns(existing: readonly unknown[], desired: readonly unknown[]
   return [...desired.filter((pattern) => !known.has(String(pattern))), ...own];
 }
 
-/** Keeps the owner's schedules. One of them replaces the default time of its task, unless the task is due every hour. */
+/** Keeps the owner's schedules. One of them replaces the default time of its task, but no time that the settings need. */
 function mergeSchedules(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
-  const defaults: readonly string[] = [...Object.values(taskCrons), ...Object.values(syncCrons)];
-  const own = existing.filter((entry) => !defaults.includes(cronOf(entry)) || (isMap(entry) && entry.items.length > 1));
+  const defaults: readonly string[] = [...Object.values(taskCrons), dailySync.cron];
+  const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && isMap(entry) && entry.items.length === 1;
+  const own = existing.filter((entry) => !isDefault(entry) && !isDerived(cronOf(entry)));
   const ownTasks = new Set(own.map(taskOf));
 
-  const isNeeded = (entry: unknown) => !ownTasks.has(taskOf(entry)) || cronOf(entry).split(" ")[1] === "*";
+  const isNeeded = (entry: unknown) => !ownTasks.has(taskOf(entry)) || !isDefault(entry);
   return [...desired.filter(isNeeded), ...own];
 }
 

@@ -46,18 +46,24 @@ const known = new WeakMap<RepositoryFiles, Promise<Programs>>();
 export function findPrograms(files: RepositoryFiles, signal: AbortSignal): Promise<Programs> {
   return once(known, files, async () => {
     const texts = await readLikelyTexts({ files, signal });
-    const find = (finders: Finders) =>
-      finders.flatMap(([name, findInputs]) => {
-        const isInput = findInputs(texts);
-        return isInput ? { name, isInput } : [];
-      });
-
     return {
-      builders: find(builders),
-      tuppr: find([["tuppr", findTupprInputs]]),
+      builders: findBuilders(texts),
+      tuppr: find([["tuppr", findTupprInputs]], texts),
       isNamedByScript: findScriptInputs(texts),
       mayBeInput: findUnknownInputs(texts),
       texts,
     };
+  });
+}
+
+/** Finds the programs that build configs, in files that have already been read. */
+export function findBuilders(texts: Texts): readonly Program[] {
+  return find(builders, texts);
+}
+
+function find(finders: Finders, texts: Texts): readonly Program[] {
+  return finders.flatMap(([name, findInputs]) => {
+    const isInput = findInputs(texts);
+    return isInput ? { name, isInput } : [];
   });
 }

@@ -7,7 +7,7 @@ import type { Meter } from "./limits.ts";
 import type { Call, Expression, SyntaxNode } from "./nodes.ts";
 import { calculate, lookUpMember, negate, slice } from "./operators.ts";
 import { TemplateError, unsupported } from "./template-error.ts";
-import { isTrue, isUndefined, type List, Omitted, Opaque, type Value } from "./values.ts";
+import { isMap, isTrue, isUndefined, type List, Omitted, Opaque, type Value } from "./values.ts";
 
 export interface Scope {
   readonly variables: Map<string, Value>;
@@ -172,6 +172,39 @@ export function findUndefined(expression: Expression, context: Evaluation): read
       return within(holds(expression.condition, context) ? expression.value : expression.otherwise);
     default:
       return [];
+  }
+}
+
+interface TestedName {
+  readonly name: string;
+  /** It has a default, or a test such as `is defined`. */
+  readonly isOptional: boolean;
+}
+
+/** Lists the undefined variables in a condition: `site` or `ENV.SITE`. A missing key of the template's data is normal. */
+export function findTested(expression: Expression, context: Evaluation, isOptional = false): readonly TestedName[] {
+  const within = (...parts: readonly Expression[]) => parts.flatMap((part) => findTested(part, context, isOptional));
+  context.meter.step();
+  switch (expression.typename) {
+    case "Filter":
+    case "Test":
+      return findTested(
+        expression.target,
+        context,
+        isOptional || /^(d|default|(un)?defined)$/.test(expression.call.name),
+      );
+    case "Unary":
+      return within(expression.target);
+    case "Binary":
+      return within(expression.left, expression.right);
+    case "Compare":
+      return within(expression.first, ...expression.rest.map(([, operand]) => operand));
+    default: {
+      const name = pathOf(expression) ?? "";
+      const isVariable =
+        expression.typename === "Name" || (/^ENV\.\w+$/.test(name) && isMap(findVariable("ENV", context.scope)));
+      return isVariable && evaluate(expression, context) === undefined ? [{ name, isOptional }] : [];
+    }
   }
 }
 

@@ -1,7 +1,15 @@
 /** Executes the statements of a template and of the files that it includes. */
 
 import { iterate } from "./arguments.ts";
-import { callBuiltin, type Evaluation, evaluate, evaluateDefined, findUndefined, holds } from "./evaluate.ts";
+import {
+  callBuiltin,
+  type Evaluation,
+  evaluate,
+  evaluateDefined,
+  findTested,
+  findUndefined,
+  holds,
+} from "./evaluate.ts";
 import { type Limits, Meter } from "./limits.ts";
 import type { AssignmentTarget, Body, Expression, JinjaStatement, SyntaxNode } from "./nodes.ts";
 import { type Blank, CapturedOrigins, type RenderedText, TemplateOutput } from "./output.ts";
@@ -93,12 +101,14 @@ function executeStatement(statement: JinjaStatement, context: Execution): Jump {
     case "Output":
       return writeOutput(statement, context);
     case "If":
+      noteTested(statement.condition, statement, context);
       return execute(holds(statement.condition, context) ? statement.body : statement.otherwise, context);
     case "For":
       return executeFor(statement, context);
     case "Jump":
       return statement.to;
     case "Set":
+      noteTested(statement.value, statement, context);
       return assign(statement.target, evaluate(statement.value, context), context);
     case "With":
       return execute(statement.body, withNewScope(context));
@@ -122,7 +132,7 @@ function writeExpression(expression: Expression, lineno: number, context: Execut
 
   const location = { file: context.path, line: lineno + 1 };
   for (const name of findUndefined(expression, context)) {
-    context.blanks.set(`${context.path}:${lineno} ${name}`, { name, location });
+    context.blanks.set(`${context.path}:${lineno} ${name}`, { name, location, use: "printed" });
   }
 }
 
@@ -132,6 +142,16 @@ function writeValue(value: Value, lineno: number, { autoescape, meter, captured,
   const here = { file: path, line: lineno + 1 };
   meter.allocate(text.length);
   output.write(text, (line) => (origins ? origins[line] : here));
+}
+
+/** Remembers the undefined variables that an `if` or a `set` depends on. What a `set` assigns may never be used. */
+function noteTested(expression: Expression, { typename, lineno }: JinjaStatement, context: Execution): void {
+  const location = { file: context.path, line: lineno + 1 };
+  const tested = findTested(expression, context, typename === "Set");
+  for (const { name } of tested) {
+    const use = tested.some((other) => other.name === name && other.isOptional) ? "optional" : "tested";
+    context.blanks.set(`${context.path}:${lineno} ${name}`, { name, location, use });
+  }
 }
 
 function withNewScope(context: Execution): Execution {

@@ -3,11 +3,13 @@ import { limitExceeded } from "./template-error.ts";
 
 type Origin = SourceLocation | undefined;
 
-/** An undefined name that a template line printed as nothing. */
+/** An undefined name that a template line has used. */
 export interface Blank {
   /** As the template writes it: `ENV.SITE`. */
   readonly name: string;
   readonly location: SourceLocation;
+  /** It was printed as nothing, or has decided an `if`. `optional`: the template may expect that, as with a default. */
+  readonly use: "printed" | "tested" | "optional";
 }
 
 export interface RenderedText {

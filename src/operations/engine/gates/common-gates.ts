@@ -3,7 +3,7 @@
 import { checkJobsOf } from "../../../desired/cluster/cluster.ts";
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
-import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
+import { gateExpiry, gateRole } from "../../../health/gates/gate-access.ts";
 import { canRunnerMove } from "../../../health/pod-hosts.ts";
 import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
@@ -79,7 +79,7 @@ export async function withCommonGates(
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),
     ...gateNewerTalos(plan),
     ...(await gateConfigOwner(plan, revision)),
-    ...gateAccess(observation.access, observation.nodes),
+    ...gateExpiry(observation.access),
     ...failing.map((check) => gateCheck(check, plan)),
   ]);
 }

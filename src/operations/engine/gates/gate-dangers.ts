@@ -6,7 +6,8 @@ import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import type { Danger, DangerRule } from "../../../diff/dangers/danger.ts";
 import { findDangers } from "../../../diff/dangers/find-dangers.ts";
 import { type Grant, grantCode } from "../../../diff/dangers/find-grants.ts";
-import type { LiveReading } from "../../../diff/live-nodes.ts";
+import { unreadableConfigRule } from "../../../diff/dangers/image-rules.ts";
+import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
@@ -17,6 +18,8 @@ import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { memoize } from "../../../shared/memoize.ts";
 import { isCustomInstaller } from "../../../talos/images/image-reference.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
+import { findNewErrors } from "../../../talos/validation/find-new-errors.ts";
 import { unread } from "../planning/choose-tasks.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
@@ -125,7 +128,20 @@ async function dangersOf(
   const { image, schematic, schematicProblem } = target ?? {};
   const change = { config, image, schematic, schematicProblem, bootConfig, architectures };
   const context = { keys: desired?.keys, trusted: desired?.trusted, factory: new URL(revision.cluster.factory).host };
-  return findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
+  const { dangers, grants } = findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
+  return { dangers: [...dangers, ...(await findUnreadableConfig(bootConfig, reading.live, target?.version))], grants };
+}
+
+/** A return to the previous Talos needs no consent by itself, so it gets the check of a rollback. */
+async function findUnreadableConfig(
+  config: MachineConfig,
+  { version }: LiveNode,
+  target = version,
+): Promise<readonly Danger[]> {
+  if (atLeast(target, version)) return [];
+
+  const errors = await findNewErrors(config, { on: target, writtenFor: version });
+  return errors.length === 0 ? [] : [{ rule: unreadableConfigRule, place: `${version} → ${target}` }];
 }
 
 /** Checks whether a sync applies the node's config before its first upgrade, or together with it. */

@@ -20,7 +20,7 @@ export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFi
   const message = `talos-chatops can't check whether these changes take effect: ${[...fields].join(", ")}`;
   const hint =
     "Test these changes yourself. The operation checks only that the node stays healthy and passes its probes.";
-  return [{ code: "change_not_verified", severity: "warning", message, evidence: [], hint }];
+  return [{ code: "change_not_verified", severity: "info", message, evidence: [], hint }];
 }
 
 /** Lists the elections by which a changed controller manager or scheduler gets to lead. A single one leads anyway. */
@@ -41,7 +41,7 @@ export function gateElections(
     ...leaders.map((name) => `writes to the Lease kube-system/${name}`),
     "each election restarts the leader, and pauses its work for about 15 seconds",
   ];
-  return [{ code: "leader_election", severity: "warning", message, evidence }];
+  return [{ code: "leader_election", severity: "info", message, evidence }];
 }
 
 /** Warns of a failing controller that would keep a node from booting, or that its change depends on. */

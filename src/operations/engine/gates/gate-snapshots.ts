@@ -11,14 +11,14 @@ export function needsSnapshot({ snapshots }: Cluster, changing: readonly NodeInt
   return snapshots.beforeControlPlanes && changing.some(risksEtcd);
 }
 
-/** Turns the problem into a finding. It only warns of a secret that the approved job may get. */
+/** Turns the problem into a finding. It is normal that only the approved job gets a secret. */
 export function gateSnapshot(problem: SnapshotProblem | undefined): readonly GateFinding[] {
   if (problem === undefined) return [];
 
   const { message, hint = "" } = problem.error;
   const finding = { code: "snapshot_refused", evidence: [], hint } as const;
   if (problem.isCertain) return [{ ...finding, severity: "error", message }];
-  return [{ ...finding, severity: "warning", message: `${message} in this job. The approved job needs it` }];
+  return [{ ...finding, severity: "info", message: `${message} in this job. The approved job needs it` }];
 }
 
 /** Warns of a snapshot that anyone could have made. Only its name can select such a file. */

@@ -26,6 +26,7 @@ export function gateUnfinished(
 
 /**
  * Refuses an operation that would abandon a cordoned or handed over node before `abort`, and otherwise warns.
+ * After `abort`, it warns only of what is left on nodes that the new operation doesn't include.
  *
  * Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config.
  */
@@ -45,7 +46,13 @@ function gateLeftovers(
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
   const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
-  if (orphans.length > 0 && !isRepair && givenUpBy === undefined) {
+  if (givenUpBy !== undefined) {
+    const message = describe(`This operation takes over from ${title}, which ${givenUpBy} has given up`, leftovers);
+    const isSettled = leftovers.every(({ node }) => included.includes(node));
+    if (isSettled) return { ...finding, severity: "info", message };
+    return { ...finding, severity: "warning", message, hint: "Run `sync` when those nodes are healthy." };
+  }
+  if (orphans.length > 0 && !isRepair) {
     const names = [...new Set(orphans.map(({ node }) => node))].join(", ");
     const hint = `Run \`continue\`, or a command that includes ${names}. To give the operation up, run \`abort\` and then \`<command>\`.`;
     return { ...finding, severity: "error", message: describe(`Operation ${title} is unfinished`, orphans), hint };

@@ -39,6 +39,8 @@ export interface ExecutablePlan {
   readonly suggestedChange?: SuggestedChange;
   /** The work of its rollouts. Undefined for an operation with a loop of its own, such as `restore`. */
   readonly passes?: readonly Pass[];
+  /** Only for `upgrade-k8s`. */
+  readonly kubernetesVersion?: string;
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];
   /** Why nothing may be disrupted at this time. */

@@ -99,6 +99,8 @@ export interface PreparePorts {
 
 /** What the approver is asked to approve. */
 export interface OperationPlan {
+  /** From `planIdOf`, in the plan for an approver. */
+  readonly id?: string;
   /** Set in the plan of `continue`. */
   readonly resumes?: OperationRecord;
   /** As `OperationProgress.hasNeighbors`. */
@@ -176,6 +178,8 @@ export interface OperatePorts extends PreparePorts {
   readonly onEarlierAbort?: (abortedAt: number) => void;
   /** Called with the journal of an unfinished operation that this one replaces. It must not throw. */
   readonly onReplace?: (record: OperationRecord) => Promise<void>;
+  /** Adds to the reason of a pause how the operation goes on. It gets the journal that the pause has left. */
+  readonly explainPause?: (reason: Reason, record: OperationRecord) => Reason;
   /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
   readonly reasonToPause?: () => Promise<Reason | undefined>;
   /** The result is stored in the journal. Without one, a resumed operation keeps the approval that it has. */

@@ -1,7 +1,9 @@
 /** Predicts how long an operation takes, and how many runs it needs. */
 
+import { findLeaders } from "../../rules/leader-trial.ts";
 import { type ExpectedBatch, estimateTime, secondsOf } from "../../state/estimate-time.ts";
 import { isDone } from "../../state/operation-record.ts";
+import type { PlannedTask } from "../../state/planned-task.ts";
 import { reserveSeconds } from "../time-limit.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -15,7 +17,7 @@ interface TimeOptions extends Pick<PreparePorts, "timeLimitSeconds"> {
 /** Adds the estimated time to a plan, and the number of runs if it is expected to need more than one. */
 export function withTime(plan: ExecutablePlan, spec: OperationSpec, options: TimeOptions): ExecutablePlan {
   const { prepared } = plan;
-  const expected = prepared.batches?.list ?? listWork(plan, spec);
+  const expected = markElections(prepared.batches?.list ?? listWork(plan, spec), plan, spec);
   if (expected.length === 0) return plan;
 
   const runCount = countRuns(expected, spec, options);
@@ -36,6 +38,27 @@ function listWork({ passes = [] }: ExecutablePlan, { previous }: OperationSpec):
       work: isKubernetes ? "kubernetes" : longestWork([task]),
     }));
   });
+}
+
+/** Marks the first control plane node of each round that changes a controller manager or scheduler. */
+function markElections(
+  batches: readonly ExpectedBatch[],
+  { passes = [], nodes, intent }: ExecutablePlan,
+  { cluster }: OperationSpec,
+): readonly ExpectedBatch[] {
+  const needsElections = ({ unchanged, restarts }: PlannedTask) =>
+    !unchanged && findLeaders(restarts, nodes, cluster.operations, intent.consents).length > 0;
+
+  const marked = new Set<ExpectedBatch | undefined>();
+  for (const { tasks, isKubernetes } of passes) {
+    const first = tasks.find(needsElections);
+    if (first === undefined) continue;
+
+    const work = isKubernetes ? "kubernetes" : longestWork([first]);
+    const { name } = first.intent.node;
+    marked.add(batches.find((batch) => batch.work === work && batch.nodes.includes(name) && !marked.has(batch)));
+  }
+  return batches.map((batch) => (marked.has(batch) ? { ...batch, hasElections: true } : batch));
 }
 
 /** Counts the runs. Undefined if one is enough. */

@@ -5,6 +5,7 @@ import { valuesAt } from "../../../diff/dangers/watched-value.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import type { ElectedComponent } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { componentPlaces } from "../../../talos/images/kubernetes-images.ts";
 import { scalarsOf } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import type { Execution } from "../../execution/execution.ts";
@@ -32,17 +33,11 @@ export async function readCandidates(
   return electing.filter((_, index) => !areStale[index]);
 }
 
-const electionFlags: Readonly<Record<ElectedComponent, readonly string[]>> = {
-  "kube-controller-manager": [
-    "cluster.controllerManager.extraArgs.leader-elect",
-    "KubeControllerManagerConfig:extraArgs.leader-elect",
-  ],
-  "kube-scheduler": ["cluster.scheduler.extraArgs.leader-elect", "KubeSchedulerConfig:extraArgs.leader-elect"],
-};
-
 /** Go has several spellings of false, and the last value of a repeated flag wins. */
 function skipsElections(config: MachineConfig, component: ElectedComponent): boolean {
-  const values = valuesAt(config, ...electionFlags[component]).flatMap(({ node }) => scalarsOf(node));
+  const values = valuesAt(config, `${componentPlaces[component].section}.extraArgs.leader-elect`).flatMap(({ node }) =>
+    scalarsOf(node),
+  );
   return /^(false|f|0)$/i.test(values.at(-1)?.text ?? "");
 }
 

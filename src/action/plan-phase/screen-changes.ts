@@ -1,5 +1,5 @@
 /**
- * Answers a pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
+ * Answers a push or pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
  *
  * They are the comparison, one overview, the tree, one batch of files and the check runs.
  */
@@ -16,33 +16,43 @@ import type { PullRequestCommits } from "../job/repository.ts";
 import { type Changes, findUnaffected, isBelow, type Unaffected } from "./find-unaffected.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
+/** A push has no number. */
+type ChangedCommits = Pick<PullRequestCommits, "baseSha" | "headSha"> & Partial<PullRequestCommits>;
+
 export type Screening =
   | { readonly kind: "answered" }
   /** `defaultSha` is the head of the default branch, if that has been read. */
   | { readonly kind: "needs-diff"; readonly defaultSha?: string };
 
-/** Gives an unrelated pull request its check. In any doubt, the pull request needs a diff. */
-export async function screenPullRequest(pull: PullRequestCommits, job: Job): Promise<Screening> {
+/** Gives an unrelated pull request its check, and an unrelated push none. In any doubt, they need a diff. */
+export async function screenChanges(commits: ChangedCommits, job: Job): Promise<Screening> {
   const { github, settingsPath, limit, signal } = job.repository;
-  if (!isOfflinePlan(pull, job)) return { kind: "needs-diff" };
+  if (!isOfflinePlan(commits, job)) return { kind: "needs-diff" };
 
-  const { mergeBase, changed } = await compareCommits(github, { base: pull.baseSha, head: pull.headSha }, { signal });
+  const { mergeBase, changed } = await compareCommits(
+    github,
+    { base: commits.baseSha, head: commits.headSha },
+    { signal },
+  );
   if (changed === undefined) return { kind: "needs-diff" };
 
-  const files = [...changed.before.map(inCommit(mergeBase)), ...changed.after.map(inCommit(pull.headSha))];
-  const overview = await readOverview(github, { number: pull.number, settingsPath, files }, { signal });
+  const files = [...changed.before.map(inCommit(mergeBase)), ...changed.after.map(inCommit(commits.headSha))];
+  const overview = await readOverview(github, { number: commits.number, settingsPath, files }, { signal });
   if (overview === undefined) return { kind: "needs-diff" };
 
   const needsDiff = { kind: "needs-diff", defaultSha: overview.defaultSha } as const;
   const lacksSettings = overview.settings === undefined && settingsPath !== defaultSettingsPath;
   if (lacksSettings) return needsDiff;
 
-  const sides = openSides({ ...changed, mergeBase, headSha: pull.headSha }, overview, job);
+  const sides = openSides({ ...changed, mergeBase, headSha: commits.headSha }, overview, job);
   const changes = { ...changed, ...sides, settings: overview.settings };
   const unaffected = await findUnaffected(changes, { ...job.inputs, allowNodes: limit.allowNodes }, signal);
   if (unaffected === undefined) return needsDiff;
 
-  await answerUnrelated(pull, unaffected, overview, job);
+  const { number, headSha } = commits;
+  if (number === undefined) job.publisher.log.info("Nothing to do: the push changes no Talos file");
+  else await answerUnrelated({ number, headSha }, unaffected, overview, job);
+  writeDiffOutputs([], job.publisher);
   return { kind: "answered" };
 }
 
@@ -51,7 +61,7 @@ export async function screenPullRequest(pull: PullRequestCommits, job: Job): Pro
  *
  * A live diff also shows what the nodes lack, and earlier steps can change the files in `root`.
  */
-function isOfflinePlan({ fork }: PullRequestCommits, { connector, inputs }: Job): boolean {
+function isOfflinePlan({ fork }: ChangedCommits, { connector, inputs }: Job): boolean {
   const mayBeLive = !fork && connector.hasTalosconfig;
   return !mayBeLive && inputs.mode !== "drift" && inputs.root === undefined;
 }
@@ -86,10 +96,15 @@ function openSides(
   return { base, head: { ...head, read: readChanged(headSha) } };
 }
 
-async function answerUnrelated(pull: PullRequestCommits, unaffected: Unaffected, overview: Overview, job: Job) {
+async function answerUnrelated(
+  commits: Pick<PullRequestCommits, "number" | "headSha">,
+  unaffected: Unaffected,
+  overview: Overview,
+  job: Job,
+) {
   const { inputs, publisher } = job;
   const { names: clusters, isProven } = unaffected;
-  const subject = `As of ${pull.headSha.slice(0, 7)}, this pull request changes no`;
+  const subject = `As of ${commits.headSha.slice(0, 7)}, this pull request changes no`;
   const title = isProven ? "No changes for Talos" : "No Talos file differs";
   const summary = isProven
     ? `${subject} Talos file, and no file that the configs are built from.`
@@ -98,7 +113,7 @@ async function answerUnrelated(pull: PullRequestCommits, unaffected: Unaffected,
 
   const planKeys = findPlanKeys(overview, clusters);
   for (const key of inputs.comment ? planKeys : []) {
-    const comment = { number: pull.number, key, parts: [`## ${title}\n\n${summary}\n`] };
+    const comment = { number: commits.number, key, parts: [`## ${title}\n\n${summary}\n`] };
     await publisher.post(async (github, abortable) => {
       // Anyone can write our marker into a comment.
       const isOurs = (await listOwnComments(github, comment, abortable)).length > 0;
@@ -109,11 +124,17 @@ async function answerUnrelated(pull: PullRequestCommits, unaffected: Unaffected,
   // A branch rule can require a cluster's check, so each gets the name that a diff would give it.
   const names = clusters.length === 0 ? ["talos plan"] : clusters.map((cluster) => `talos plan / ${cluster}`);
   const conclusion = isProven ? "success" : "neutral";
-  const checks = { names, repositoryId: overview.repositoryId, sha: pull.headSha, conclusion, title, summary } as const;
+  const checks = {
+    names,
+    repositoryId: overview.repositoryId,
+    sha: commits.headSha,
+    conclusion,
+    title,
+    summary,
+  } as const;
   if (inputs.check) await publisher.post((github, abortable) => recordCheckRuns(github, checks, abortable));
 
   await writeSummary(summary);
-  writeDiffOutputs([], publisher);
   publisher.conclude([]);
 }
 

@@ -1,6 +1,7 @@
-/** The parts of a workflow file that `doctor` checks. Expressions aren't evaluated. */
+/** The parts of a workflow file that `setup`, `doctor` and the action read. Expressions aren't evaluated. */
 import { parseDocument } from "yaml";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import type { ScheduleEntry } from "../../desired/cluster/sync-schedule.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 
 export interface Workflow {
@@ -13,8 +14,7 @@ export interface Workflow {
   /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
-  /** Cron expressions. */
-  readonly schedules: readonly string[];
+  readonly schedules: readonly ScheduleEntry[];
   readonly dispatchInputs: readonly string[];
   readonly runName: string;
   /** Actions and reusable workflows. */
@@ -65,7 +65,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     version: version === undefined ? undefined : Number(version),
     isOffline: jobs.every(isOffline),
     triggers: triggersOf(on),
-    schedules: [toMap(on)["schedule"] ?? []].flat().map((entry) => textOf(toMap(entry)["cron"])),
+    schedules: [toMap(on)["schedule"] ?? []].flat().map(scheduleEntryOf),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
@@ -77,6 +77,11 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     setsPermissions: "permissions" in root,
     shortJobs: named.filter(({ job }) => endsEarly(job)).map(({ name }) => name),
   };
+}
+
+function scheduleEntryOf(entry: unknown): ScheduleEntry {
+  const { cron, timezone } = toMap(entry);
+  return { cron: textOf(cron), timezone: textOf(timezone) || undefined };
 }
 
 function triggersOf(on: unknown): readonly string[] {

@@ -1,0 +1,76 @@
+/** The check that shows on a commit what became of it on the nodes. GitHub shows only the newest check of a name. */
+
+import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import type { OperationCommand } from "../../chatops/command.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Abortable } from "../../health/probes.ts";
+import { checkedSha, type MergeOutcome } from "../../operations/on-merge/merge-ports.ts";
+import type { Push } from "../../operations/state/merge-schema.ts";
+
+/** Names the cluster's check. */
+export const syncCheckOf = ({ name }: Pick<Cluster, "name">): string => `talos sync / ${name}`;
+
+/** Names the check of an operation without a comment. The success of some nodes must not hide a failed sync of all. */
+export function operationCheckOf(command: OperationCommand, cluster: string): string {
+  const isPartial =
+    command.name === "sync" && (command.exclude?.length || command.nodes.some((one) => !/(^|\/)all$/.test(one)));
+  return `talos ${isPartial ? "sync of some nodes" : command.name} / ${cluster}`;
+}
+
+const outcomes = {
+  succeeded: { conclusion: "success", title: "The nodes match the default branch" },
+  "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
+  partial: { conclusion: "neutral", title: "Some workers were left out" },
+  waiting: { conclusion: "neutral", title: "Waiting for workers that are off" },
+  asked: { conclusion: "neutral", title: "The sync needs approval" },
+  failed: { conclusion: "failure", title: "The sync failed" },
+  cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
+  superseded: { conclusion: "neutral", title: "Part of a later sync" },
+  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so later clusters wait the full time again" },
+} as const satisfies Record<MergeOutcome, unknown>;
+
+/** These are for people. No sync depends on them. */
+const remarks = {
+  blocked: { conclusion: "neutral", title: "The sync is blocked" },
+  delayed: { conclusion: "neutral", title: "The sync is waiting" },
+  resolved: { conclusion: "success", title: "The nodes match the default branch now" },
+} as const;
+
+/** Checks whether a check's external id is an outcome. */
+export const isOutcome = (id: string): id is MergeOutcome => Object.hasOwn(outcomes, id);
+
+interface SyncCheck<State> {
+  readonly cluster: Cluster;
+  readonly sha: string;
+  readonly state: State;
+  /** Markdown. */
+  readonly summary: string;
+}
+
+/** Shows how the sync of a commit has ended. */
+export function showOutcome(github: GitHub, check: SyncCheck<MergeOutcome>, abortable: Abortable): Promise<void> {
+  const { cluster, sha, state, summary } = check;
+  return recordCheckRun(
+    github,
+    { name: syncCheckOf(cluster), sha, externalId: state, summary, ...outcomes[state] },
+    abortable,
+  );
+}
+
+/** Shows a state before or after the outcome. Returns false if the check has shown it already. */
+export async function showRemark(github: GitHub, check: SyncCheck<keyof typeof remarks>, abortable: Abortable) {
+  const { cluster, sha, state, summary } = check;
+  const place = { name: syncCheckOf(cluster), sha };
+  const [newest] = await listCheckRuns(github, place, abortable);
+  if (newest?.externalId === state) return false;
+
+  await recordCheckRun(github, { ...place, externalId: state, summary, ...remarks[state] }, abortable);
+  return true;
+}
+
+/** Reads the state that a push's check shows. Any writer can add a check, so use it only for what people are told. */
+export async function readShownState(github: GitHub, cluster: Cluster, push: Push, abortable: Abortable) {
+  const checks = await listCheckRuns(github, { name: syncCheckOf(cluster), sha: checkedSha(push) }, abortable);
+  return checks.find(({ at, externalId }) => at >= push.at && externalId !== "outage")?.externalId;
+}

@@ -1,0 +1,45 @@
+/** Decides when a waiting sync gets its next run, and whether it has missed a window. Times are Unix milliseconds. */
+
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { leadHours } from "../../desired/cluster/sync-schedule.ts";
+import { isWindowOpen, nextWindow, type WindowOpening } from "../../desired/cluster/windows.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
+
+type Windows = Pick<Cluster, "windows">;
+
+/** The schedule counts whole hours, but a window can open at any minute. */
+export const maxWaitMs = (leadHours + 1) * 3_600_000;
+
+const retryEveryMs = 30 * 60_000;
+
+/**
+ * Chooses when to start the sync workflow: when a window opens, and every half hour while it is open.
+ *
+ * The time is the earliest of all clusters, whichever of them waits. So one waiting job can stand in for any other.
+ * @param waiting the clusters with a waiting sync
+ * @returns undefined if their windows are so far away that a scheduled run comes first
+ */
+export function nextStart(waiting: readonly Windows[], all: readonly Windows[], now: number): number | undefined {
+  const earliestOf = (clusters: readonly Windows[]) => Math.min(...clusters.map((one) => nextChance(one, now)));
+  return earliestOf(waiting) - now <= maxWaitMs ? earliestOf(all) : undefined;
+}
+
+function nextChance({ windows }: Windows, now: number): number {
+  if (windows.length === 0) return Number.POSITIVE_INFINITY;
+
+  const retryAt = (Math.floor(now / retryEveryMs) + 1) * retryEveryMs;
+  const opening = nextWindow(windows, now) ?? nextWindow(windows, retryAt);
+  return opening?.opensAt ?? retryAt;
+}
+
+/** Finds the window that the sync has waited for, if that window is over and no other one is open. */
+export function findMissedWindow(
+  { pausedFor, pausedAt }: Pick<OperationRecord, "pausedFor" | "pausedAt">,
+  { windows }: Windows,
+  now: number,
+): WindowOpening | undefined {
+  if (pausedFor !== "outside_window" || pausedAt === undefined || isWindowOpen(windows, now)) return undefined;
+
+  const awaited = nextWindow(windows, pausedAt);
+  return awaited && awaited.opensAt < now ? awaited : undefined;
+}

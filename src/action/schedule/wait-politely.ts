@@ -1,0 +1,78 @@
+/** Waits for a time on a runner that other jobs may need. Times are Unix milliseconds. */
+
+import type { ActiveJob, ActiveJobs } from "../../adapters/github/active-jobs.ts";
+import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
+
+export interface Wait {
+  readonly until: number;
+  /** When this job has to end. */
+  readonly endsAt: number;
+  readonly runId: number;
+}
+
+export interface WaitPorts {
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  /** @returns undefined if GitHub doesn't answer */
+  listJobs(): Promise<ActiveJobs | undefined>;
+}
+
+/** `due`: the time has come. `yielded`: a new run has to wait for the rest. `replaced`: a newer run waits already. */
+export type WaitEnd = "due" | "yielded" | "replaced";
+
+/** At most 450 of the repository's 1,000 API calls an hour. */
+const pausePerCallMs = 8_000;
+const pauseAfterErrorMs = 60_000;
+
+/** How long a job with our own labels waits at most, if GitHub has given the runner to us first. */
+const maxDelayMs = 5 * 60_000;
+
+/** Waits until the time has come, another job needs the runner, or this job's time is up. */
+export async function waitPolitely(wait: Wait, { clock, signal, listJobs }: WaitPorts): Promise<WaitEnd> {
+  const startedAt = clock.now();
+  let queuedAtStart: readonly ActiveJob[] | undefined;
+  let own: ActiveJob | undefined;
+
+  for (;;) {
+    const { jobs = [], calls } = (await listJobs()) ?? {};
+    const queued = jobs.filter(({ isQueued, labels }) => isQueued && isSelfHosted(labels));
+    queuedAtStart ??= queued;
+    own ??= jobs.find(({ runId, name }) => runId === wait.runId && name === "wait");
+
+    const now = clock.now();
+    if (now >= wait.until) return "due";
+    if (jobs.some((job) => isSameJob(job, own) && job.runId > wait.runId)) return "replaced";
+
+    const start = { startedAt, queuedAtStart, own };
+    const isNeeded = queued.some((job) => !isSameJob(job, own) && now >= yieldTimeFor(job, start));
+    if (isNeeded || now >= wait.endsAt) return "yielded";
+
+    const pauseMs = calls === undefined ? pauseAfterErrorMs : calls * pausePerCallMs;
+    await clock.sleep(Math.min(pauseMs, wait.until - now), signal);
+  }
+}
+
+function isSameJob(job: ActiveJob, own: ActiveJob | undefined): boolean {
+  return job.name === own?.name && job.source === own.source;
+}
+
+interface Start {
+  readonly startedAt: number;
+  readonly queuedAtStart: readonly ActiveJob[];
+  readonly own: ActiveJob | undefined;
+}
+
+/**
+ * Decides when to free the runner for a queued job. A workflow's token can't see which labels the runner has.
+ *
+ * A new job gets the runner at once. A job that was queued when we got the runner probably needs another one.
+ * It waits as long again as it had waited by then, so a job that never starts costs about ten runs in eight hours.
+ */
+function yieldTimeFor(job: ActiveJob, { startedAt, queuedAtStart, own }: Start): number {
+  if (!queuedAtStart.some(({ id }) => id === job.id)) return startedAt;
+
+  const waitedMs = startedAt - job.createdAt;
+  const hasOwnLabels = job.labels.join() === own?.labels.join();
+  return startedAt + (hasOwnLabels ? Math.min(waitedMs, maxDelayMs) : waitedMs);
+}

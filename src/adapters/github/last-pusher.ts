@@ -1,0 +1,10 @@
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { awaitApi } from "./github-error.ts";
+
+/** Returns the login of the last person who has pushed or merged to the ref. Undefined if its last 100 changes are by bots. */
+export async function findLastPusher(github: GitHub, ref: string, options: GitHubCallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.listActivities({ ...repo, ref, per_page: 100 });
+  const { data } = await awaitApi(call, "find a person to tell", "contents: read");
+  return data.find(({ actor }) => actor?.type === "User")?.actor?.login;
+}

@@ -1,0 +1,65 @@
+/** Each of tuppr's objects has its own list of checks, but a cluster's settings have one list. */
+import { isDeepStrictEqual } from "node:util";
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
+import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
+
+interface CheckList {
+  readonly file: string;
+  /** TalosUpgrade or KubernetesUpgrade. */
+  readonly kind?: string;
+  readonly checks: readonly HealthCheck[];
+}
+
+/**
+ * Joins the lists, and says in remarks where the result differs from tuppr.
+ *
+ * If both kinds check the same objects, the TalosUpgrade decides. For example, its check lets nodes reboot while
+ * Ceph warns, and the KubernetesUpgrade's `HEALTH_OK` would stop those reboots.
+ */
+export function mergeChecks(lists: readonly CheckList[]) {
+  const ofTalos = lists.filter(({ kind }) => kind === "TalosUpgrade").flatMap(({ checks }) => checks);
+  const isOverruled = (check: HealthCheck) =>
+    !hasCheck(ofTalos, check) && ofTalos.some((other) => hasSameObjects(check, other));
+
+  const kept = lists.flatMap(({ checks }) => checks).filter((check) => !isOverruled(check));
+  const longestFirst = kept.toSorted((a, b) => secondsOf(b) - secondsOf(a));
+  const checks = longestFirst.filter((check, index) => !hasCheck(longestFirst.slice(0, index), check));
+
+  const files = new Set(
+    lists.filter((list) => list.checks.some((check) => hasCheck(checks, check))).map(({ file }) => file),
+  );
+  const sources = [...files].map((file) => `Checks come from ${file}.`);
+  const scope = checks.some(({ guards }) => guards === undefined) ? [widerScope] : [];
+  return { checks, remarks: [...sources, ...scope, ...lists.flatMap((list) => describeDifferences(list, checks))] };
+}
+
+const widerScope = "Unlike in tuppr, a check also holds back config changes, unless it has `guards: reboots`.";
+
+function describeDifferences({ file, kind, checks: own }: CheckList, merged: readonly HealthCheck[]) {
+  const lost = own.filter((check) => !hasCheck(merged, check));
+  const gained = merged.filter((check) => !hasCheck(own, check) && !lost.some((one) => hasSameObjects(one, check)));
+  const upgrades = kind === "TalosUpgrade" ? "Talos upgrades" : "Kubernetes upgrades";
+
+  const remarks: string[] = [];
+  if (lost.length > 0) {
+    remarks.push(
+      `Not carried over: the check of ${listKinds(lost)} in ${file}. It differs from the TalosUpgrade's check, which ${upgrades} now use too.`,
+    );
+  }
+  if (gained.length > 0)
+    remarks.push(`Unlike in ${file}, ${upgrades} also wait for the check of ${listKinds(gained)}.`);
+  return remarks;
+}
+
+function hasCheck(checks: readonly HealthCheck[], check: HealthCheck): boolean {
+  const expressionOf = ({ expr }: HealthCheck) => expr.replace(/\s+/g, " ").replaceAll('"', "'");
+  return checks.some((other) => hasSameObjects(check, other) && expressionOf(check) === expressionOf(other));
+}
+
+function hasSameObjects(check: HealthCheck, other: HealthCheck): boolean {
+  const fields = ["apiVersion", "kind", "namespace", "name", "labelSelector"] as const;
+  return fields.every((field) => isDeepStrictEqual(check[field], other[field]));
+}
+
+const secondsOf = ({ timeout = "" }: HealthCheck) => durationSeconds(timeout) ?? 0;
+const listKinds = (checks: readonly HealthCheck[]) => [...new Set(checks.map(({ kind }) => kind))].join(", ");

@@ -1,0 +1,34 @@
+/** Talos 1.14 stopped publishing its installer to ghcr.io: https://github.com/siderolabs/talos/pull/13353 */
+import type { Texts } from "../../desired/recipes/trace.ts";
+import type { Note } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { renovateComments } from "./versions-file.ts";
+
+/** Checks by its path whether a file configures Renovate. */
+export const isRenovateConfig = (path: string) => /(^|\/)\.?renovate(rc|[^.]*\.json[5c]?)$/.test(path);
+
+/** An annotation, or a custom manager. A rule that only groups packages looks nothing up. */
+const lookup =
+  /(?:renovate:.{0,200}?[= ]|NameTemplate["']?: *["'])(?:ghcr\.io\/)?siderolabs\/(installer|talos)(?![\w-])/g;
+const taggedImage = /^[^#\n]*ghcr\.io\/siderolabs\/installer:v\d/m;
+
+/** Warns if Renovate looks for Talos releases in that image. Renovate reports no error, and just finds none. */
+export function noteRetiredInstaller(texts: Texts): readonly Note[] {
+  const filesWith = (matches: (text: string) => boolean) =>
+    [...texts].flatMap(([file, text]) => (matches(text) ? file : []));
+  const following = (name: string) =>
+    filesWith((text) => [...text.matchAll(lookup)].some(([, found]) => found === name));
+
+  const annotated = following("installer");
+  if (annotated.length > 0) return [warn(annotated, `Follow the releases instead: ${renovateComments.Talos}`)];
+
+  const hasOnlyTags = [...texts.keys()].some(isRenovateConfig) && following("talos").length === 0;
+  const tagged = hasOnlyTags ? filesWith((text) => taggedImage.test(text)) : [];
+  if (tagged.length === 0) return [];
+  return [warn(tagged, `Use an installer from factory.talos.dev, below this comment: ${renovateComments.Talos}`)];
+}
+
+function warn(files: readonly string[], hint: string): Note {
+  const message = `Renovate won't offer Talos 1.14 or later in ${shortList(files, 3)}, because ghcr.io/siderolabs/installer ends with Talos 1.13`;
+  return { code: "installer_retired", severity: "warning", message, hint };
+}

@@ -1,0 +1,98 @@
+/**
+ * Derives from the settings when the sync workflow runs.
+ *
+ * GitHub starts scheduled runs hours late, and drops some. So several runs are scheduled before each maintenance window,
+ * and a run that finds a waiting sync stays until the window opens.
+ */
+import { type Cluster, hasChecks } from "./cluster.ts";
+import { type MaintenanceWindow, weekdays } from "./windows.ts";
+
+/** An entry under `on.schedule`. Without a time zone, GitHub uses UTC. */
+export interface ScheduleEntry {
+  readonly cron: string;
+  readonly timezone?: string;
+}
+
+type ScheduledCluster = Pick<Cluster, "windows" | "after" | "onMerge" | "checks" | "jobs">;
+
+/** How long before a window its first run is scheduled. */
+export const leadHours = 8;
+
+/** Entries with this minute follow from the settings. The owner's entries have other minutes. */
+const minute = 7;
+
+/** With the daily drift check and backup, a week has at most 49 runs. */
+const maxRunsPerDay = 5;
+
+/** The schedule of a sync that has nothing to wait for. The owner may choose another time. */
+export const dailySync = spreadOverDay(1);
+
+/** Derives the schedule. If there are too many windows to give each its own runs, the runs are spread over the day. */
+export function syncSchedule(clusters: readonly ScheduledCluster[]): readonly ScheduleEntry[] {
+  const windows = clusters.flatMap((cluster) => cluster.windows);
+  const opensDaily = windows.some(({ days = weekdays }) => new Set(days).size === weekdays.length);
+
+  for (const everyHours of [1, 2, 3]) {
+    const entries = distinct(windows.flatMap((window) => leadUpTo(window, everyHours)));
+    const sparePerDay = Math.floor(maxRunsPerDay - countWeeklyRuns(entries) / weekdays.length);
+    if (sparePerDay > 0) return [spreadOverDay(clusters.some(waitsAtAnyHour) ? sparePerDay : 1), ...entries];
+    if (sparePerDay === 0 && opensDaily) return entries;
+  }
+  return [spreadOverDay(maxRunsPerDay)];
+}
+
+/** Checks whether a workflow's schedule has the entries that the settings need, and none from earlier settings. */
+export function fitsSettings(schedule: readonly ScheduleEntry[], clusters: readonly ScheduledCluster[]): boolean {
+  const keysOf = (entries: readonly ScheduleEntry[]) =>
+    entries.filter(({ cron }) => isDerived(cron) && cron !== dailySync.cron).map(keyOf);
+  return keysOf(schedule).sort().join() === keysOf(syncSchedule(clusters)).sort().join();
+}
+
+/** Checks whether a cron expression has the minute of the entries that `syncSchedule` derives. */
+export function isDerived(cron: string): boolean {
+  return Number.parseInt(cron, 10) === minute;
+}
+
+/** No run starts when a check recovers, or when another cluster has soaked. */
+function waitsAtAnyHour(cluster: ScheduledCluster): boolean {
+  return cluster.after !== undefined || (cluster.onMerge !== "plan" && hasChecks(cluster));
+}
+
+function spreadOverDay(runs: number): ScheduleEntry {
+  const hours = Array.from({ length: runs }, (_, index) => 4 + Math.round((index * 24) / runs));
+  return { cron: `${minute} ${hours.join()} * * *` };
+}
+
+/** Schedules runs from `leadHours` before the window until an hour into it. Hours on another day get their own entry. */
+function leadUpTo({ days = weekdays, from, timezone }: MaintenanceWindow, everyHours: number): ScheduleEntry[] {
+  const opens = Number.parseInt(from, 10);
+  const hours: number[] = [];
+  for (let hour = opens - leadHours; hour <= opens + 1; hour += everyHours) hours.push(hour);
+
+  const byDays = Map.groupBy(hours, (hour) => cronDays(days, Math.floor(hour / 24)));
+  return [...byDays].map(([onDays, atHours]) => {
+    const hoursOfDay = atHours.map((hour) => (hour + 24) % 24);
+    return { cron: `${minute} ${hoursOfDay.join()} * * ${onDays}`, timezone };
+  });
+}
+
+/** Cron counts the days from Sunday. */
+function cronDays(days: NonNullable<MaintenanceWindow["days"]>, daysLater: number): string {
+  const numbers = new Set(days.map((day) => (weekdays.indexOf(day) + 1 + daysLater) % weekdays.length));
+  return numbers.size === weekdays.length ? "*" : [...numbers].sort().join();
+}
+
+function countWeeklyRuns(entries: readonly ScheduleEntry[]): number {
+  return entries.reduce((sum, { cron }) => {
+    const [, hours = "", , , days = ""] = cron.split(" ");
+    return sum + hours.split(",").length * (days === "*" ? weekdays : days.split(",")).length;
+  }, 0);
+}
+
+function distinct(entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] {
+  return [...new Map(entries.map((entry) => [keyOf(entry), entry])).values()];
+}
+
+function keyOf({ cron, timezone = "UTC" }: ScheduleEntry): string {
+  return `${cron} ${timezone}`;
+}

@@ -1,0 +1,222 @@
+/**
+ * Puts what Git wants beside what a node runs, field by field. The values are keyed hashes, so they can be stored.
+ *
+ * A field is a value of the config, such as `machine.sysctls."vm.swappiness"`, or a version. A list is one field.
+ */
+import type { Node } from "../desired/cluster/cluster.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
+import { once } from "../shared/memoize.ts";
+import { type Component, componentPlaces, imagePlace } from "../talos/images/kubernetes-images.ts";
+import { type ConfigNode, formatPath, scalarAt } from "../talos/tree/config-node.ts";
+import { type ConfigDocument, documentKey, type MachineConfig, resolvedKey } from "../talos/tree/machine-config.ts";
+import { Secret } from "../talos/tree/secret.ts";
+import { normaliseDocument, pairDocuments } from "./compare-configs.ts";
+import { compareImages } from "./compare-images.ts";
+import { componentsOf, desiredVersionOf, readVersion } from "./compare-kubernetes.ts";
+import { parseLiveConfig } from "./compare-node.ts";
+import { canonicalText } from "./compare-trees.ts";
+import type { NodeConfigs } from "./digest-plan.ts";
+import { isInstallOf, pendingInstall } from "./install-record.ts";
+import type { KeyedHash } from "./keyed-hash.ts";
+import { hasProposal } from "./limit-guesses.ts";
+import type { LiveNode } from "./live-nodes.ts";
+
+/** The value of a field that isn't set. */
+export const unset = "";
+
+export interface ComparedField {
+  /** The same on every node. */
+  readonly id: string;
+  /** For a person. It can have text from the node, so redact it. */
+  readonly name: string;
+  readonly part: "talos" | "kubernetes" | "config";
+  /** The wanted value has several parts, as a list or a text does, and more than a version differs. */
+  readonly isCompound?: boolean;
+  readonly wanted: string;
+  /** As `wanted`, but with a reference in place of each secret from a store. So only a commit changes it. */
+  readonly written: string;
+  /** What runs, and what is staged for the next boot if that differs. */
+  readonly live: readonly string[];
+}
+
+export interface NodeFields {
+  readonly node: Node;
+  readonly fields: readonly ComparedField[];
+}
+
+/**
+ * Compares the nodes that were both rendered and read. It lists equal fields too.
+ *
+ * @param limitsGuesses false only if the result isn't shown. See limit-guesses.ts.
+ */
+export function compareFields(
+  configs: readonly NodeConfigs[],
+  hash: KeyedHash,
+  { limitsGuesses = true } = {},
+): readonly NodeFields[] {
+  const hashField = createFieldHasher(hash);
+  return configs.flatMap(({ desired, live }) =>
+    desired && live ? { node: desired.node, fields: listFields(desired, live, limitsGuesses).map(hashField) } : [],
+  );
+}
+
+/** Checks whether a sync would change the field. */
+export const isChange = ({ wanted, live }: ComparedField): boolean => live.some((value) => value !== wanted);
+
+/** Describes a version that a command names, as the change that it would be if Git named it. */
+export function versionChange(of: "Talos" | Component, version: string, hash: KeyedHash): ComparedField {
+  return createFieldHasher(hash)(versionField(of, version, [unset]));
+}
+
+/** The nodes share most fields. 72 bits are enough, because nobody without the key can search for a collision. */
+function createFieldHasher(hash: KeyedHash) {
+  const known = new Map<string, string>();
+  const short = (text: string) =>
+    once(known, text, () => Buffer.from(hash("field", text), "hex").toString("base64", 0, 9));
+
+  return (field: ComparedField): ComparedField => {
+    const id = short(field.id);
+    const hashValue = (value: string) => (value === unset ? unset : short(`${id} ${value}`));
+    const live = [...new Set(field.live)].map(hashValue);
+    return { ...field, id, wanted: hashValue(field.wanted), written: hashValue(field.written), live };
+  };
+}
+
+/** Lists the fields in plain text, with their secrets. */
+function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolean): readonly ComparedField[] {
+  const { config, persistent } = parseLiveConfig(desired.node, live);
+  const configs = persistent ? [config, persistent] : [config];
+
+  const guesses = desired.config && limitsGuesses ? findGuesses(desired.config, config) : [];
+  const kubernetes = componentsOf({ node: desired.node, config }).flatMap((component) => {
+    const wanted = desiredVersionOf(desired, component).desired;
+    const running = configs.map((one) => readVersion(imagePlace(one, component).node) ?? unset);
+    return wanted || desired.config ? versionField(component, wanted ?? unset, running) : [];
+  });
+  return [
+    ...talosFields(desired, live),
+    ...kubernetes,
+    ...(desired.config ? configFields(desired.config, configs, guesses) : []),
+  ];
+}
+
+function versionField(of: "Talos" | Component, wanted: string, live: readonly string[]): ComparedField {
+  const name = `the version of ${of}`;
+  return { id: name, name, part: of === "Talos" ? "talos" : "kubernetes", wanted, written: wanted, live };
+}
+
+/** The node keeps what Git doesn't name. A custom build may report another version than its tag. */
+function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedField[] {
+  const image = compareImages(desired, live);
+  const { upgrade, desiredVersion = live.version, liveSchematic = unset, desiredSchematic = liveSchematic } = image;
+  const install = pendingInstall(live);
+  const staged = install && !isInstallOf(install, desired) ? [install.version] : [];
+
+  const version = versionField("Talos", desiredVersion, [live.version, ...staged]);
+  const name = "the schematic";
+  const wanted = upgrade.endsWith("schematic") ? desiredSchematic : liveSchematic;
+  return [
+    upgrade.startsWith("version") ? version : { ...version, wanted: live.version },
+    { id: name, name, part: "talos", wanted, written: desiredSchematic, live: [liveSchematic] },
+  ];
+}
+
+const imageParts = new Map<string, ComparedField["part"]>([
+  ["machine.install.image", "talos"],
+  ["UnattendedInstallConfig installer.image", "talos"],
+  ...Object.values(componentPlaces)
+    .flatMap(({ kind, section }) => [`${kind} image`, `${section}.image`])
+    .map((name) => [name, "kubernetes"] as const),
+]);
+
+/** Lists a pull request's documents that a diff doesn't pair. Their names may be guesses of a secret name. */
+function findGuesses(desired: MachineConfig, live: MachineConfig): readonly ConfigDocument[] {
+  const pairs = pairDocuments(desired, live);
+  return desired.documents.filter((one) => !pairs.has(one) && hasProposal(one.root.entries.get("name")));
+}
+
+function configFields(
+  { documents }: MachineConfig,
+  configs: readonly MachineConfig[],
+  guesses: readonly ConfigDocument[],
+): readonly ComparedField[] {
+  const leaves = leavesOf(documents, (one) =>
+    guesses.includes(one) ? `guess ${documentKey(one.id)}` : resolvedKey(one),
+  );
+  const running = configs.map((config) => leavesOf(config.documents, resolvedKey));
+  const textOf = (leaf: Leaf | undefined) => (leaf ? canonicalText(leaf.value) : unset);
+
+  const fields = [...new Map([...running, leaves].flatMap((side) => [...side]))].map(([id, { name, value }]) => {
+    const wanted = textOf(leaves.get(id));
+    const live = running.map((side) => textOf(side.get(id)));
+    const field = {
+      id,
+      name,
+      part: imageParts.get(name) ?? "config",
+      wanted,
+      live,
+      written: wanted && writtenText(value),
+    };
+    return { ...field, isCompound: wanted !== unset && isCompound(value, field) };
+  });
+  return [...fields, ...documents.filter((one) => !guesses.includes(one)).flatMap((one) => secretName(one, configs))];
+}
+
+function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): boolean {
+  if (value.kind !== "scalar" || value.value instanceof Secret) return true;
+
+  const withoutTag = (image: string) => image.replace(/:v[\d.]+"$/, "");
+  return part === "config" ? /\W/.test(value.text) : live.some((image) => withoutTag(image) !== withoutTag(wanted));
+}
+
+/** If a document's name changes in its store, all its fields look new. This field shows that Git hasn't done that. */
+function secretName(document: ConfigDocument, configs: readonly MachineConfig[]): readonly ComparedField[] {
+  const name = scalarAt(document.root, "name");
+  if (!(name?.value instanceof Secret) || !name.value.references.some(isFromStore)) return [];
+
+  const wanted = resolvedKey(document);
+  const live = configs.map(({ documents }) => (documents.map(resolvedKey).includes(wanted) ? wanted : unset));
+  const written = writtenText(name);
+  return [
+    { id: `${document.id.kind} ${written}`, name: `${document.id.kind} name`, part: "config", wanted, written, live },
+  ];
+}
+
+interface Leaf {
+  readonly name: string;
+  readonly value: ConfigNode;
+}
+
+function leavesOf(documents: readonly ConfigDocument[], keyOf: (document: ConfigDocument) => string) {
+  const leaves = new Map<string, Leaf>();
+  for (const document of documents) {
+    const key = keyOf(document);
+    for (const [path, value] of walk(normaliseDocument(document), [])) {
+      const name = [document.id.kind, formatPath(path)].filter(Boolean).join(" ");
+      leaves.set(`${key}${JSON.stringify(path)}`, { name, value });
+    }
+  }
+  return leaves;
+}
+
+function* walk(node: ConfigNode, path: readonly string[]): Generator<readonly [readonly string[], ConfigNode]> {
+  if (node.kind !== "map" || node.entries.size === 0) yield [path, node];
+  else for (const [key, value] of node.entries) yield* walk(value, [...path, key]);
+}
+
+/** Writes a tree as `canonicalText` does, but without the values that come from a secret store. */
+function writtenText(node: ConfigNode): string {
+  if (node.kind === "list") return `[${node.items.map(writtenText)}]`;
+  if (node.kind === "map") {
+    return `{${[...node.entries].map(([key, value]) => `${JSON.stringify(key)}:${writtenText(value)}`).sort()}}`;
+  }
+  if (!(node.value instanceof Secret) || !node.value.references.some(isFromStore)) return canonicalText(node);
+
+  const pieces = node.value.revealPieces();
+  const isDerived = !pieces.some(({ reference }) => reference);
+  const parts = pieces.map(({ text, reference }) => (reference && isFromStore(reference) ? reference : text));
+  return JSON.stringify(isDerived ? node.value.references : parts);
+}
+
+/** A SOPS file is in Git, so its values change with a commit. */
+const isFromStore = (reference: string) => !reference.includes("ref+sops:");

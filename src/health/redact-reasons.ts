@@ -1,0 +1,42 @@
+/** A node's reason for not being ready can quote its config, whose secrets `status` or `reboot` haven't learned. */
+
+import pMap from "p-map";
+import type { Node } from "../desired/cluster/cluster.ts";
+import { parseLiveConfig } from "../diff/compare-node.ts";
+import type { LiveNodes } from "../diff/live-nodes.ts";
+import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
+import { ignoreUserError } from "../shared/errors.ts";
+import type { ClusterObservation, ObservedNode } from "./observation.ts";
+import { publicTokens } from "./observe-cluster.ts";
+import type { Abortable } from "./probes.ts";
+
+/** Takes the secrets of each node's own config out of its reasons. If that config can't be read, they are withheld. */
+export async function withRedactedReasons(
+  observation: ClusterObservation,
+  { liveNodes, redactor }: { readonly liveNodes: LiveNodes; readonly redactor: Redactor },
+  abortable: Abortable,
+): Promise<ClusterObservation> {
+  const redactNode = async (observed: ObservedNode): Promise<ObservedNode> => {
+    const { node, reading } = observed;
+    if (reading.kind !== "read" || reading.facts.unmetConditions.length === 0) return observed;
+
+    const own = await learnConfig(node, liveNodes, abortable).catch(ignoreUserError);
+    for (const token of publicTokens(observation)) own?.allow(token);
+    const unmetConditions = reading.facts.unmetConditions.map(({ name, reason }) => ({
+      name,
+      reason: own?.liveText(redactor.liveText(reason)) ?? "details withheld",
+    }));
+    return { node, reading: { ...reading, facts: { ...reading.facts, unmetConditions } } };
+  };
+  return { ...observation, nodes: await pMap(observation.nodes, redactNode, { concurrency: 8 }) };
+}
+
+/** The redactor is a new one, so that it can't confirm a guess in a pull request by hiding it. */
+async function learnConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable): Promise<Redactor | undefined> {
+  const reading = await liveNodes.read(node, abortable);
+  if (reading.kind !== "read") return undefined;
+
+  const redactor = createRedactor();
+  redactor.learn(parseLiveConfig(node, reading.live).config);
+  return redactor;
+}

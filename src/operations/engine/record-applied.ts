@@ -1,0 +1,183 @@
+/** Tells a cluster that follows the default branch what an operation leaves on its nodes, and what has failed. */
+
+import pMap from "p-map";
+import {
+  type ComparedField,
+  compareFields,
+  isChange,
+  type NodeFields,
+  versionChange,
+} from "../../diff/compare-fields.ts";
+import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
+import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
+import { retryKubernetes } from "../execution/poll.ts";
+import type { ClusterLock } from "../ports/cluster-lock.ts";
+import { recordFor, withLeft, withSent } from "../rules/last-applied.ts";
+import { withoutCommanded, withStopped } from "../rules/stopped-changes.ts";
+import type { LastApplied } from "../state/merge-schema.ts";
+import { changedNodes } from "./planning/compare-digests.ts";
+import type { ExecutablePlan } from "./planning/executable-plan.ts";
+import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
+
+interface Subject {
+  readonly spec: OperationSpec;
+  readonly plan: ExecutablePlan;
+  readonly ports: Pick<OperatePorts, "isUnattended" | "write">;
+}
+
+const concurrency = 8;
+
+/**
+ * Runs `work`, and updates the record before and after it. Never rejects, unless `work` does.
+ *
+ * A repair has to get in while Kubernetes is down, so a record that can't be written stops nothing. The next sync then
+ * finds values that it doesn't know, and asks.
+ */
+export async function recordApplied(
+  subject: Subject,
+  execution: Execution,
+  work: () => Promise<ExecutionResult>,
+): Promise<ExecutionResult> {
+  if (execution.cluster.onMerge !== "sync") return work();
+
+  let bug: unknown;
+  const keepBug = (error: unknown): undefined => {
+    bug ??= bugOf(error, execution.signal);
+  };
+  const attempt = await describeAttempt(subject, execution).catch(keepBug);
+  if (attempt) await recordStart(attempt, execution).catch(keepBug);
+
+  const result = await work();
+  if (attempt) await recordEnd(attempt, result, execution).catch(keepBug);
+  return { ...result, bug: result.bug ?? bug };
+}
+
+interface Attempt extends Subject {
+  readonly lock: ClusterLock;
+  readonly hash: KeyedHash;
+  /** The nodes at the start. Empty if the command doesn't take its values from the repository. */
+  readonly before: readonly NodeFields[];
+  /** The fields that the operation sets. */
+  readonly tried: readonly NodeFields[];
+}
+
+async function describeAttempt(subject: Subject, execution: Execution): Promise<Attempt | undefined> {
+  const { plan, ports } = subject;
+  const { configs } = plan.prepared;
+  if (!plan.intent.traits.setsParts) return undefined;
+
+  const hash = openKeyedHash(configs) ?? (await readKey(execution));
+  if (hash === undefined) return undefined;
+
+  const before = compareFields(configs, hash, { limitsGuesses: false });
+  const tried = configs.length > 0 ? only(plan.intent.traits.setsParts, before) : namedVersions(plan, hash);
+  return { ...subject, lock: ports.write.lock, hash, before, tried };
+}
+
+/** A command for workers has read no control plane node. */
+async function readKey({ nodes, ports, signal }: Execution): Promise<KeyedHash | undefined> {
+  for (const node of nodes.filter(({ role }) => role === "controlplane")) {
+    const reading = await ports.liveNodes.read(node, { signal });
+    if (reading.kind === "read") return openKeyedHash([{ desired: { node }, live: reading.live }]);
+  }
+  return undefined;
+}
+
+function only(
+  parts: readonly ComparedField["part"][] | undefined,
+  nodes: readonly NodeFields[],
+): readonly NodeFields[] {
+  return nodes.map(({ node, fields }) => ({ node, fields: fields.filter(({ part }) => parts?.includes(part)) }));
+}
+
+function namedVersions({ intent, kubernetesVersion }: ExecutablePlan, hash: KeyedHash): readonly NodeFields[] {
+  return intent.nodes.flatMap(({ node, target }) => {
+    const version = kubernetesVersion ?? target?.version;
+    return version ? { node, fields: [versionChange(kubernetesVersion ? "kubelet" : "Talos", version, hash)] } : [];
+  });
+}
+
+function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
+  return update(attempt, execution, (applied) => ({
+    ...withSent(applied, recordable(attempt.before, applied, attempt)),
+    stops: withoutCommanded(applied.stops, attempt.tried),
+  }));
+}
+
+async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution: Execution): Promise<void> {
+  const after = await readAgain(attempt, execution);
+  const stopped = state === "failed" || state === "cancelled" ? listStopped(attempt, after, state, execution) : [];
+  const cause = state === "failed" ? "failed" : "aborted";
+  const wasInGit = attempt.ports.isUnattended && !isTrial(attempt);
+
+  const save = () =>
+    update(attempt, execution, (applied) => ({
+      ...withLeft(applied, recordable(after, applied, attempt), judgeNewValues(attempt, execution)),
+      stops: withStopped(applied.stops, stopped, { cause, wasInGit }),
+    }));
+  await retryKubernetes(save, execution);
+}
+
+/** Reads the nodes that the operation has changed. One that doesn't answer is left out. */
+async function readAgain({ plan, hash }: Attempt, { journal, ports, signal }: Execution) {
+  const changed = changedNodes(journal.nodes());
+  const configs = await pMap(
+    plan.prepared.configs,
+    async (configs) => {
+      if (!configs.desired || !changed.has(configs.name)) return configs;
+      const reading = await ports.liveNodes.read(configs.desired.node, { signal });
+      return { ...configs, live: reading.kind === "read" ? reading.live : undefined };
+    },
+    { concurrency },
+  );
+  return compareFields(configs, hash, { limitsGuesses: false });
+}
+
+const roundParts = {
+  config: ["config"],
+  nodes: ["talos", "config"],
+  talos: ["talos"],
+  kubernetes: ["kubernetes"],
+} as const;
+
+/** If the Talos round of a sync fails, its Kubernetes upgrade hasn't failed. Stopping the round holds back the rest too. */
+function listStopped(
+  { plan, tried }: Attempt,
+  after: readonly NodeFields[],
+  state: "failed" | "cancelled",
+  { journal }: Execution,
+) {
+  const [round] = journal.current().rounds ?? [];
+  const failedParts = round && state === "failed" ? roundParts[round.kind] : [];
+  const isEnough = only(failedParts, after).some(({ fields }) => fields.some(isChange));
+
+  // A resumed operation can take back what an earlier run of it has set.
+  const now = new Map(after.map(({ node, fields }) => [node.name, fields]));
+  const both = tried.map(({ node, fields }) => ({ node, fields: [...fields, ...(now.get(node.name) ?? [])] }));
+  return only(isEnough ? failedParts : plan.intent.traits.setsParts, both);
+}
+
+/** An unplanned value is ours if it is a version on the way, or comes from our revert. A person may have set any other. */
+function judgeNewValues({ before }: Attempt, { progress }: Execution) {
+  const byName = new Map(before.map(({ node, fields }) => [node.name, fields]));
+  const reverted = progress.current().nodes.filter(({ steps }) => steps.some(({ name }) => name === "revert"));
+
+  return (node: string, { id, part }: ComparedField, value: string) => {
+    const old = byName.get(node)?.find((field) => field.id === id);
+    const isOnTheWay = part !== "config" && old !== undefined && isChange(old);
+    return !old?.live.includes(value) && (isOnTheWay || reverted.some(({ name }) => name === node));
+  };
+}
+
+/** The first record of a node says what the default branch wants. A trial can't know that. */
+function recordable(nodes: readonly NodeFields[], applied: LastApplied, attempt: Attempt): readonly NodeFields[] {
+  return nodes.filter(({ node }) => !isTrial(attempt) || node.address in applied.nodes);
+}
+
+/** Checks whether the values come from a pull request, or from an edited working tree. */
+const isTrial = ({ spec }: Attempt) => spec.defaultBranch !== undefined || spec.files.revision === "working-tree";
+
+async function update({ lock, hash }: Attempt, execution: Execution, change: (applied: LastApplied) => LastApplied) {
+  const { applied } = await lock.readMerges(execution);
+  await lock.saveMerges({ applied: change(recordFor(applied, hash)) }, execution);
+}

@@ -1,0 +1,56 @@
+/** With a reviewer, a merge approves the plan that the reviewer saw, and nothing else. */
+
+import { compareFields, isChange } from "../../diff/compare-fields.ts";
+import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import type { Push } from "../state/merge-schema.ts";
+import { writeIds } from "../state/object-change.ts";
+import { findApprover, type People } from "./find-approver.ts";
+import { lastRefusal } from "./find-push.ts";
+import { nameChanges } from "./merge-notice.ts";
+import type { SyncContext } from "./merge-ports.ts";
+import { openSigner, readReceipt, shownIds } from "./signatures.ts";
+
+export const settingsChanged = "The settings have changed since the plan";
+
+/**
+ * Compares a sync with the receipt of the pull request's plan, and finds who has approved that plan.
+ *
+ * @returns the people, or why the sync has to ask
+ */
+export async function verifyMerge(push: Push, plan: OperationPlan, context: SyncContext): Promise<People | string> {
+  const { cluster, history, sha, stored } = context;
+  const { pull } = push;
+  const signer = openSigner(plan.configs);
+  if (!pull || !signer) return "It was pushed without a pull request, so no reviewer has seen a plan";
+
+  const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: pull.headSha };
+  const receipts = (await history.listPlans(pull)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
+  const timely = receipts.filter(({ at }) => at <= push.at).sort((a, b) => a.at - b.at);
+  if (timely.length === 0)
+    return "Before the merge, the pull request's last commit had no plan that showed every change";
+
+  const matching = timely.filter(({ matches }) => matches);
+  const last = matching.at(-1);
+  if (last === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";
+
+  // Otherwise a merge could grant its own permission, or remove the windows.
+  if ((await history.readSettings(last.base)) !== (await history.readSettings(sha))) return settingsChanged;
+
+  const changes = compareFields(plan.configs, signer.sign).flatMap(({ node, fields }) =>
+    fields.filter(isChange).map(({ name }) => ({ node: node.name, field: name })),
+  );
+  const unseenIn = ({ ids }: typeof last) =>
+    changes.filter((one) => !shownIds(one, signer).every((id) => ids.includes(id)));
+  const unseen = unseenIn(last);
+  if (unseen.length > 0)
+    return `The sync would also change ${nameChanges(unseen, plan)}, which this merge doesn't approve`;
+  if (writeIds(plan.objects).some((id) => !last.ids.includes(id))) {
+    return "The sync would write Kubernetes objects that the plan didn't list";
+  }
+
+  // A stacked branch contains the changes of the branch below it, which a reviewer may have rejected since.
+  const refusedAt = lastRefusal(context.recent.slice(1), stored ?? {});
+  const first = matching.find((receipt) => receipt.at > refusedAt && unseenIn(receipt).length === 0);
+  if (first === undefined) return "The plan is older than a change that hasn't reached the nodes";
+  return findApprover({ ...push, pull }, first.at, context);
+}

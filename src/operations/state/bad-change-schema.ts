@@ -1,0 +1,18 @@
+/** A bad change as it is stored in the cluster. */
+import * as z from "zod/mini";
+import { storedObject } from "../../shared/stored-schema.ts";
+
+/** A node that has the change. */
+export const carrierSchema = storedObject({
+  name: z.string(),
+  /** The node's `hashState` with the change. Undefined if it couldn't be read. */
+  state: z.optional(z.string()),
+});
+
+export const badChangeSchema = storedObject({
+  /** The id of the operation that made it. */
+  operation: z.string(),
+  /** The node on which it has failed. */
+  failedOn: z.string(),
+  nodes: z.array(carrierSchema),
+});

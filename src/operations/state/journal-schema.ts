@@ -1,0 +1,184 @@
+/** The journal as it is stored in the cluster. It has all that `continue` needs. */
+import * as z from "zod/mini";
+import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
+import { growingName, storedObject } from "../../shared/stored-schema.ts";
+import { operationStates, type StepName } from "./operation.ts";
+
+/** The largest valid JavaScript date. */
+const latestTime = 8.64e15;
+const texts = z.array(z.string());
+const stepName = growingName<StepName>();
+
+/** A node before its change. */
+export const baselineSchema = storedObject({
+  /** SHA-256 of the config to go back to. Undefined if the change can't be reverted. */
+  config: z.optional(z.string()),
+  /** As `NodeRecord.ran`. */
+  system: z.string(),
+  kubernetesName: z.optional(z.string()),
+  memberId: z.optional(z.string()),
+  /** The extensions that a custom image has to keep. */
+  extensions: z.optional(texts),
+  /** What was wrong already, such as `service/etcd`. */
+  symptoms: texts,
+  /** The checks had let the change start. Only then can it be to blame for them. */
+  passedChecks: z.boolean(),
+  /** Its own API server has answered this runner, and has to do so again. */
+  servedApi: z.optional(z.boolean()),
+  /** The endpoints at which the node has accepted a new connection, and has to do so again. */
+  endpoints: z.optional(texts),
+  /** Undefined if the command allows the change to have no effect. */
+  effects: z.optional(effectBaselineSchema),
+  /** The keys of the probes that it has passed, and when, in Unix milliseconds. */
+  abilities: z.optional(
+    storedObject({
+      keys: texts,
+      at: z.number(),
+      /** An earlier operation has rebooted the node since. */
+      hasRebooted: z.optional(z.boolean()),
+      /** The node had lost one of them to an earlier change already. */
+      hasOlderLoss: z.optional(z.boolean()),
+    }),
+  ),
+  /** These components of the node have to lead before it is verified. */
+  mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
+});
+
+/** A change that has begun, and isn't verified. An operation that takes over inherits `before`. */
+export const openChangeSchema = storedObject({
+  /** Its key in `verifiedKinds`. It is stored, because a change that is partly made looks like another kind. */
+  change: z.optional(z.string()),
+  /** Undefined if the change has no effect to verify, as with a staged config. */
+  before: z.optional(baselineSchema),
+  /** When Talos ends an unconfirmed try, Unix milliseconds. */
+  revertsAt: z.optional(z.number()),
+});
+
+/**
+ * How far a node has come in the current round.
+ *
+ * A good change goes from `pending` over `changing` and `stable` to `done`.
+ */
+export const phaseSchema = z.discriminatedUnion("kind", [
+  storedObject({ kind: z.enum(["pending", "handed-over"]) }),
+  storedObject({ kind: z.enum(["changing", "failed"]), ...openChangeSchema.shape }),
+  // The node is verified, but the checks have yet to pass with its change.
+  storedObject({ kind: z.literal("stable"), before: baselineSchema }),
+  storedObject({ kind: z.enum(["done", "unchanged"]) }),
+  storedObject({ kind: z.literal("reverting"), failure: z.string(), ...openChangeSchema.shape }),
+]);
+
+/** A node's phase, and the log of what was sent to it. */
+export const nodeSchema = storedObject({
+  name: z.string(),
+  phase: phaseSchema,
+  /** The latest step. It is stored before it starts. */
+  step: z.optional(stepName),
+  /** All steps started since `bootTime` was recorded. Resuming repeats early steps, so `step` can go backwards. */
+  steps: z.optional(z.array(stepName)),
+  /** When the call that takes the node down was about to be sent, Unix milliseconds. */
+  disruptedAt: z.optional(z.number()),
+  /** Boot time before the first step, in Unix seconds. */
+  bootTime: z.optional(z.number()),
+  /** Talos version, schematic and boot entry before the first step: `v1.13.8 3765…`. */
+  ran: z.optional(z.string()),
+  /** The target image. */
+  image: z.optional(z.string()),
+  /** An earlier round of a sync, or an earlier component of a Kubernetes upgrade, has changed the node. */
+  changedEarlier: z.optional(z.boolean()),
+  /** The `shortHash` of the latest configs that a sync has sent. */
+  sent: z.optional(texts),
+  /** Hashes of the config fields that its latest change has set, in any round. */
+  fields: z.optional(texts),
+  /** The node has stayed healthy after a change in any round. It has to stay so until the operation ends. */
+  verified: z.optional(z.boolean()),
+  /** The `shortBootId` with which it was verified. */
+  verifiedBoot: z.optional(z.string()),
+  /** It has rebooted by itself since it was first verified. */
+  restarted: z.optional(z.boolean()),
+  /** The keys of the probes that its test pod passed when it was last verified. */
+  podKeys: z.optional(texts),
+});
+
+/** One pass of a sync over some nodes. */
+export const roundSchema = z.discriminatedUnion("kind", [
+  // `nodes` installs the desired image too.
+  storedObject({ kind: z.enum(["config", "nodes"]), nodes: texts }),
+  // `talos` is a version on the way.
+  storedObject({
+    kind: z.enum(["kubernetes", "talos"]),
+    nodes: texts,
+    version: z.string().check(z.regex(/^[\w.-]+$/)),
+  }),
+]);
+
+/** Who stands behind an operation from GitHub. The runs that resume it have no approval of their own. */
+export const approvalSchema = storedObject({
+  /** What gave it: the default branch, a reviewed merge, a review of the sync's own run, or a command. */
+  kind: z.enum(["branch", "merge", "review", "command"]),
+  /** When it was given, in Unix milliseconds. `findLapse` says when it ends. */
+  at: z.number(),
+  pullRequest: z.optional(z.int()),
+  /** The id of the push or merge that it syncs. A command has none. */
+  push: z.optional(z.int()),
+  requester: storedObject({ login: z.string(), id: z.int() }),
+  approvedBy: texts,
+  /** The cluster's settings for approvals at that time. */
+  rules: z.string(),
+  /**
+   * Set if the sync workflow may resume the operation: a keyed hash of the nodes with their configs, secrets and
+   * images. Unlike a digest, it doesn't depend on the commit.
+   */
+  desired: z.optional(z.string()),
+});
+
+export const journalSchema = storedObject({
+  version: z.literal(1),
+  id: z.string(),
+  /** In canonical form. `continue` parses it again. */
+  command: z.string(),
+  cluster: z.string(),
+  /** The commit of the desired config. */
+  revision: z.string(),
+  requester: z.string(),
+  startedAt: z.number().check(z.gte(0), z.lte(latestTime)),
+  /** How long all runs had worked when the journal was stored. */
+  workedMs: z.optional(z.number()),
+  state: z.enum(operationStates),
+  /** The digest of the plan that was approved last, at the start or for `continue`. */
+  digest: z.string(),
+  /** The parts of the first plan's digest, see `digestPlan` and `shortHash`. */
+  digestParts: z.record(z.string(), z.string()),
+  /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
+  raftIndex: z.optional(z.number()),
+  /** In execution order. */
+  nodes: z.array(nodeSchema),
+  /** What is left of a sync. The steps in `nodes` belong to the first round. */
+  rounds: z.optional(z.array(roundSchema)),
+  /** How many nodes have been verified, by a hash of their kind of change. More workers go at once as it grows. */
+  verifiedKinds: z.optional(z.record(z.string(), z.int())),
+  /** Hashes of what was wrong with the checks when they last let the operation go on. Undefined until they have run. */
+  knownFailures: z.optional(texts),
+  /** The nodes on which this operation replaces the change of an unfinished one. A check can't hold that up. */
+  undone: z.optional(texts),
+  /** Hashes of the configs that the operation replaces. They show whether a later one takes it back. */
+  oldConfigs: z.optional(texts),
+  /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */
+  firstRestartAt: z.optional(z.number()),
+  /** The nodes that had no taint before their change, so pods could go there. An operation that takes over inherits this. */
+  formerHosts: z.optional(texts),
+  /** The tries that have ended without showing whose fault the problem was. An operation that takes over inherits this. */
+  doubts: z.optional(z.array(storedObject({ node: z.string(), at: z.number() }))),
+  /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
+  owesAfterJobs: z.optional(z.boolean()),
+  /** The hook whose pod may still run. An operation that takes over inherits this. */
+  hook: z.optional(storedObject({ namespace: z.string(), name: z.string() })),
+  /** Who has given it up with `abort`. What it has left no longer blocks other commands. */
+  givenUpBy: z.optional(z.string()),
+  /** The code of the reason, while the state is `paused`. */
+  pausedFor: z.optional(z.string()),
+  /** Unix milliseconds, while the state is `paused` or `handed-over`. */
+  pausedAt: z.optional(z.number()),
+  /** Missing for an operation from the CLI. */
+  approval: z.optional(approvalSchema),
+});

@@ -1,0 +1,25 @@
+/** Measures how long an operation has worked. Every report shows this duration. */
+
+import type { OperationProgress } from "./operation.ts";
+
+type Timed = Pick<OperationProgress, "state" | "startedAt" | "resumed" | "nodes">;
+
+/**
+ * Adds up the time of all runs of an operation, without the time between them.
+ *
+ * For example, a sync applies configs for 2 minutes on Tuesday, and reboots for 10 minutes in Sunday's window.
+ * It has worked for 12 minutes.
+ * @param until the end of the current run or the current time, in Unix milliseconds
+ */
+export function workedMs(progress: Timed, until: number): number {
+  const { startedAt, resumed } = progress;
+  const earlierMs = resumed?.workedMs ?? 0;
+  if (hasOnlyWaited(progress)) return earlierMs;
+
+  return earlierMs + until - (resumed?.at ?? startedAt);
+}
+
+/** Checks whether the current run has paused before it began with any node. */
+export function hasOnlyWaited({ state, nodes }: Pick<Timed, "state" | "nodes">): boolean {
+  return state === "paused" && nodes.every(({ steps }) => steps.length === 0);
+}

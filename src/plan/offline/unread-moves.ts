@@ -1,0 +1,91 @@
+/** The base can keep its patches where only an older tool or older settings look. Their move doesn't make them new. */
+
+import { posix } from "node:path";
+import { belongsToNeighbor } from "../../desired/cluster/neighbors.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { mayBeTalosFile, talosFileKind } from "../../desired/config/talos-files.ts";
+import { readTexts } from "../../desired/layouts/read-texts.ts";
+import { readFileChanges } from "../../diff/files/read-file-changes.ts";
+import type { Note } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { selectsAll } from "../open-revision.ts";
+import type { PlanRequest } from "../plan-request.ts";
+
+interface Move {
+  readonly from: string;
+  readonly to: string;
+  /** As the base has it. */
+  readonly text: string;
+}
+
+/**
+ * Finds the files that no node read on the base, and that move with their whole folder to where the nodes read them.
+ *
+ * For example, topf renamed `patches/` to `all/`. But a move from `disabled/` into an `all/` that already has
+ * patches doesn't count, because it turns a patch on.
+ * @param read the files that were read to build the nodes, in either revision
+ */
+export async function findUnreadMoves(
+  { cluster, files, committed: head = files, base, selectors }: PlanRequest,
+  read: ReadonlySet<string>,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<readonly Move[]> {
+  // The nodes that aren't selected read other files.
+  if (base === undefined || !selectsAll(cluster, selectors)) return [];
+
+  const [old, now] = [new Set(await base.list("", { signal })), new Set(await head.list("", { signal }))];
+  const added = [...read].filter((path) => now.has(path) && !old.has(path));
+  if (added.length === 0) return [];
+
+  const unread = [...old].filter((path) => !read.has(path) && mayBeTalosFile(path));
+  const keptFolders = new Set(unread.filter((path) => now.has(path)).map(posix.dirname));
+  const removed = unread.filter((path) => !keptFolders.has(posix.dirname(path)) && !belongsToNeighbor(cluster, path));
+  if (removed.length === 0) return [];
+
+  const { changes } = await readFileChanges([...added, ...removed], { head, base }, { used: read }, { signal });
+  const moves = changes.flatMap(({ head, base }) =>
+    head && base ? { from: base.path, to: head.path, text: base.text } : [],
+  );
+
+  const used = await readTexts(
+    { files: base, signal },
+    [...read].filter((path) => old.has(path)),
+  );
+  const patches = [...used].flatMap(([path, text]) => (talosFileKind(path, text) === "config" ? path : []));
+  return moves.filter((move) => !patches.some((path) => isBelow(targetOf(move), path)));
+}
+
+/** Finds the folder that a file moves into: `all` for `disabled/gpu/a.yaml` → `all/gpu/a.yaml`. */
+function targetOf({ from, to }: Move): string {
+  let [source, target] = [posix.dirname(from), posix.dirname(to)];
+  while (source !== target && posix.basename(source) === posix.basename(target)) {
+    [source, target] = [posix.dirname(source), posix.dirname(target)];
+  }
+  return target;
+}
+
+const isBelow = (folder: string, path: string) => !posix.relative(`/${folder}`, `/${path}`).startsWith("../");
+
+/** Returns a view of the base that also has the moved files at their new paths. */
+export function withMoves(base: RepositoryFiles, moves: readonly Move[]): RepositoryFiles {
+  const texts = new Map(moves.map(({ to, text }) => [to, text]));
+  return {
+    ...base,
+    read: async (path, options) => texts.get(path) ?? base.read(path, options),
+    async list(folder, options) {
+      const moved = [...texts.keys()].filter((path) => isBelow(folder, path));
+      return [...(await base.list(folder, options)), ...moved].sort();
+    },
+  };
+}
+
+/** Says what the diff assumes, because Git doesn't show which folders the owner's tool read. */
+export function noteMoves(moves: readonly Move[]): Note {
+  const folders = shortList([...new Set(moves.map(({ from }) => `${posix.dirname(from)}/`))], 3);
+  return {
+    code: "patches_moved",
+    severity: "info",
+    message: `This diff assumes that the files in ${folders} were already in use before their move`,
+    hint: "If your tool didn't read that folder, all of their settings are new to the nodes.",
+  };
+}

@@ -1,0 +1,22 @@
+import type { Reason } from "../../operations/state/operation.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { describeJournal, type JournalContext } from "../describe-journal.ts";
+
+const toStartEarlier = "To start earlier, run `<command> --now`.";
+
+/**
+ * Adds to the reason of a pause for a maintenance window whether the sync goes on by itself.
+ *
+ * It asks `describeJournal`, so the operation's own reports agree with `status` and the dashboard.
+ */
+export function explainPause(
+  reason: Reason,
+  record: OperationRecord,
+  context: Omit<JournalContext, "isRunning">,
+): Reason {
+  if (reason.code !== "outside_window") return reason;
+
+  const isScheduled = describeJournal(record, { ...context, isRunning: false }).kind === "waiting";
+  if (!isScheduled) return { ...reason, hint: `Run \`continue\` in that window. ${toStartEarlier}` };
+  return { ...reason, isScheduled, hint: `The sync runs by itself in that window. ${toStartEarlier}` };
+}

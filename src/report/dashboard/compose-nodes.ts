@@ -1,0 +1,88 @@
+/** The dashboard's table of nodes, and what happens to them. It uses our own words, and quotes no node. */
+
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import { isAbsence } from "../../health/absent-workers.ts";
+import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
+import { timeText } from "../describe-time.ts";
+import { nodeTable } from "../health/compose-health.ts";
+import { type Column, stateColumn } from "../health/health-tables.ts";
+import { knownProblems } from "../health/summarize-cluster.ts";
+import { type PendingOperation, type PendingPush, pendingOperation, type SyncState } from "../sync-state.ts";
+import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
+import { link, paragraph } from "../text/markdown.ts";
+import { packSection, type SectionContext } from "./compose-sections.ts";
+import { signs } from "./render-dashboard.ts";
+
+type Report = Safe<ClusterReport>;
+
+interface NodesContext extends SectionContext {
+  readonly redactor: Pick<Redactor, "text">;
+}
+
+/** Writes the table, and a line for each thing that runs, waits or needs a person. */
+export function composeNodes(report: Report, sync: SyncState, context: NodesContext): string {
+  const operation = pendingOperation(sync, context);
+  // An operation takes nodes down on purpose, and may be the answer to a push that has asked.
+  const isRunning = operation?.state === "running";
+  const lines = [
+    operation && describeOperation(operation, context),
+    !isRunning && describeHealth(report, context),
+    !isRunning && operation?.state !== "stuck" && sync.push && describePush(sync.push, context),
+    describeLock(sync, context),
+  ];
+  const paragraphs = lines.flatMap((line) => (line ? paragraph(line, "the cluster's state") : []));
+  return packSection([...nodeTable(columns, report.nodes), ...paragraphs], "Read", context);
+}
+
+/** A fourth column doesn't fit a phone. */
+const columns: readonly Column<Safe<NodeReport>>[] = [
+  stateColumn,
+  { title: "Talos, Kubernetes", text: describeVersions },
+];
+
+/** A node can report any text as its version. */
+function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<NodeReport>): string {
+  const plain = (text = "") => /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/.exec(text)?.[0] ?? "?";
+  const next = version && desiredVersion && desiredVersion !== version ? ` → ${desiredVersion}` : "";
+  return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;
+}
+
+function describeOperation({ record, state, text }: PendingOperation, context: NodesContext): string {
+  const { redactor } = context;
+  const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
+  if (state === "stuck")
+    return `${signs.needsPerson} ${line} ${advise("Comment `continue` to resume, or `abort`.", context)}`;
+  return `${state === "ended" ? "🛑" : signs.underWay} ${line}`;
+}
+
+function describeHealth(report: Report, context: NodesContext): string | undefined {
+  const excused = report.findings.flatMap(({ code, node }) => (isAbsence({ code }) ? node : []));
+  const unhealthy = report.nodes.flatMap(({ name, healthy }) => (healthy || excused.includes(name) ? [] : name));
+  if (unhealthy.length === 0 && knownProblems(report).length === 0) return undefined;
+
+  const subject = unhealthy.length === 0 ? "The cluster" : escapeMarkdown(shortList(unhealthy, 4));
+  const line = `${subject} ${unhealthy.length > 1 ? "aren't" : "isn't"} healthy.`;
+  return `${signs.needsPerson} ${line} ${advise("Comment `health` to see why.", context)}`;
+}
+
+const pushStates = { waits: "hasn't started yet", asks: "needs approval", blocked: "is blocked", failed: "has failed" };
+
+function describePush({ name, sha, state }: PendingPush, { repositoryUrl }: NodesContext): string {
+  const sign = state === "waits" ? signs.underWay : signs.needsPerson;
+  return `${sign} The sync of ${name} ${link(pushStates[state], repositoryUrl && `${repositoryUrl}/commit/${sha}/checks`)}.`;
+}
+
+function describeLock({ lock }: SyncState, context: NodesContext): string | undefined {
+  if (lock?.kind !== "person") return undefined;
+
+  const { holder, since, reason } = lock;
+  const text = `${holder.name} locked the cluster on ${timeText(Date.parse(since), context.cluster)}${reason ? `: ${reason}` : ""}`;
+  return `🔒 ${escapeMarkdown(context.redactor.text(text))}. ${advise("No operation starts until `unlock`.", context)}`;
+}
+
+function advise(hint: string, { cluster }: NodesContext): string {
+  return hintText(completeHint(hint, aboutCluster(cluster), inComment));
+}

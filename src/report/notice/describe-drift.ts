@@ -1,0 +1,50 @@
+/** What the nightly comparison tells people. */
+
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Service } from "../../health/judge-service.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { aboutCluster, commandBlock, completeHint, type HintSubject, inComment } from "../complete-hint.ts";
+import { describeService } from "../describe-service.ts";
+import { escapeMarkdown } from "../text/escape-markdown.ts";
+import { link, mention, type ReportContext } from "../text/markdown.ts";
+
+export interface DriftReport {
+  readonly nodes: readonly string[];
+  /** The logins to mention. */
+  readonly people: readonly string[];
+  /** The name of the push that has asked for a person already. */
+  readonly stuckPush?: string;
+  /** Markdown. Without it, the comment links to the run. */
+  readonly diff?: string;
+}
+
+/** Renders the comment that reports drift. */
+export function renderDrift(
+  { nodes, people, stuckPush, diff }: DriftReport,
+  context: HintSubject & ReportContext,
+): string {
+  const title = `${shortList(nodes, 4)} ${nodes.length === 1 ? "differs" : "differ"} from the default branch`;
+  const next = stuckPush
+    ? `The sync of ${stuckPush} still needs you. Its comment says what to do.`
+    : `To keep what the nodes run, commit it. To apply Git, comment:\n\n${commandBlock(["sync"], context)}`;
+  const details = diff
+    ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
+    : `${link("The run's summary", context.runUrl)} has the diff.`;
+  return [`${mention(people)} **${escapeMarkdown(title)}.**`.trim(), next, details].join("\n\n");
+}
+
+/** Writes the notice for the nodes that don't answer. Without any, it resolves an earlier one. */
+export function describeSilence(nodes: readonly string[], cluster: Cluster, service: Service): Notice {
+  const subject = { topic: "nodes", cluster: cluster.name } as const;
+  if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes answer again", text: "" };
+
+  const hint = "Check the power and the network, then run `status`. You get no further message about this.";
+  return {
+    ...subject,
+    event: "failed",
+    title: `${shortList(nodes, 4)} ${nodes.length === 1 ? "doesn't" : "don't"} answer in cluster ${cluster.name}`,
+    text: describeService(service, { needsPerson: true }),
+    hint: completeHint(hint, aboutCluster(cluster), inComment),
+  };
+}

@@ -1,0 +1,34 @@
+/** A rule names a setting once, in either form. This finds its place in the other form. */
+
+import { formPairs } from "./effective-config.ts";
+
+const moves = formPairs.flatMap(({ kinds: [document], moves = [] }) =>
+  moves.flatMap((move) => (move.kind === "implied" ? [] : { ...move, to: `${document}.${move.to}` })),
+);
+
+const isWithin = (field: string, parent: string) => field === parent || field.startsWith(`${parent}.`);
+
+/**
+ * Adds the places that a rule's fields, and all fields below them, have in the other form.
+ *
+ * For example, `machine.kubelet` brings `KubeletConfig.image` and `KubeNodeConfig.nodeIP`, among others.
+ */
+export function withBothForms<Rule extends { readonly fields: readonly string[] }>(rule: Rule): Rule {
+  const { fields } = rule;
+  const others = fields.flatMap((field) =>
+    moves.flatMap(({ from, to }) => [...translate(field, from, to), ...translate(field, to, from)]),
+  );
+  const missing = others.filter((other) => !fields.some((field) => isWithin(other, field)));
+  return { ...rule, fields: [...fields, ...new Set(missing)] };
+}
+
+function translate(field: string, from: string, to: string): readonly string[] {
+  if (isWithin(field, from)) return [to + field.slice(from.length)];
+  return isWithin(from, field) ? [to] : [];
+}
+
+/** Finds where a document has the very same value as this field of the root document: `KubeletConfig.config.maxPods`. */
+export function placeInDocument(field: string): string | undefined {
+  const move = moves.find(({ kind, from }) => kind === "same" && isWithin(field, from));
+  return move && move.to + field.slice(move.from.length);
+}
