@@ -3,7 +3,14 @@ import { resolve } from "node:path";
 import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { programVariables } from "./test/real/support/programs.ts";
-import { findSampledFiles, journeyFiles, journeySample } from "./test/support/journey-files.ts";
+import { runsAllCases } from "./test/support/all-cases.ts";
+import {
+  findSampledFiles,
+  furtherFiles,
+  journeyFiles,
+  journeySample,
+  longestFiles,
+} from "./test/support/journey-files.ts";
 import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
@@ -12,6 +19,9 @@ process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
 // Those processes end before most optimised code pays off, so only very hot code is optimised. That saves a tenth of
 // their CPU time. Without any optimiser, encrypting a snapshot would take ten times as long.
 process.env["SPAWNED_NODE_FLAGS"] = "--no-maglev --invocation-count-for-turbofan=30000 --liftoff-only";
+
+// The simulators make much short-lived garbage, and no core is free to collect it in the background.
+const execArgv = ["--min-semi-space-size=32", "--initial-old-space-size=512", "--single-threaded-gc"];
 
 // A time limit only ends a test that hangs. It must leave room for a very busy machine.
 const limitMs = 300_000;
@@ -24,8 +34,10 @@ const env = { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "", FAST_R
 /** Without earlier results, Vitest starts small files last. Journeys are small, but take longest. */
 class JourneysFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
-    const rank = ({ moduleId }: TestSpecification) =>
-      /\/test\/(docs|journeys|main-path|playground|real\/whole-cluster)/.test(moduleId) ? 0 : 1;
+    const rank = ({ moduleId }: TestSpecification) => {
+      if (longestFiles.some((file) => moduleId.endsWith(file))) return 0;
+      return /\/test\/(docs|fuzz|journeys|main-path|playground|real\/whole-cluster)/.test(moduleId) ? 1 : 2;
+    };
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }
@@ -48,8 +60,9 @@ function suiteOf(mode: string): TestUserConfig {
     const maxWorkers = availableParallelism();
     return { exclude: [...journeyFiles, realFiles], env: { ...env, FAST_RUN: "1" }, maxWorkers };
   }
-  if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()] };
-  if (mode === "sample") return { include: journeySample };
+  if (mode === "journeys")
+    return { include: [...journeyFiles, ...findSampledFiles()], exclude: runsAllCases ? [] : furtherFiles, execArgv };
+  if (mode === "sample") return { include: journeySample, execArgv };
   // Real servers keep a core busy, and miss their own deadlines if they get none.
   if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 2 };
   if (mode !== "safety") return { exclude: [realFiles] };
@@ -58,6 +71,7 @@ function suiteOf(mode: string): TestUserConfig {
   return {
     include: tests,
     exclude: slowSafetyTests,
+    env: { ...env, ALL_CASES: "1" },
     sequence: { sequencer: LikelyFailuresFirst },
     // These tests start no bundle, where neither coverage nor mutants would reach.
     globalSetup: [],

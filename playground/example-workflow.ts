@@ -31,10 +31,10 @@ export function readExampleWorkflow(name: string): string {
   return readFileSync(new URL(`../examples/workflows/${name}.yaml`, import.meta.url), "utf8");
 }
 
-/** Removes the jobs that only admit and report, because each one costs a process. Every author is then admitted. */
+/** Removes the jobs that only admit, wait and report, because each one costs a process. Every author is then admitted. */
 export function keepMainJobs(text: string, { closes = false } = {}): string {
   const { jobs, ...workflow } = parse(text);
-  const { admit, watch, close, report, ...main } = jobs;
+  const { admit, watch, wait, close, report, ...main } = jobs;
   if (admit) main.plan.if = main.plan.if.replace("needs.admit.outputs.author == 'admitted'", `(${admit.if})`);
 
   return stringify({ ...workflow, jobs: closes ? { ...main, close, report } : main });

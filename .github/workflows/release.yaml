@@ -20,8 +20,8 @@ jobs:
   # The only job that runs our dependencies. It can't publish anything.
   verify:
     runs-on: ubuntu-24.04
-    # About three times what .ci/run needs, so that a slow runner doesn't fail.
-    timeout-minutes: 90
+    # More than .ci/run needs with all cases on two cores, so that a slow runner doesn't fail.
+    timeout-minutes: 180
     permissions:
       contents: read
       actions: read
@@ -75,6 +75,8 @@ jobs:
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
       - run: bash .ci/run
+        env:
+          ALL_CASES: "1"
 
   image:
     needs: verify

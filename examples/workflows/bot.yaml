@@ -30,7 +30,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 3
+  TALOS_CHATOPS_WORKFLOW_VERSION: 4
 
 permissions: {}
 

@@ -29,7 +29,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 3
+  TALOS_CHATOPS_WORKFLOW_VERSION: 4
 
 permissions: {}
 
@@ -38,7 +38,7 @@ jobs:
   admit:
     if: |-
       (contains(github.event.comment.body, '/talos') &&
-      (github.event.issue.pull_request || contains(github.event.issue.labels.*.name, 'talos-chatops'))) ||
+      (github.event.issue.pull_request || startsWith(github.event.issue.body, '<!-- talos-chatops issue '))) ||
       (github.event.workflow_run.event == 'pull_request' &&
       github.event.workflow_run.head_repository.id == github.event.repository.id)
     runs-on: ubuntu-24.04

@@ -1,21 +1,23 @@
-# Shows how each pull request changes the rendered machine configs. It needs no secret, no self-hosted runner and no settings.
+# Shows how each push and pull request changes the rendered machine configs. It needs no secret, no self-hosted runner and no settings.
 # For a pull request from a fork, the diff is in the job summary.
 name: Talos config diff
 
 on:
+  # Only changes to these files get a diff.
   pull_request:
-    # Only pull requests that change these files get a diff.
+    paths: ["**"]
+  push:
     paths: ["**"]
 
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 3
+  TALOS_CHATOPS_WORKFLOW_VERSION: 4
 
 permissions: {}
 
 concurrency:
-  group: talos-config-diff-${{ github.event.pull_request.number }}
+  group: talos-config-diff-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:

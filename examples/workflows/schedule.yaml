@@ -3,10 +3,11 @@ name: Talos schedule
 
 on:
   # The minute chooses the job, so change only the hours and days.
+  # setup derives the entries with minute 7 from your settings. For more syncs, add an entry with a new minute.
   schedule:
     - cron: "17 5 * * *" # drift
     - cron: "43 2 * * *" # snapshot
-    - cron: "7 4 * * *" # sync: checks need one run an hour, windows and `after` need two
+    - cron: "7 4 * * *" # sync
   workflow_dispatch:
     inputs:
       mode:
@@ -14,11 +15,13 @@ on:
         type: choice
         options: [sync, drift, snapshot]
         default: sync
+      until:
+        description: Leave empty. Set by an earlier run.
 
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 3
+  TALOS_CHATOPS_WORKFLOW_VERSION: 4
 
 permissions: {}
 
@@ -34,6 +37,7 @@ jobs:
     permissions:
       contents: read
       pull-requests: read # to see whether a merge waits for its sync
+      checks: write
       issues: write
       id-token: write # to log in to the secret store
     steps:
@@ -41,7 +45,6 @@ jobs:
         with:
           mode: drift
           check: false
-          fail-on-unreachable: true
           talosconfig: ${{ secrets.TALOSCONFIG }}
         env:
           AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
@@ -64,6 +67,7 @@ jobs:
     permissions:
       contents: read
       pull-requests: read
+      checks: read
       issues: write # for the dashboard
       actions: write # to delete old artifacts
     steps:
@@ -79,7 +83,7 @@ jobs:
   plan:
     if: |-
       !startsWith(github.event.schedule, '17 ') && !startsWith(github.event.schedule, '43 ') &&
-      inputs.mode != 'drift' && inputs.mode != 'snapshot'
+      inputs.mode != 'drift' && inputs.mode != 'snapshot' && !inputs.until
     environment:
       name: talos-chatops
       deployment: false
@@ -94,6 +98,7 @@ jobs:
       id-token: write # to log in to the secret store
     outputs:
       operations: ${{ steps.plan.outputs.operations }}
+      until: ${{ steps.plan.outputs.until }}
     steps:
       - id: plan
         uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
@@ -110,6 +115,24 @@ jobs:
           SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
+  # Starts a waiting sync when its maintenance window opens. It frees the runner whenever another job needs it.
+  wait:
+    needs: plan
+    if: ${{ !cancelled() && (inputs.until || needs.plan.outputs.until) }}
+    environment:
+      name: talos-chatops
+      deployment: false
+    runs-on: talos
+    timeout-minutes: 360
+    permissions:
+      actions: write # to see queued jobs, and to start the next run
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: wait
+          until: ${{ inputs.until || needs.plan.outputs.until }}
+          timeout-minutes: 360 # of this job
 
   # Verifies each planned operation again, and executes it.
   # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.

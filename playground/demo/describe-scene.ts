@@ -4,7 +4,7 @@ import type { Gate, Job, WorkflowRun } from "../../simulators/github/runs/run-st
 import type { CheckRun, Comment, Reaction } from "../../simulators/github/state.ts";
 import type { Machine } from "../../simulators/talos/state/machine.ts";
 import { stageNames } from "../../src/chatops/command.ts";
-import { issueLabel } from "../../src/shared/issue-label.ts";
+import { issueLabel } from "../../src/shared/own-issue.ts";
 import type { PageCheck, PageComment, PageModel, PageNode, PageRun, PageStep } from "../page/page-model.ts";
 import { accidents, badFlag } from "./accidents.ts";
 import type { Scene } from "./scene.ts";

@@ -8,6 +8,7 @@ import { timeLapseVariables } from "../../simulators/process/spawn-node.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { quickOperations } from "../copy-example.ts";
 import { runExampleWorkflow } from "../example-workflow.ts";
+import { recordNodes } from "../record-nodes.ts";
 import { type Playground, type PlaygroundOptions, runnerEnvironment, startPlayground } from "../start-playground.ts";
 import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
 import type { Accident, Scene } from "./scene.ts";
@@ -80,6 +81,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     shortenTimeouts: (...names) => editSettings(playground, (text) => pace(text, names)),
     merge: (person) => merge(playground, person),
   };
+  if (!isEmpty) await recordNodes(scene);
   if (isEmpty) prepareBootstrap(scene);
   else if (accident) prepareAccident(scene, accident, signal);
   else await postPlan(scene, bundles);

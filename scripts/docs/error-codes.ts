@@ -103,6 +103,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   internal: ["The CLI has a bug.", "Open an issue. `--verbose` adds a stack trace, which can contain secrets."],
   interrupted: ["The job was killed during an operation.", "Run `continue`."],
+  issues_disabled: [
+    "Something needs you, but Issues are turned off, so there is no dashboard to say so on.",
+    "Turn Issues on. Until then, read the run's summary, and give commands with *Run workflow*.",
+  ],
   job_failed: [
     "A [Job before or after the operation](../guides/jobs.md#when-a-hook-fails) didn't pass.",
     "Fix the cause in its log, then run `continue`.",
@@ -169,7 +173,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "The bot has no record of the command, or the record belongs to another workflow run.",
     "Check `bot.appId`, and let the bot start the workflow.",
   ],
-  rerun_refused: ["The run was started with *Re-run jobs*.", "Post a new comment."],
+  rerun_refused: [
+    "The run was started with *Re-run jobs*.",
+    "Post a new comment. For the run of a push or merge, comment `/talos sync`.",
+  ],
   run_deleted: ["The command's workflow run was deleted.", "Check the nodes with `status`, then comment again."],
   schematic_invalid: ["The schematic isn't valid.", "Fix the named file, and check it with `schematic`."],
   secret_missing: [

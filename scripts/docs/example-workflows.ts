@@ -1,4 +1,5 @@
 import { defaultDiffName, renderWorkflow, type WorkflowValues } from "../../src/cli/setup/workflows/render-workflow.ts";
+import { dailySync } from "../../src/desired/cluster/sync-schedule.ts";
 import { publisher } from "../../src/shared/publisher.ts";
 
 /** A repository that uses everything. A commit can't contain its own id, so the pin is all zeros. */
@@ -25,7 +26,7 @@ export const exampleValues: WorkflowValues = {
   hasBackups: true,
   canRestore: true,
   usesOidc: true,
-  syncs: "daily",
+  syncs: [dailySync],
 };
 
 export const exampleWorkflows: Readonly<Record<string, () => string>> = {

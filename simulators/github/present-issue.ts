@@ -51,7 +51,7 @@ export function presentIssue(place: RepositoryContext, issue: Issue): ApiIssue {
     assignees: [],
     milestone: null,
     locked: issue.locked,
-    active_lock_reason: null,
+    active_lock_reason: issue.lockReason ?? null,
     comments: issue.comments.length,
     created_at: issue.createdAt,
     updated_at: issue.updatedAt,

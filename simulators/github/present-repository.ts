@@ -17,7 +17,7 @@ export function presentRepository(place: RepositoryContext) {
     homepage: null,
     ...presentCounts(repository),
     language: null,
-    has_issues: true,
+    has_issues: repository.hasIssues ?? true,
     has_projects: true,
     has_downloads: true,
     has_wiki: false,

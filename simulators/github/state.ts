@@ -16,6 +16,8 @@ export interface Repository {
   readonly name: string;
   readonly createdAt: string;
   readonly isPrivate: boolean;
+  /** Default: true. */
+  hasIssues?: boolean;
   readonly parent?: Repository;
   readonly defaultBranch: string;
   readonly objects: GitObjects;
@@ -120,6 +122,7 @@ export interface Issue {
   readonly user: User;
   readonly labels: Set<string>;
   locked: boolean;
+  lockReason?: string;
   readonly createdAt: string;
   updatedAt: string;
   closedAt: string | null;

@@ -13,6 +13,11 @@ export function timeLapseVariables(factor: number): Readonly<Record<string, stri
   return { NODE_OPTIONS: `--import=${new URL("time-lapse.js", import.meta.url)}`, TIME_LAPSE: String(factor) };
 }
 
+/** Returns the variables that put the date of a Node.js program ahead. */
+export function clockAheadVariables(aheadMs: number): Readonly<Record<string, string>> {
+  return { NODE_OPTIONS: `--import=${new URL("clock-ahead.js", import.meta.url)}`, CLOCK_AHEAD_MS: String(aheadMs) };
+}
+
 /**
  * Starts a script that inherits no credentials or settings from this machine's environment.
  * The tests add flags with `SPAWNED_NODE_FLAGS`, because `NODE_OPTIONS` refuses most of V8's.

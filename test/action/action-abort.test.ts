@@ -6,6 +6,7 @@ import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
+import { issueMarker } from "../../src/shared/own-issue.ts";
 import { startTestGitHub } from "../support/github.ts";
 import { quietJob } from "../support/quiet-job.ts";
 
@@ -20,11 +21,15 @@ async function startJob() {
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "acme" });
   const run = startRun(world.state, repository, { path: "talos.yaml", event: "push", actor: issue.user, ref: "main" });
   const site = { state: world.state, repository, run };
+  const plan = addJob(site, { name: "plan", labels: [], environment: "", steps: [] });
+  beginJob(site, plan, runner);
+  plan.status = "completed";
+  time.now += 3000;
   beginJob(site, addJob(site, { name: "sync", labels: [], environment: "", steps: [] }), runner);
 
   const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
   const { log } = job.publisher;
-  const token = world.addWorkflowToken(repository, { actions: "read", pull_requests: "read" });
+  const token = world.addWorkflowToken(repository, { actions: "read", issues: "read", pull_requests: "read" });
   const github = connectGitHub({
     token: token.value,
     apiUrl: server.url,
@@ -34,13 +39,17 @@ async function startJob() {
   });
 
   /** Polls once after each step. Returns who was passed on to the lock. */
-  const relay = async (steps: readonly (() => unknown)[], { lockedAtTry = 1, pausedAt = 0 } = {}) => {
+  const relay = async (
+    steps: readonly (() => unknown)[],
+    { lockedAtTry = 1, pausedAt = 0, wasReviewed = false } = {},
+  ) => {
     const ended = new AbortController();
     const left = [...steps];
     const sleep = async () => void (left.shift() ?? (() => ended.abort()))();
     const requests: string[] = [];
     const ports = {
       cluster,
+      wasReviewed,
       paused: pausedAt === 0 ? undefined : { pausedAt },
       context: { repository: { ...job.repository, github } },
       lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
@@ -51,7 +60,7 @@ async function startJob() {
   };
 
   const say = (author: string, body: string) => world.comment(issue, { author, body });
-  return { time, world, quota: token.quota, say, relay };
+  return { time, world, repository, quota: token.quota, say, relay };
 }
 
 const wait = () => undefined;
@@ -65,18 +74,29 @@ test.each([
   { name: "ignores a quote", body: "> /talos abort", asked: [] },
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
   { name: "ignores an edited comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: [] },
-  { name: "ignores an abort from before the job", afterMs: -5000, asked: [] },
+  { name: "passes on an abort from during the plan", afterMs: -1000, asked: ["acme"] },
+  { name: "ignores an abort from before the review", afterMs: -1000, wasReviewed: true, asked: [] },
+  { name: "ignores an abort from before the run", afterMs: -5000, asked: [] },
   { name: "passes on an abort from between two jobs", afterMs: -5000, pausedMs: -9000, asked: ["acme"] },
   { name: "ignores an abort from before the earlier job's end", afterMs: -99_000, pausedMs: -9000, asked: [] },
 ])(
   "relayAbort() $name",
-  async ({ author = "acme", body = "/talos abort", afterMs = 5000, lockedAtTry, edit, pausedMs, asked }) => {
+  async ({
+    author = "acme",
+    body = "/talos abort",
+    afterMs = 5000,
+    lockedAtTry,
+    edit,
+    pausedMs,
+    wasReviewed,
+    asked,
+  }) => {
     const { time, say, relay } = await startJob();
     const pausedAt = pausedMs && time.now + pausedMs;
     time.now += afterMs;
     Object.assign(say(author, body), edit);
 
-    expect(await relay([wait, wait, wait], { lockedAtTry, pausedAt })).toEqual(asked);
+    expect(await relay([wait, wait, wait], { lockedAtTry, pausedAt, wasReviewed })).toEqual(asked);
   },
 );
 
@@ -119,4 +139,17 @@ test("relayAbort() reads the rest of a flood as soon as it has calls to spare ag
   const limitTo = (rateLimit: number) => () => Object.assign(world.state, { rateLimit });
 
   expect(await relay([limitTo(4), limitTo(1000)])).toEqual(["acme"]);
+});
+
+test.each([
+  { place: "the dashboard", author: "acme", of: "main", asked: ["acme"] },
+  { place: "another cluster's dashboard", author: "acme", of: "lab", asked: [] },
+  { place: "a stranger's look-alike", author: "mallory", of: "main", asked: [] },
+])("relayAbort() passes on $asked for an abort on $place", async ({ author, of, asked }) => {
+  const { relay, repository, time, world } = await startJob();
+  const issue = world.openIssue(repository, { author, title: "Dashboard", body: issueMarker(`dashboard ${of}`) });
+  time.now += 5000;
+  world.comment(issue, { author: "acme", body: "/talos abort" });
+
+  expect(await relay([wait, wait])).toEqual(asked);
 });

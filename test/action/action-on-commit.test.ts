@@ -15,11 +15,52 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     expectNoSecrets(scene, run);
   });
 
+  it("shows the value that a push replaces, also in public", async () => {
+    const scene = await start();
+    Object.assign(scene.repository, { isPrivate: false });
+    const before = scene.repository.branches.get("main") ?? "";
+    const path = "talos/machineconfig.yaml.j2";
+    const text = String(scene.repository.objects.files(before)[path]?.content);
+    scene.world.push(scene.repository, "main", { [path]: text.replace('"8192"', '"16384"') });
+
+    expectNoSecrets(scene, await scene.run(pushEvent(scene.from, { branch: "main", before })));
+    expect([...scene.repository.checkRuns.values()][0]?.output.text).toMatch(/^-.*8192.*\n\+.*16384/m);
+  });
+
   it("takes the settings from the default branch for other branches", async () => {
     const scene = await start();
     scene.world.push(scene.repository, "evil", { [settings]: "clusters: { stolen: {} }\n" });
     const run = await scene.run(pushEvent(scene.from, { branch: "evil", before: "" }));
     expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({ plans: [{ cluster: "main" }], errors: [] });
+  });
+
+  it.each([
+    { name: "the default branch", branch: "main" },
+    { name: "a branch", branch: "mtu" },
+    { name: "a repository without settings", branch: "main", files: { [settings]: null } },
+  ])("gives a push to $name an offline diff, once", async ({ branch, files = {} }) => {
+    const scene = await start();
+    const before = scene.world.push(scene.repository, "main", files);
+    scene.world.push(scene.repository, branch, { [node]: mtu1500(scene) });
+    const push = () => scene.run(pushEvent(scene.from, { branch, before }), { hasTalosconfig: false });
+
+    expect([(await push()).exitCode, (await push()).exitCode]).toEqual([0, 0]);
+    expect([...scene.repository.checkRuns.values()]).toMatchObject([
+      { headSha: scene.repository.branches.get(branch), output: { text: expect.stringMatching(/^\+.*mtu: 1500/m) } },
+    ]);
+  });
+
+  it("gives no check to an unrelated push, or to one that gets it as a pull request", async () => {
+    const { from, repository, run, world } = await start();
+    const before = repository.branches.get("main") ?? "";
+    world.push(repository, "mtu", { [node]: mtu1500({ repository }) });
+    world.openPullRequest({ base: repository, branch: "mtu", author: "alice" });
+    world.push(repository, "main", { "README.md": "new\n" });
+
+    for (const branch of ["mtu", "main"]) {
+      expect(await run(pushEvent(from, { branch, before }), { hasTalosconfig: false })).toMatchObject({ exitCode: 0 });
+    }
+    expect(repository.checkRuns.size).toBe(0);
   });
 
   it("fails on changes with fail-on-changes", async () => {
@@ -80,19 +121,21 @@ describe.concurrent("action on schedule", () => {
     const run = await scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
 
     const [issue] = problemsOf(scene);
-    expect(issue?.body).toMatch(/🟡.* 3 nodes/);
+    expect(issue?.body).toMatch(/talos-m01, talos-m02, talos-m03/);
     const [plan] = JSON.parse(run.outputs["result"] ?? "").plans;
     expect(plan.nodes).toMatchObject(Array(3).fill({ changeCount: 0, notes: [{ code: "config_not_in_effect" }] }));
     expect(run.summary).toContain("KernelParamSpecController");
     expectNoSecrets(scene, run);
   });
 
-  it("reports a failed check, and no drift, while a node cannot be read", async () => {
+  it("reports a silent node once, and no drift", async () => {
     const scene = await start();
     await scene.cluster.node("talos-m03").stop();
     const run = await scene.run(scheduleEvent(scene.from), { inputs: { "fail-on-unreachable": "true" } });
     expect(run.exitCode).toBe(1);
-    expect(problemsOf(scene)).toMatchObject([{ body: expect.stringContaining("<!-- talos-chatops issue drift -->") }]);
+    expect(problemsOf(scene)).toMatchObject([
+      { body: expect.stringContaining("<!-- talos-chatops issue talos-m03 -->") },
+    ]);
   });
 
   it("fails without a talosconfig", async () => {
@@ -105,7 +148,7 @@ describe.concurrent("action on schedule", () => {
   });
 });
 
-function mtu1500({ repository }: Scene): string {
+function mtu1500({ repository }: Pick<Scene, "repository">): string {
   const files = repository.objects.files(repository.branches.get("main") ?? "");
   return files[node]?.content.toString("utf8").replace("mtu: 9000", "mtu: 1500") ?? "";
 }

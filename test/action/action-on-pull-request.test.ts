@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { calls, drifted, expectNoSecrets, node, openPull, settings, shows, start } from "../support/drive-action.ts";
 
@@ -183,7 +183,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     expect(run.log).toMatch(/secondary .* 1 s/);
   });
 
-  it("marks the check run as cancelled", async () => {
+  it("marks the check run as cancelled, also if the run never learned its id", async () => {
     const scene = await start();
     const issue = openPull(scene);
     const cancel = new AbortController();
@@ -193,13 +193,16 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     // Without GraphQL, each file has a call of its own.
     scene.server.faults.add({ path: /graphql/, fault: { kind: "status", status: 404 }, times: 99 });
     scene.server.faults.add({ path: blob, fault: { kind: "slow", delayMs: 600_000 }, times: 99 });
+    scene.server.faults.add({
+      method: "POST",
+      path: /check-runs/,
+      fault: { kind: "drop-answer" },
+      onHit: () => cancel.abort(),
+    });
     const run = scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), {
       signal: cancel.signal,
       hasPostStep: true,
     });
-    // The check run is there, and the plan waits for a file that will not come.
-    await vi.waitFor(() => expect(scene.repository.checkRuns.size).toBe(1), { timeout: 60_000, interval: 100 });
-    cancel.abort();
     expect(await run).toMatchObject({ exitCode: null, post: { exitCode: 0 } });
     const [check] = scene.repository.checkRuns.values();
     expect(check).toMatchObject({ status: "completed", conclusion: "cancelled" });

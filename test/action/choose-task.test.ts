@@ -129,6 +129,7 @@ describe("chooseTask()", () => {
       kind: "commit",
       trigger: "push",
       sha: sha("a"),
+      branch: "main",
       before: sha("b"),
       onDefaultBranch: true,
     });
@@ -139,6 +140,7 @@ describe("chooseTask()", () => {
       kind: "commit",
       trigger: "push",
       sha: sha("a"),
+      branch: "x",
       onDefaultBranch: false,
     });
   });
@@ -200,7 +202,21 @@ describe("chooseTask()", () => {
     { name: "a command in code", event: commented({ body: "```\n/talos diff\n```" }) },
     { name: "an edited comment", event: commented({}, { payload: { action: "edited" } }) },
     { name: "a comment on an issue", event: commented({}, { issue: { pull_request: undefined } }) },
-    { name: "a comment on a closed pull request", event: commented({}, { issue: { state: "closed" } }) },
+    {
+      name: "a stranger's look-alike of our issue",
+      event: commented(
+        {},
+        {
+          issue: {
+            pull_request: undefined,
+            body: "<!-- talos-chatops issue dashboard%20main -->",
+            user: person,
+            author_association: "NONE",
+            labels: [{ name: "talos-chatops" }],
+          },
+        },
+      ),
+    },
     { name: "a bot's comment", event: commented({ user: { ...person, type: "Bot" } }) },
     { name: "a bot as sender", event: commented({}, { payload: { sender: { ...person, type: "Bot" } } }) },
     { name: "a comment by an app for a person", event: commented({ performed_via_github_app: { id: 1 } }) },

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { runsAllCases } from "../support/all-cases.ts";
 import { base, raise, runCopied, start } from "../support/cli-scene.ts";
 import { editFile } from "../support/example-repository.ts";
 import { copyCommand } from "../support/shown-commands.ts";
@@ -24,7 +25,8 @@ describe("talos-chatops, changing a cluster", () => {
     expect(await run("apply", "all", "--yes")).toMatchObject({ code: 0 });
   });
 
-  test("upgrades Kubernetes and says what to commit", async () => {
+  // journeys/sync.test.ts upgrades Kubernetes through the CLI too.
+  test.runIf(runsAllCases)("upgrades Kubernetes and says what to commit", async () => {
     const { cluster, root, run } = await start();
     const dry = await run("upgrade-k8s", "v1.36.4", "--dry-run", "--json");
     expect(dry.code).toBe(2);

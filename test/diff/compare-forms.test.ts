@@ -143,11 +143,10 @@ describe("a pure move", () => {
 
     // The new form lacks the provider that reads unencrypted Secrets.
     expect(settingsOf(diff)).toEqual([
+      ...(role === "controlplane" ? ["Turned off: reading of Secrets that were stored without encryption"] : []),
+      "Turned on: SecurityProfileConfig workloadIsolation",
       "Turned on: nosuid and nodev for /var",
-      ...(role === "controlplane" ? ["Different: KubeEtcdEncryptionConfig config"] : []),
-      "New: VolumeConfig EPHEMERAL mount.secure",
-      "New: FilesystemTrimConfig",
-      "New: SecurityProfileConfig",
+      "New: FilesystemTrimConfig with interval: 168h0m0s",
     ]);
   });
 });
@@ -159,7 +158,11 @@ describe("a move that changes something", () => {
   test.each([
     [withSysctl("{proxy: {disabled: true}}"), sysctl, ["Turned on: KubeProxyConfig"]],
     [withSysctl("{coreDNS: {disabled: true}}"), sysctl, ["Turned on: KubeCoreDNSConfig"]],
-    [withSysctl("{allowSchedulingOnControlPlanes: true}"), sysctl, [`New: KubeNodeConfig taints."${role}"`]],
+    [
+      withSysctl("{allowSchedulingOnControlPlanes: true}"),
+      sysctl,
+      [`New: KubeNodeConfig taints."${role}" is NoSchedule`],
+    ],
     [
       withSysctl("{discovery: {enabled: true}}"),
       sysctl,
@@ -262,7 +265,7 @@ describe("a move that changes something", () => {
     [
       root("machine.nodeTaints", `{${role}: NoExecute}`),
       kind("KubeNode", `labels: {${role}: ""}, taints: {${role}: NoExecute}`),
-      [`Different: KubeNodeConfig taints."${role}"`],
+      [`Different: KubeNodeConfig taints."${role}" is NoExecute`],
     ],
     [
       root("cluster.apiServer.auditPolicy", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [a]}"),
@@ -293,12 +296,12 @@ describe("a move that changes something", () => {
     [
       links("{interface: enp2s0f0np0, vlans: [{vlanId: 5}]}"),
       linkDocuments(kind("VLAN", "name: enp2s0f0np0.5, parent: enp2s0f0np0, vlanID: 5")),
-      [expect.stringMatching(/^Lost: VLANConfig enp2[\da-f]{6}\.5$/), "New: VLANConfig enp2s0f0np0.5"],
+      [expect.stringMatching(/^Lost: VLANConfig enp2[\da-f]{6}\.5$/), "New: VLANConfig enp2s0f0np0.5 with vlanID: 5"],
     ],
     [
       links('{deviceSelector: {hardwareAddr: "aa:bb"}, mtu: 1}'),
       linkDocuments(alias('mac(link.permanent_addr) == "AA:BB"'), kind("Link", "name: n, mtu: 1")),
-      ["Lost: LinkConfig (of a deviceSelector)", "New: LinkConfig n"],
+      ["Lost: LinkConfig (of a deviceSelector)", "New: LinkConfig n with mtu: 1"],
     ],
     [
       withSysctl("{}") + alias("true", "n%d") + bond("links: [n0, n1]"),
@@ -312,6 +315,28 @@ describe("a move that changes something", () => {
   test("doesn't treat the title of a default as a name that only the node has", () => {
     const [service] = move(withSysctl("{discovery: {enabled: true}}"), sysctl).notes;
     expect(service?.subject).toEqual({ kind: "live-setting" });
+  });
+
+  test.each([withSysctl("{}"), `{}${sysctl}`])("compares a new document with its defaults: %s", (before) => {
+    const isolate = (value: boolean) => move(before, sysctl + kind("SecurityProfile", `workloadIsolation: ${value}`));
+
+    expect(isolate(false).reboot).toBe("none");
+    expect(isolate(false).messages.join()).not.toMatch(/isolation|SecurityProfile/i);
+    expect(isolate(true).reboot).toBe("manual");
+    expect(
+      isolate(true)
+        .notes.map(({ hint }) => hint)
+        .join(),
+    ).toContain("node-exporter");
+  });
+
+  test("shows a plain value, and none that may be a secret", () => {
+    const fields = "config: {maxPods: 150, password: 123456, a: hunter2}, clusterDNS: [a]";
+    const after = kind("Kubelet", fields) + kind("Environment", "variables: {A: 1234}");
+
+    expect(settingsOf(move(kubelet(""), after)).filter((line) => / (is|with) /.test(line))).toEqual([
+      "New: KubeletConfig config.maxPods is 150",
+    ]);
   });
 
   test("survives TOML with very deep keys", () => {

@@ -36,7 +36,7 @@ test.each([
     unverified: [],
   },
   { change: "machine: { time: { servers: [a] } }", names: ["probes"], unverified: [] },
-  { change: "machine: { udev: { rules: [a] } }", names: [], unverified: ["machine.udev"] },
+  { change: "machine: { udev: { rules: [a] } }", names: [], unverified: ["machine.udev.rules"] },
   {
     change: "machine: { network: { interfaces: [{ interface: eth0, mtu: 9000, dhcp: true }] } }",
     names: ["network"],

@@ -7,6 +7,7 @@ import {
   findDesiredDangers,
   warnOfBootDangers,
 } from "../../src/diff/dangers/find-dangers.ts";
+import { unreadableConfigRule } from "../../src/diff/dangers/image-rules.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { compareRevisions } from "../../src/diff/offline/compare-revisions.ts";
 import { controlPlaneRole } from "../../src/talos/forms/kubernetes-forms.ts";
@@ -60,18 +61,24 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["endpoint", ...edit("cluster.controlPlane.endpoint")],
   ["issuer", "", root("cluster.apiServer.extraArgs.service-account-issuer", "a")],
   ["issuer", issuedBy("https://a"), issuedBy("https://b")],
+  ["load balancers", "", root("machine.nodeLabels", '{node.kubernetes.io/exclude-from-external-load-balancers: ""}')],
+  [
+    "Pod Security",
+    "",
+    kind("KubeAdmissionControlConfig", "name: PodSecurity, configuration: {defaults: {enforce: baseline}}"),
+  ],
   ["role", ...edit("machine.type", "controlplane", "worker")],
   ["hostname", "", kind("HostnameConfig", "hostname: m2")],
   ["hostname", root("machine.network.hostname", "m1"), kind("HostnameConfig", "auto: stable")],
   ["registers", kind("KubeNodeConfig", ""), kind("KubeNodeConfig", "registerWithFQDN: yes")],
-  ["label or taint", root("machine.nodeLabels", "{a: b}"), kind("KubeNodeConfig", "labels: {a: b}")],
+  ["loses its label", root("machine.nodeLabels", "{a: b}"), kind("KubeNodeConfig", "labels: {a: b}")],
   [
-    "label or taint",
+    "gets its taint",
     root("cluster.allowSchedulingOnControlPlanes", "true"),
     kind("KubeNodeConfig", `labels: {${controlPlaneRole}: ""}, taints: {${controlPlaneRole}: NoSchedule}`),
   ],
   [
-    "forgets",
+    "loses the cluster",
     "{machine: {sysctls: {a: b}}, cluster: {network: {dnsDomain: cluster.local}}}",
     `{}\n---\n${kind("SysctlConfig", "params: {a: b}")}`,
   ],
@@ -167,6 +174,9 @@ const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image
   { changes: [], live: pi, schematic: board("rpi_generic") },
   { changes: [], live: { ...pi, schematicId: "b".repeat(64) } },
   { changes: ["platform"], image: factory("digital-ocean") },
+  { changes: ["platform"], live: { platform: "nocloud" }, image: factory("metal").replace("metal-", "") },
+  { changes: ["platform"], live: { platform: "nocloud" }, image: "ghcr.io/siderolabs/installer:v1.13.8" },
+  { changes: [], image: factory("metal").replace("metal-", "") },
   { changes: ["architecture"], schematic: board("rpi_generic") },
   { changes: ["architecture"], image: "own/talos-arm64:v1.13.8" },
   { changes: ["overlay"], live: pi, schematic: "customization: {}" },
@@ -259,9 +269,11 @@ describe("findDangers()", () => {
     expect(found.dangers.map(({ place }) => place)).toEqual(places);
   });
 
-  test("has a case for every rule", () => {
+  test("has a case for every rule but the one that only a plan checks", () => {
     const tested = [...dangerous.map(([change]) => change), ...upgrades.flatMap(({ changes }) => changes)];
-    expect(dangerRules.filter(({ change }) => !tested.some((text) => change.includes(text)))).toEqual([]);
+    expect(dangerRules.filter(({ change }) => !tested.some((text) => change.includes(text)))).toEqual([
+      unreadableConfigRule,
+    ]);
   });
 
   test.each(["controlplane", "worker"] as const)("accepts a generated %s config in the form of any version", (role) => {

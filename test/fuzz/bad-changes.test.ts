@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
+import { seedsUpTo } from "../support/all-cases.ts";
 import { runBadChange } from "./run-bad-change.ts";
 
 /** A new sync finds the try of a killed one: after it has ended, and while it keeps the only API server from serving. */
 const regressions = [572, 1939, 2031];
-const seeds = [...Array.from({ length: 100 }, (_, index) => index + 1), ...regressions];
+const seeds = [...seedsUpTo(100), ...regressions];
 
 it.each(seeds)("the bad change with seed %i harms one node, and its revert is accepted", async (seed) => {
   expect((await runBadChange(seed)).failure).toBeUndefined();

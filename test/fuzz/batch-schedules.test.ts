@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
+import { seedsUpTo } from "../support/all-cases.ts";
 import { runBadBatchChange } from "./run-bad-change.ts";
 import { runBatchSchedule } from "./run-schedule.ts";
 
-const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
+const seeds = seedsUpTo(20);
 
 const pastFailures = [5083, 7116];
 

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
+import { seedsUpTo } from "../support/all-cases.ts";
 import { runSchedule, runVersionsSchedule } from "./run-schedule.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz` draws new ones.
-const seeds = Array.from({ length: 300 }, (_, index) => index + 1);
+const seeds = seedsUpTo(300);
 
 // A resumed operation fails at its first journal write, with a node still cordoned.
 const pastFailures = [197193883, 197195059, 197195209, 197197560, 197199805];
@@ -18,6 +19,6 @@ it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs])(
   },
 );
 
-it.each(seeds.slice(0, 45))("the fault schedule with seed %i breaks no invariant without configs", async (seed) => {
+it.each(seedsUpTo(45))("the fault schedule with seed %i breaks no invariant without configs", async (seed) => {
   expect((await runVersionsSchedule(seed)).failure).toBeUndefined();
 });

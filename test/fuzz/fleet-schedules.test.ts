@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
+import { seedsUpTo } from "../support/all-cases.ts";
 import { runFleetSchedule } from "./run-fleet-schedule.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --fleets` draws 300 new ones.
-const seeds = Array.from({ length: 6 }, (_, index) => index + 1);
+const seeds = seedsUpTo(6);
 
 it.each(seeds)("no cluster is ahead of the one before it, and all catch up, with seed %i", async (seed) => {
   expect((await runFleetSchedule(seed)).failure).toBeUndefined();

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
+import { seedsUpTo } from "../support/all-cases.ts";
 import { basicEvents, runMergeSchedule, runSoloSchedule, runVersionsMergeSchedule } from "./run-merge-schedule.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --merges` draws 2,000 new ones.
-const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
+const seeds = seedsUpTo(30);
 
 // Killed after the journal recorded a cordon that never happened, and resumed outside the window.
 const pastFailures = [1674];
@@ -19,7 +20,7 @@ it.each([...pastFailures, ...rareCases])("the basic merge schedule with seed %i 
   expect((await runMergeSchedule(seed, basicEvents)).failure).toBeUndefined();
 });
 
-it.each(seeds.slice(0, 10))("the merge schedule with seed %i breaks no invariant without configs", async (seed) => {
+it.each(seedsUpTo(10))("the merge schedule with seed %i breaks no invariant without configs", async (seed) => {
   expect((await runVersionsMergeSchedule(seed)).failure).toBeUndefined();
 });
 

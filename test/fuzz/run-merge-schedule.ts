@@ -1,4 +1,4 @@
-/** Random merges, pushes, force pushes, kills and window edges, against the real on-merge journey and engine. */
+/** Random merges, pushes, kills and window edges. The invariants are the five rules of docs/guides/on-merge.md. */
 import fc from "fast-check";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
 import { cancelOpenPush } from "../../src/operations/on-merge/on-merge.ts";
@@ -36,9 +36,9 @@ const allEvents = {
   flaws: [...basicEvents.flaws, "none", "none", "none", "no reviewer", "settings"],
 };
 
-/** Without a reviewer, it takes only a permitted person. */
+/** Without a reviewer, it doesn't matter who pushes. */
 const soloEvents = {
-  kinds: [...allEvents.kinds, "push", "push", "push", "push", "force push", "force push"],
+  kinds: [...allEvents.kinds, "push", "push", "push", "push", "force push", "force push", "bad release", "trial"],
   flaws: [...basicEvents.flaws.filter((flaw) => flaw === "none"), "no permission"],
 };
 
@@ -64,14 +64,17 @@ type Schedule = ReturnType<typeof schedules> extends fc.Arbitrary<infer Value> ?
 interface Model {
   readonly scene: MergeScene;
   readonly window: Schedule["window"];
-  readonly approvedConfigs: Set<string>;
+  /** For each approved config, the values that its merge has set itself. It is removed when that approval ends. */
+  readonly approved: Map<string, readonly string[]>;
+  /** The config of the default branch when a pull request that stayed open got its plan. */
+  readonly bases: Map<Shown, string>;
   /** The nodes that changed while the default branch had another config. */
   readonly lateNodes: Set<string>;
   readonly cordoned: Set<string>;
   readonly running: Set<Process>;
   readonly failures: string[];
-  /** The values that merges have set themselves, while their approvals last. */
-  readonly approvedValues: Set<string>;
+  /** The values that have failed or were aborted, until the default branch has dropped them. */
+  readonly stopped: Set<string>;
   hasDrifted?: boolean;
   hasLostChecks?: boolean;
   /** By an abort or an expiry. What a killed run has left then waits for a person. */
@@ -80,6 +83,7 @@ interface Model {
   mustSucceed?: Shown;
 }
 
+const badRelease = "v1.13.11";
 const hourMs = 3_600_000;
 
 /** Runs the same events for a repository that has only versions. A change of a config is then an unrelated one. */
@@ -119,15 +123,17 @@ async function createModel({ window }: Schedule, options: SceneOptions): Promise
   });
   scene.cluster = { ...scene.cluster, windows };
   scene.permitted.add("dave");
+  scene.world.work.lacks = ({ runs }, skill) => skill === "agent" && runs.version === badRelease;
   return {
     scene,
     window,
-    approvedConfigs: new Set(),
+    approved: new Map(),
+    bases: new Map(),
     lateNodes: new Set(),
     cordoned: new Set(),
     running: new Set(),
     failures: [],
-    approvedValues: new Set(),
+    stopped: new Set(),
   };
 }
 
@@ -135,9 +141,17 @@ async function applyEvent(next: Schedule["events"][number], model: Model): Promi
   const { kind, change } = next;
   const { scene } = model;
   if (kind === "merge") return mergeNext(next, model);
-  if (kind === "open") return void (await scene.open(change));
+  if (kind === "open") return void model.bases.set(await scene.open(change), scene.configAt(scene.head));
   if (kind === "push" || kind === "force push") return pushNext(next, model);
+  if (kind === "bad release") return pushNext({ ...next, kind: "push", change: { talos: badRelease } }, model);
   if (kind === "schedule" || !isIdle(model)) return;
+  return interfere(kind, model);
+}
+
+/** Applies an event that is no push, while nothing runs. */
+async function interfere(kind: string, model: Model): Promise<void> {
+  const { scene } = model;
+  if (kind === "weeks pass" && isSolo(scene)) return scene.world.time.elapse(15 * 24 * hourMs);
 
   model.mustSucceed = undefined;
   if (kind === "checks expire") {
@@ -151,8 +165,16 @@ async function applyEvent(next: Schedule["events"][number], model: Model): Promi
   }
 
   model.wasStopped = true;
-  model.approvedValues.clear();
-  if (kind === "abort") await scene.abort();
+  if (kind === "trial") {
+    if ((await scene.command("upgrade w1", { talos: badRelease })) === "failed") model.stopped.add(badRelease);
+    return;
+  }
+
+  model.approved.clear();
+  if (kind !== "weeks pass") {
+    for (const value of listComing(scene.configAt(scene.head), scene)) model.stopped.add(value);
+    await scene.abort();
+  }
   if (kind === "abort on GitHub") await cancelOpenPush("bob", scene.contextOf(scene.process()));
   await scene.world.time.elapse(kind === "weeks pass" ? 15 * 24 * hourMs : 1000);
 }
@@ -167,9 +189,8 @@ function pushNext({ kind, change, flaw }: Schedule["events"][number], model: Mod
   const push = kind === "push" ? scene.push(change, login) : scene.forcePush(change, login);
 
   model.mustSucceed = undefined;
-  if (!isSolo(scene) || login === "mallory") return;
-  approve(before, scene.configAt(scene.head), model);
-  if (isOrdinary) model.mustSucceed = push;
+  noteCommit(before, model);
+  if (isSolo(scene) && isOrdinary) model.mustSucceed = push;
 }
 
 const isSolo = ({ cluster }: MergeScene) => cluster.approvals.change === "none";
@@ -178,12 +199,12 @@ const isSolo = ({ cluster }: MergeScene) => cluster.approvals.change === "none";
 function isInOrder(model: Model): boolean {
   const { scene, mustSucceed } = model;
   const isSynced = scene.world.record === undefined && findBehind(scene.configAt(scene.head), scene).length === 0;
-  return (isIdle(model) && isSynced) || mustSucceed !== undefined;
+  return (isIdle(model) && isSynced) || (isSolo(scene) && mustSucceed !== undefined);
 }
 
-function approve(before: string, after: string, { approvedConfigs, approvedValues }: Model): void {
-  approvedConfigs.add(after);
-  for (const value of valuesOf(after)) if (!valuesOf(before).includes(value)) approvedValues.add(value);
+function noteCommit(before: string, { scene, stopped }: Model): void {
+  const wanted = valuesOf(scene.configAt(scene.head));
+  for (const value of valuesOf(before)) if (!wanted.includes(value)) stopped.delete(value);
 }
 
 async function mergeNext({ change, flaw }: Schedule["events"][number], model: Model): Promise<void> {
@@ -199,8 +220,11 @@ async function mergeNext({ change, flaw }: Schedule["events"][number], model: Mo
   scene.merge(pull, { "no permission": "mallory", "no reviewer": "dave" }[flaw] ?? "alice");
 
   model.mustSucceed = undefined;
-  if (flaw !== "none") return;
-  approve(before, isSolo(scene) ? scene.configAt(scene.head) : pull.config, model);
+  noteCommit(before, model);
+  if (flaw !== "none" && !isSolo(scene)) return;
+
+  const own = valuesOf(pull.config).filter((value) => !valuesOf(model.bases.get(pull) ?? before).includes(value));
+  model.approved.set(pull.config, [...(model.approved.get(pull.config) ?? []), ...own]);
   // A plan that is made while a node reboots is incomplete.
   if (isOrdinary && (isSolo(scene) || (!earlier && isComplete))) model.mustSucceed = pull;
 }
@@ -245,7 +269,11 @@ function startRun(model: Model, kill: Schedule["events"][number]["kill"]): void 
   };
   running.add(process);
   scene.start(process).then(
-    () => running.delete(process),
+    () => {
+      running.delete(process);
+      const latest = [...scene.pulls, ...scene.pushes].find(({ merge }) => merge?.sha === scene.head);
+      if (latest?.outcome === "failed") model.stopped.add(badRelease);
+    },
     (error) => failures.push(String(error)),
   );
 }
@@ -254,30 +282,50 @@ const imagesOf = ({ world }: MergeScene) =>
   world.nodes.map(({ components }) => [...components.values()].map(({ image }) => image)).join();
 
 function checkWrite(verb: string, node: string, changesKubernetes: boolean, model: Model): readonly string[] {
-  const { scene, approvedConfigs, cordoned, lateNodes, window } = model;
+  const { scene, cordoned, lateNodes, window } = model;
   const { record, time } = scene.world;
   const config = scene.configAt(record?.revision ?? "");
   if (config === scene.configAt(scene.head)) lateNodes.clear();
   else lateNodes.add(node);
-  // A node that was cordoned in the window is finished.
+  // A node that was cordoned in the window is finished, and so is its rollback.
+  if (scene.world.at(node).runs.version === badRelease) cordoned.add(node);
   const disrupts = changesKubernetes || ((verb === "cordon" || verb === "reboot") && !cordoned.has(node));
   if (verb === "cordon") cordoned.add(node);
   if (verb === "uncordon") cordoned.delete(node);
   const minute = (time.now() % hourMs) / 60_000;
   const isOpen = minute >= window.from && minute < window.from + window.minutes;
-  const coming = valuesOf(config).filter((value) =>
-    scene.world.nodes.some((one) => !valuesOn(one, scene).includes(value)),
-  );
   return [
-    ...coming
-      .filter((value) => !model.approvedValues.has(value))
-      .map((value) => `for ${value}, which no merge approves`),
-    ...(approvedConfigs.has(config) ? [] : ["for a commit that nobody approved"]),
+    ...checkRules(verb, scene.world.at(node), config, model),
     ...(lateNodes.size > 1 ? ["after a newer commit"] : []),
     ...(disrupts && !isOpen ? [`outside the window, at minute ${minute.toFixed(1)}`] : []),
-    ...(model.hasDrifted && !hasDrift(scene) ? ["overwrote a manual change"] : []),
   ];
 }
+
+/** Rule 1 is about what has to happen, so `checkEnd` has it. */
+/** The patch version that each node ran before its last upgrade. */
+const upgradedFrom = new WeakMap<WorldNode, number>();
+
+function checkRules(verb: string, node: WorldNode, config: string, model: Model): readonly string[] {
+  const { scene, approved, stopped, hasDrifted } = model;
+  const coming = listComing(config, scene);
+  const isApproved = approved.has(config) && coming.every((value) => approved.get(config)?.includes(value));
+  const isOlder = patchOf(config) < patchOf(node.runs.version);
+  if (verb === "install" && !isOlder) upgradedFrom.set(node, patchOf(node.runs.version));
+  const broken = {
+    "rule 2: no single merge approves it": !isSolo(scene) && !isApproved,
+    "rule 3: it undoes a manual edit": hasDrifted && !hasDrift(scene),
+    "rule 4: it has failed or was aborted": coming.some((value) => stopped.has(value)),
+    "rule 5: it is a downgrade, and no revert":
+      verb === "install" && isOlder && patchOf(config) !== upgradedFrom.get(node),
+  };
+  return Object.entries(broken).flatMap(([rule, isBroken]) => (isBroken ? `breaks ${rule}` : []));
+}
+
+function listComing(config: string, scene: MergeScene): readonly string[] {
+  return valuesOf(config).filter((value) => scene.world.nodes.some((one) => !valuesOn(one, scene).includes(value)));
+}
+
+const patchOf = (text: string) => Number(/v1\.13\.(\d+)/.exec(text)?.[1]);
 
 /** One scheduled run in each window, until one has nothing to do. */
 async function runUntilQuiet(model: Model): Promise<void> {
@@ -292,7 +340,6 @@ async function runUntilQuiet(model: Model): Promise<void> {
 
 /** Whether the pull request was rightly told that the default branch would downgrade a node. */
 function awaitsConsent({ notice }: Shown, scene: MergeScene): boolean {
-  const patchOf = (text: string) => Number(/v1\.13\.(\d+)/.exec(text)?.[1]);
   const isDowngrade = scene.world.nodes.some(({ runs }) => patchOf(runs.version) > patchOf(scene.configAt(scene.head)));
   return isDowngrade && notice?.kind === "blocked" && notice.needsConsent === true;
 }
@@ -300,9 +347,13 @@ function awaitsConsent({ notice }: Shown, scene: MergeScene): boolean {
 function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: Model): readonly string[] {
   const { pulls, pushes, world } = scene;
   const merged = [...pulls, ...pushes].filter((pull) => pull.merge && !awaitsConsent(pull, scene));
-  const mustSucceed = merged.find((pull) => pull === approved);
+  const isBad = ({ merge }: Shown) => scene.configAt(merge?.sha ?? "").includes(badRelease);
+  // If no run has seen Git drop a stopped value, its return looks like the same change.
+  const mayBeStopped = ({ notice }: Shown) => wasStopped && notice?.kind === "asked" && /aborted/.test(notice.reason);
+  const mustSucceed = merged.find((pull) => pull === approved && !isBad(pull) && !mayBeStopped(pull));
   const forgotten = merged.filter(
-    ({ outcome }) => (outcome === undefined && !hasLostChecks && !wasStopped) || outcome === "failed",
+    (pull) =>
+      (pull.outcome === undefined && !hasLostChecks && !wasStopped) || (pull.outcome === "failed" && !isBad(pull)),
   );
   const behind = mustSucceed ? findBehind(scene.configAt(scene.head), scene) : [];
   return [

@@ -1,11 +1,12 @@
 import { expect, it } from "vitest";
+import { seedsUpTo } from "../support/all-cases.ts";
 import { runUntidySchedule } from "./run-untidy-schedule.ts";
 
 /** A node is silent at its pull, its try and its dry run. A backup starts during a pull. The API is silent twice. */
 const regressions = [104, 102, 171, 324, 1899];
 /** The only other node is off. A test pod outlasts the checks' answer. An app waits for another worker of the batch. */
 const aroundPods = [859, 1270, 1561];
-const seeds = [...Array.from({ length: 50 }, (_, index) => index + 1), ...regressions, ...aroundPods];
+const seeds = [...seedsUpTo(50), ...regressions, ...aroundPods];
 
 it.each(seeds)("the good change with seed %i gets through an untidy cluster", async (seed) => {
   expect((await runUntidySchedule(seed)).failure).toBeUndefined();

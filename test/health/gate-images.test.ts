@@ -34,7 +34,7 @@ describe("gateImageChange()", () => {
   const drops = "error schematic_drops_extensions";
 
   test.each<[string, FactChanges, Partial<NodeIntent>, string[]]>([
-    ["checks a custom build's extensions after its boot", own, build("v1.13.9"), [unverified]],
+    ["checks a custom build's extensions after its boot", own, build("v1.13.9"), ["info image_unverified"]],
     ["has nothing to check without extensions", bare, build("v1.13.9"), []],
     ["warns of two builds that report one version", bare, rebuild, [unverified]],
     ["tells two such builds apart by their boot entries", { ...bare, entry: "talos-v1.13.8.efi" }, rebuild, []],

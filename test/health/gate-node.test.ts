@@ -90,7 +90,7 @@ const cases: readonly Case[] = [
     name: "the only control plane node, downtime accepted",
     nodes: ["talos-m01"],
     consents: { acceptDowntime: true },
-    findings: ["warning downtime_not_accepted"],
+    findings: ["info downtime_not_accepted"],
   },
   { name: "two control plane nodes", nodes: ["talos-m01", "talos-m02"], findings: ["error etcd_two_members"] },
   {

@@ -20,6 +20,8 @@ it.each([
   { config: classic({ "*": only("http://m.test/hub") }), urls: [`http://m.test/hub/v2/${nginx}`] },
   { config: classic({ "*": only("http://m.test"), "docker.io": { endpoints: ["http://m.test"] } }), urls: [] },
   { config: classic({ "ghcr.io": only("http://m.test") }), urls: [] },
+  { config: classic({ "*": only("http://m.test/admin#") }), urls: [] },
+  { config: document("*", { url: "http://m.test/admin?a=" }), urls: [] },
   { config: document("docker.io", { url: "http://m.test" }), urls: [`http://m.test/v2/${nginx}`] },
   { config: document("*", { url: "http://m.test/hub", overridePath: true }), urls: [`http://m.test/hub/${nginx}`] },
 ])("has only $urls", ({ config, urls }) => {

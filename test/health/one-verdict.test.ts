@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { judgeService } from "../../src/health/judge-service.ts";
-import { composeNodes } from "../../src/report/dashboard/compose-sections.ts";
+import { composeNodes } from "../../src/report/dashboard/compose-nodes.ts";
 import { describeService } from "../../src/report/describe-service.ts";
 import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
 import { inspect } from "../support/world/inspect-scene.ts";
@@ -73,7 +73,11 @@ async function askViews(scene: Scene) {
     saysHealthy: {
       status: renderStatusTerminal(status, terminal).includes("nodes are healthy"),
       health: /ok +nodes|main: healthy/.test(renderHealthTerminal(health, terminal)),
-      dashboard: composeNodes(status, {}, { isPublished: false, now: 0 }).includes("nodes are healthy"),
+      dashboard: !composeNodes(
+        status,
+        {},
+        { cluster: scene.request("sync").cluster, redactor: plan.redactor, isPublished: false, now: 0 },
+      ).includes("✋"),
     },
     phoneSaysAllWork: describeService(service, { needsPerson: true }).includes("4 of 4"),
   };

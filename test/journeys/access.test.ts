@@ -70,7 +70,7 @@ describe("a change that grants access", () => {
     const scene = await start({ [template]: mirrorWith("ak://talos/MACHINE_CA_KEY") }, unchanged);
     const plan = await scene.plan();
     expect(grantsIn(plan).join()).toContain("MACHINE_CA_KEY");
-    expect(plan).toMatch(/⛔.*sync --allow access/s);
+    expect(plan).toMatch(/⛔.*sync --allow access @plan-[0-9a-f]{12}/s);
 
     expect(await scene.merge()).toContain("--allow access");
     expect(scene.cluster.writes()).toEqual([]);

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { keepMainJobs, readExampleWorkflow } from "../../playground/example-workflow.ts";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import { playgroundStore, readShippedAction } from "../../playground/start-playground.ts";
 import {
   commentEvent,
@@ -14,6 +15,7 @@ import {
 } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import { runsAllCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { leadOf, statesIn } from "../support/comment-facts.ts";
@@ -54,6 +56,8 @@ async function start(production: object) {
   const example = readExampleWorkflow("chatops");
   const head = () => repository.branches.get("main") ?? "";
   world.push(repository, "main", { [path]: example });
+  await recordNodes(scene);
+  await recordNodes(scene, { name: "staging", talosconfig: secrets.STAGING });
   const text = repository.objects.files(head())[template]?.content.toString() ?? "";
   const pull = scene.openPull("label", { [template]: text.replace("  nodeLabels:\n", "$&    tier: new\n") });
 
@@ -136,7 +140,7 @@ describe("a merge for staging and production", () => {
     scene.expectNoSecrets();
   });
 
-  it("reaches production by staging's report, if no job has the credentials of both", async () => {
+  it.runIf(runsAllCases)("reaches production by staging's report, if no job has the credentials of both", async () => {
     const { cluster, merge, origin, pull, repository, run } = await start({});
     await merge(jobForEachCluster({ passesReport: true }));
     expect(holdOf(pull), "staging hasn't synced it").toMatch(new RegExp(`staging\\D+${pull.number}\\b`));

@@ -1,6 +1,7 @@
 /** One test for each cell of the table "Who has to approve" in docs/internals/security.md, and attempts to get around it. */
 
 import { beforeAll, describe, expect, it } from "vitest";
+import { runsAllCases } from "../support/all-cases.ts";
 import { approvedBy, configure, reboot, refused, shutdown, speed, started, watch } from "../support/approval-table.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy } from "../support/comment-facts.ts";
@@ -12,15 +13,23 @@ describe("approval without the bot", () => {
   });
 
   describe.each([
-    { way: "a comment", give: () => scene.answer(scene.say(`/talos ${reboot}`)) },
-    { way: "Run workflow", give: () => scene.dispatch({ command: reboot, "pull-request": `${scene.issue.number}` }) },
-  ])("of $way", ({ give }) => {
-    it.each([
+    { way: "a comment", sample: ["environment"], give: () => scene.answer(scene.say(`/talos ${reboot}`)) },
+    {
+      way: "Run workflow",
+      sample: ["none"],
+      give: () => scene.dispatch({ command: reboot, "pull-request": `${scene.issue.number}` }),
+    },
+  ])("of $way", ({ sample, give }) => {
+    const cells = [
       { change: "environment", reviewers: ["bob"], result: approvedBy("bob") },
       { change: "environment", reviewers: [], result: refused("approval_unavailable") },
       { change: "comment", reviewers: ["bob"], result: refused("approval_unavailable") },
       { change: "none", reviewers: [], result: started },
-    ])("with $change and reviewers $reviewers", async ({ change, reviewers, result }) => {
+    ];
+    // Every run has all refusals, and each kind of approval in one of the ways.
+    const tried = cells.filter(({ change, result }) => runsAllCases || result.reboots === 0 || sample.includes(change));
+
+    it.each(tried)("with $change and reviewers $reviewers", async ({ change, reviewers, result }) => {
       configure(scene, change, reviewers);
       const happened = watch(scene);
       await give();

@@ -1,5 +1,6 @@
 /** Kills and restarts the bot after each of its writes to GitHub. */
 import { describe, expect, it } from "vitest";
+import { furtherCases } from "../support/all-cases.ts";
 import { type Fleet, type PostedComment, startFleet } from "../support/bot-fleet.ts";
 import { callsNamed, nameOfCall } from "../support/call-names.ts";
 import { executedOnce, type RequestOutcome, requestsOf, waitForOutcome } from "../support/request-end.ts";
@@ -35,7 +36,7 @@ describe("the bot", () => {
 
     const last = names.filter((one) => one === name).length - 1;
     const [firstBot] = fleet.bots;
-    for (const after of new Set([0, Math.min(1, last), last])) {
+    for (const after of new Set([0, ...furtherCases(Math.min(1, last), last)])) {
       const outcome = await askAndKill(fleet, name, after);
       expect(outcome, `killed at write ${after + 1}`).toEqual(expected(outcome));
     }

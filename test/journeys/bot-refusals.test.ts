@@ -68,7 +68,7 @@ describe.concurrent("the bot refuses", () => {
     expect(impossible.check.output.summary).toContain("version_path");
 
     world.closePullRequest(fresh, "alice");
-    expect(await scene.answered(say("/talos reboot talos-m02", { on: fresh }))).toBe("");
+    expect(await scene.answered(say("/talos reboot talos-m02", { on: fresh }))).toContain("input_invalid");
 
     scene.settle((text) => text.replace("bot: {", "bot: { expires: 1ms,"));
     const late = await scene.requestOf(say("/talos reboot talos-m03", { on: issue }));

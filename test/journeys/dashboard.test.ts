@@ -3,10 +3,12 @@
 import { describe, expect, it } from "vitest";
 import { type ExampleOptions, readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
 import { letTimePass } from "../../playground/playground-repository.ts";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import { commentEvent, type EventPayload, pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
+import { verdictOf } from "../support/dashboard.ts";
 import { nightly } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 import { startWhole, type WholeOptions } from "../support/whole-scene.ts";
@@ -16,9 +18,8 @@ const solo = "    onMerge: sync\n    approvals: { change: none }\n";
 const clockIn = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
 const opens = clockIn(3);
 const closedWindow = `    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`;
-const byHand: WholeOptions["drift"] = {
-  "talos-m02": { edits: [["sysctls:\n", 'sysctls:\n        vm.swappiness: "7"\n']] },
-};
+const swappiness = ["sysctls:\n", 'sysctls:\n        vm.swappiness: "7"\n'] as const;
+const byHand: WholeOptions["drift"] = { "talos-m02": { edits: [swappiness] } };
 
 async function start(settings: string, drift: WholeOptions["drift"] = {}) {
   const scene = await startWhole({ drift, speed: 200, settings: (text) => text + settings });
@@ -27,11 +28,11 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
   const run = (name: string, event: EventPayload, options?: ExampleOptions) =>
     runExampleWorkflow(name, event, { ...scene, bundles }, options);
-  const edit = (from: string, to: string) => {
+  const edit = (from: string, to: string, author = "alice") => {
     const text = repository.objects.files(head())[template]?.content.toString() ?? "";
-    world.push(repository, "main", { [template]: text.replace(from, to) }, { author: "alice" });
+    world.push(repository, "main", { [template]: text.replace(from, to) }, { author });
   };
-  const ours = () => [...repository.issues.values()].filter(({ labels }) => labels.has("talos-chatops"));
+  const ours = () => [...repository.issues.values()].filter(({ user }) => user.type === "Bot");
   world.push(repository, "main", { ".github/workflows/schedule.yaml": readExampleWorkflow("schedule") });
 
   return {
@@ -39,6 +40,13 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
     edit,
     ours,
     dashboard: (): Issue => ours()[0] ?? expect.fail("there is no dashboard"),
+    /** Changes talos-m02 after the cluster has got its record. */
+    async changeByHand() {
+      await recordNodes(scene);
+      const node = scene.cluster.node("talos-m02");
+      await node.setConfig(new TextDecoder().decode(node.config).replace(...swappiness));
+    },
+    sync: () => run("schedule", scheduleEvent(origin)),
     compare: () => run("schedule", scheduleEvent(origin, nightly)),
     push(from: string, to: string, options?: ExampleOptions) {
       const before = head();
@@ -60,11 +68,22 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
 }
 
 const newSysctl = ["  sysctls:\n", '$&    vm.dirty_ratio: "11"\n'] as const;
+const unseenSysctl = ["  sysctls:\n", '$&    kernel.core_pattern: "|/var/lib/unseen"\n'] as const;
+const unrelated = { "apps/plex.yaml": "A later, unrelated commit" };
 const section = (name: string, { body }: Issue) => body.split(new RegExp(`<!-- /?${name} -->`))[1] ?? "";
+
+/** Returns the command that a comment offers for its plan. */
+function offeredLine(comment = ""): string {
+  return (
+    /\/talos sync[^`\n]* @plan-[0-9a-f]{12}/.exec(comment)?.[0] ?? expect.fail(`No line is offered in: ${comment}`)
+  );
+}
 
 describe.concurrent("a push to the default branch", () => {
   it("is synced without a reviewer, and only the dashboard shows it", async () => {
     const scene = await start(solo);
+    // The first run records the nodes.
+    await scene.sync();
     await scene.push(...newSysctl);
 
     const dashboard = scene.dashboard();
@@ -73,11 +92,13 @@ describe.concurrent("a push to the default branch", () => {
     expect(section("git", dashboard)).toContain("🟢");
     expect(section("operations", dashboard)).toMatch(/✅ `sync`.*\/actions\/runs\//s);
     expect(section("talosconfig", dashboard)).toContain("🟢");
+    expect(verdictOf(dashboard)).toBe("✅");
     scene.expectNoSecrets();
   });
 
-  it("asks before it undoes a change by hand, and takes the answer on the dashboard", async () => {
-    const scene = await start(solo, byHand);
+  it("asks before it undoes a change by hand, and takes an answer on the dashboard only for the plan above it", async () => {
+    const scene = await start(solo);
+    await scene.changeByHand();
     await scene.bot.stop();
     await scene.push(...newSysctl);
 
@@ -85,6 +106,9 @@ describe.concurrent("a push to the default branch", () => {
     expect(dashboard.comments.map(({ body }) => body)).toEqual([
       expect.stringMatching(/@alice.*swappiness.* talos\W+m02/),
     ]);
+    expect(dashboard.comments[0]?.body).not.toContain("no record");
+    expect(verdictOf(dashboard)).toBe("✋");
+    const offered = offeredLine(dashboard.comments[0]?.body);
     expect(scene.cluster.writes()).toEqual([]);
 
     await scene.sayWithoutBot(dashboard, "/talos sync", "stranger");
@@ -94,13 +118,47 @@ describe.concurrent("a push to the default branch", () => {
     );
     expect(scene.cluster.writes()).toEqual([]);
 
-    await scene.sayWithoutBot(dashboard, "/talos sync", "alice", { "apps/plex.yaml": "A later, unrelated commit" });
+    // A push with a workflow's token starts no run, so the plan on the dashboard stays as it was.
+    scene.edit(...unseenSysctl, "github-actions[bot]");
+    await scene.sayWithoutBot(dashboard, offered);
+    const refusal = dashboard.comments.at(-1)?.body;
+    expect(refusal).toContain("plan_outdated");
+    expect(refusal).toContain("/var/lib/unseen");
+    expect(scene.cluster.writes()).toEqual([]);
+
+    await scene.sayWithoutBot(dashboard, offeredLine(refusal), "alice", unrelated);
     expect([scene.nodesWith("vm.dirty_ratio"), scene.nodesWith("vm.swappiness")]).toEqual([3, 0]);
-    expect(statesIn(dashboard.comments.map(({ body }) => body))).toEqual(["done 3/3"]);
+    expect(statesIn(dashboard.comments.map(({ body }) => body))).toEqual(["refused", "done 3/3"]);
+    expect(verdictOf(dashboard)).toBe("✅");
+  });
+
+  it("needs consent for a dangerous change, which the bot takes only for the plan above it", async () => {
+    const scene = await start(solo);
+    await recordNodes(scene);
+    const auth = 'auth: { username: ci, password: "ak://talos/MACHINE_CA_KEY" }';
+    await scene.push("  kernel:\n", `  registries: { config: { mirror.example.net: { ${auth} } } }\n$&`);
+    const paste = (line: string) => {
+      letTimePass(scene.repository);
+      return scene.answered(scene.say(line, { on: scene.dashboard() }));
+    };
+    const offered = offeredLine(scene.dashboard().comments.at(-1)?.body);
+    expect(offered).toContain("--allow access");
+
+    scene.edit(...unseenSysctl, "github-actions[bot]");
+    const refusal = await paste(offered);
+    expect(refusal).toContain("plan_outdated");
+    expect(refusal).toContain("/var/lib/unseen");
+    expect(scene.cluster.writes()).toEqual([]);
+
+    scene.world.push(scene.repository, "main", unrelated);
+    const result = await paste(offeredLine(refusal));
+    expect([scene.nodesWith("mirror.example.net"), scene.nodesWith("unseen")], result).toEqual([3, 3]);
+    scene.expectNoSecrets();
   });
 
   it("gets a plan and waits where a reviewer is needed", async () => {
     const scene = await start("    onMerge: sync\n");
+    await recordNodes(scene);
     const jobs = await scene.push(...newSysctl, {
       async review(run, environment) {
         expect(scene.dashboard().comments.at(-1)?.body).toContain("vm.dirty_ratio");
@@ -116,6 +174,7 @@ describe.concurrent("a push to the default branch", () => {
 
   it("is shown as waiting by other runs too, until the reviewer rejects it", async () => {
     const scene = await start("    onMerge: sync\n");
+    await recordNodes(scene);
     await scene.bot.stop();
     await scene.push(...newSysctl, {
       closes: true,
@@ -131,17 +190,31 @@ describe.concurrent("a push to the default branch", () => {
   it("isn't drift while it waits for its window", async () => {
     const scene = await start(solo + closedWindow, beforeUpdate);
     scene.edit(":v1.11.5", ":v1.11.4");
+    await recordNodes(scene);
     await scene.push(":v1.11.4", ":v1.11.5");
     await scene.compare();
 
     const dashboard = scene.dashboard();
-    expect([dashboard.comments.length, scene.cluster.writes()]).toEqual([0, []]);
+    // The example's schedule has no entries for the window.
+    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/schedule.* setup$/ms)]);
+    expect(scene.cluster.writes()).toEqual([]);
     expect(section("nodes", dashboard)).toContain(opens);
-    expect(section("git", dashboard)).toContain("v1.11.5");
+    expect(section("git", dashboard)).toContain("🟡");
+  });
+
+  it("asks in the run's summary and on the commit if Issues are turned off, and only once", async () => {
+    const scene = await start(solo);
+    scene.repository.hasIssues = false;
+    await scene.changeByHand();
+    const [plan] = (await scene.push(...newSysctl)).filter(({ state }) => state === "failed");
+    expect(offeredLine(plan?.step?.summary)).toContain("sync");
+    expect([...scene.repository.checkRuns.values()].map(({ externalId }) => externalId)).toContain("asked");
+    expect((await scene.sync()).filter(({ state }) => state === "failed")).toEqual([]);
   });
 
   it("asks in an issue of its own if the dashboard is off", async () => {
-    const scene = await start(`${solo}    dashboard: false\n`, byHand);
+    const scene = await start(`${solo}    dashboard: false\n`);
+    await scene.changeByHand();
     await scene.push(...newSysctl);
     expect(scene.ours().map(({ body, comments }) => [body.includes("talos-m01"), comments.length])).toEqual([
       [false, 1],
@@ -150,33 +223,35 @@ describe.concurrent("a push to the default branch", () => {
 });
 
 describe.concurrent("the dashboard", () => {
-  it("reports drift in one comment, marks its end, and comes back if it is closed", async () => {
+  it("reports drift in one comment, marks its end, and needs no label", async () => {
     const scene = await start("    approvals: { change: none }\n", byHand);
     await scene.compare();
-    const dashboard = Object.assign(scene.dashboard(), { state: "closed" });
+    const dashboard = scene.dashboard();
+    dashboard.labels.clear();
     await scene.compare();
-    expect([dashboard.state, scene.ours().length]).toEqual(["open", 1]);
-    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/talos-m02.*🟡/)]);
+    expect([verdictOf(dashboard), scene.ours().length]).toEqual(["✋", 1]);
+    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/@alice.*talos-m02/)]);
 
     letTimePass(scene.repository);
     await scene.answered(scene.say("/talos sync", { on: dashboard }));
     expect([scene.nodesWith("vm.swappiness"), dashboard.comments[0]?.body]).toEqual([0, expect.stringContaining("✅")]);
   });
 
-  it("shows no address in public, and opens another issue for drift if it is locked", async () => {
-    const scene = await start("", { "talos-m02": { edits: [["mtu: 9000", "mtu: 1500"]] } });
+  it("quotes no node in public, answers after it was closed and locked, and is then replaced", async () => {
+    const login = "registries: { config: { r.example.net: { auth: { username: ci, password: plumcandle } } } }";
+    const scene = await start("", { "talos-m02": { edits: [["sysctls:\n", `${login}\n    sysctls:\n`]] } });
     Object.assign(scene.repository, { isPrivate: false });
+    const fault = { kind: "not-ready", condition: "services", reason: "quince refuses plumcandle" } as const;
+    scene.cluster.node("talos-m02").machine.faults.set(fault);
     await scene.bot.stop();
     await scene.compare();
-    const dashboard = scene.dashboard();
+    const dashboard = Object.assign(scene.dashboard(), { state: "closed", locked: true });
+    expect([dashboard, ...dashboard.comments].map(({ body }) => body).join()).not.toContain("quince");
+
     await scene.sayWithoutBot(dashboard, "/talos status");
-
-    const texts = [dashboard, ...dashboard.comments].map(({ body }) => body.replaceAll(scene.server.url, ""));
-    expect([texts.length, texts.join().match(/\d+\\?\.\d+\\?\.\d+\\?\.\d+/g)]).toEqual([4, null]);
-
-    dashboard.locked = true;
-    await scene.compare();
-    expect(scene.ours()).toHaveLength(2);
+    expect(dashboard.comments.at(-1)?.body).toContain("quince");
+    expect(JSON.stringify(scene.server.requests)).not.toContain("plumcandle");
+    expect(scene.ours()).toMatchObject([{ state: "closed", locked: true }, { state: "open" }]);
   });
 
   it("takes a command and a second person's approval through the bot, whatever its text says", async () => {

@@ -14,7 +14,7 @@ async function pausedSync(): Promise<ChatopsScene> {
   const scene = await startChatops({ settings: (text) => text + windows, template });
 
   const { comments } = await scene.answer(scene.say("/talos sync"));
-  expect(statesIn(comments)).toEqual(["paused 0/3"]);
+  expect(statesIn(comments)).toEqual(["scheduled"]);
 
   // After a new commit, `continue` needs a review.
   scene.world.push(scene.repository, "change", { "README.md": "Newer" });

@@ -3,10 +3,12 @@
 import { describe, expect, it } from "vitest";
 import type { Notice } from "../../src/operations/ports/notifier.ts";
 import { isUnderWay } from "../../src/report/operation/command-status.ts";
+import { runsAllCases } from "../support/all-cases.ts";
 import {
   type NoticeOptions,
   type NoticeScene,
   nightly,
+  type Source,
   shortWait,
   sources,
   startNoticeScene,
@@ -14,6 +16,8 @@ import {
 
 interface Ending extends NoticeOptions {
   readonly name: string;
+  /** The sources that every run tries. Each source is in the sample of at least one ending. */
+  readonly sample: readonly Source[];
   /** It can go on until the operation has started. */
   readonly cause: (scene: NoticeScene) => unknown;
   readonly event?: Notice["event"];
@@ -34,9 +38,10 @@ function killAtUpgrade({ cluster, kill }: NoticeScene, what: "process" | "runner
 }
 
 const endings: readonly Ending[] = [
-  { name: "succeeds", cause: () => undefined, outcome: "succeeded" },
+  { name: "succeeds", sample: ["comment"], cause: () => undefined, outcome: "succeeded" },
   {
     name: "loses its node",
+    sample: ["terminal"],
     ...shortWait,
     cause: ({ node }) => node.machine.faults.set({ kind: "never-returns" }),
     event: "failed",
@@ -46,6 +51,7 @@ const endings: readonly Ending[] = [
   },
   {
     name: "is rolled back",
+    sample: ["merge"],
     cause: ({ node }) => node.machine.faults.set({ kind: "rolled-back" }),
     event: "failed",
     code: "node_rolled_back",
@@ -55,6 +61,7 @@ const endings: readonly Ending[] = [
   },
   {
     name: "pauses",
+    sample: ["schedule"],
     settings: [check("1s")],
     cause: () => undefined,
     event: "paused",
@@ -64,12 +71,14 @@ const endings: readonly Ending[] = [
   },
   {
     name: "is aborted",
+    sample: ["label"],
     settings: [check("1h")],
     cause: ({ untilStarted, cli }) => untilStarted().then(() => cli("abort")),
     outcome: "cancelled",
   },
   {
     name: "is killed",
+    sample: ["comment", "terminal"],
     cause: (scene) => killAtUpgrade(scene, "process"),
     event: "failed",
     code: "interrupted",
@@ -77,6 +86,7 @@ const endings: readonly Ending[] = [
   },
   {
     name: "loses its runner",
+    sample: ["label"],
     cause: (scene) => killAtUpgrade(scene, "runner"),
     event: "failed",
     code: "runner_lost",
@@ -88,10 +98,11 @@ const endings: readonly Ending[] = [
 const people = { comment: "@alice @bob", label: "@alice @bob", merge: "@bob", schedule: "@bob" } as const;
 
 describe.concurrent.each(endings)("an operation that $name", (ending) => {
-  const { cause, event, code, codeOfSync = code, says = /\*\*/, outcome, ...options } = ending;
+  const { sample, cause, event, code, codeOfSync = code, says = /\*\*/, outcome, ...options } = ending;
   const expected = event === undefined ? [] : [expect.objectContaining({ event, cluster: "main" })];
+  const tried = runsAllCases ? sources : sample;
 
-  it.each(sources.filter((source) => source !== "terminal"))("from a %s", async (source) => {
+  it.each(tried.filter((source) => source !== "terminal"))("from a %s", async (source) => {
     const scene = await startNoticeScene(options);
     await Promise.all([cause(scene), scene.upgrade(source)]);
 
@@ -108,7 +119,7 @@ describe.concurrent.each(endings)("an operation that $name", (ending) => {
     expect(JSON.stringify([scene.server.requests, scene.messages()])).not.toContain("secret-path");
   });
 
-  it("from a terminal", async () => {
+  it.runIf(tried.includes("terminal"))("from a terminal", async () => {
     const scene = await startNoticeScene(options);
     await Promise.all([cause(scene), scene.upgrade("terminal")]);
     scene.expireLock();

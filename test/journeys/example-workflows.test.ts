@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { readMasks } from "../../simulators/runner/workflow-commands.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
+import { furtherCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
@@ -32,7 +33,7 @@ function setLockHolder({ cluster }: ChatopsScene, holderIdentity: string): void 
 }
 
 describe.concurrent("examples/workflows", () => {
-  it.each(["api_key", "github"])("read the cluster with accessType: %s", async (accessType) => {
+  it.each(["github", ...furtherCases("api_key")])("read the cluster with accessType: %s", async (accessType) => {
     const { scene, idTokenUrl } = await startWithLogin(accessType);
     const opened = workflowRunEvent(scene.from, scene.issue);
     const answers = [
@@ -47,21 +48,24 @@ describe.concurrent("examples/workflows", () => {
     expect(answers.map(({ jobs }) => jobs[0]?.step?.outputs["changed"])).toEqual(["true", "true", "false"]);
   });
 
-  it.each(["chatops", "bot"])("%s.yaml applies with accessType: github, whatever the runner masks", async (name) => {
-    const { scene, idTokenUrl } = await startWithLogin("github");
-    const secrets = { SOPS_AGE_KEY: "{\n[\ntrue\nmain\ntalos-main\ntalos-m02\n]\n}" };
-    const inputs = { command: "apply talos-m02", "pull-request": String(scene.issue.number) };
-    const answer = await scene.dispatch(inputs, { workflow: example(name), idTokenUrl, secrets });
-    expect(states(answer)).toEqual(["plan done", "operate done"]);
-    expect(answer.jobs.at(-1)).toMatchObject({
-      environment: "talos-main",
-      step: { outputs: { outcome: "succeeded" } },
-    });
+  it.each(["chatops", ...furtherCases("bot")])(
+    "%s.yaml applies with accessType: github, whatever the runner masks",
+    async (name) => {
+      const { scene, idTokenUrl } = await startWithLogin("github");
+      const secrets = { SOPS_AGE_KEY: "{\n[\ntrue\nmain\ntalos-main\ntalos-m02\n]\n}" };
+      const inputs = { command: "apply talos-m02", "pull-request": String(scene.issue.number) };
+      const answer = await scene.dispatch(inputs, { workflow: example(name), idTokenUrl, secrets });
+      expect(states(answer)).toEqual(["plan done", "operate done"]);
+      expect(answer.jobs.at(-1)).toMatchObject({
+        environment: "talos-main",
+        step: { outputs: { outcome: "succeeded" } },
+      });
 
-    // Before approval, a mask would confirm a guess.
-    const { MACHINE_CA_KEY: key } = JSON.parse(readFileSync("examples/secrets/talos.json", "utf8"));
-    expect(answer.jobs.map(({ step }) => readMasks(step?.output ?? "").includes(key))).toEqual([false, true]);
-  });
+      // Before approval, a mask would confirm a guess.
+      const { MACHINE_CA_KEY: key } = JSON.parse(readFileSync("examples/secrets/talos.json", "utf8"));
+      expect(answer.jobs.map(({ step }) => readMasks(step?.output ?? "").includes(key))).toEqual([false, true]);
+    },
+  );
 
   it.each([
     { name: "starts when the lock is free", deleted: 0, result: { state: "succeeded" } },

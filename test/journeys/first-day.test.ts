@@ -2,10 +2,12 @@
 
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { furtherCases, runsAllCases } from "../support/all-cases.ts";
 import { livePlanFooter } from "../support/comment-facts.ts";
 import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
@@ -91,8 +93,10 @@ test.each([false, true])("a setup without a runner stores nothing to steal, priv
 
 test.each([
   { reviewers: "bob", isPrivate: false, plan: "free", gate: "talos-main", loot: nothing },
-  { reviewers: "bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
-  { reviewers: "none", isPrivate: false, plan: "free", gate: "talos-chatops", loot: throughMain },
+  ...furtherCases(
+    { reviewers: "bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
+    { reviewers: "none", isPrivate: false, plan: "free", gate: "talos-chatops", loot: throughMain },
+  ),
   { reviewers: "none", isPrivate: true, plan: "team", gate: "talos-chatops", loot: throughMain },
   { reviewers: "none", isPrivate: true, plan: "free", gate: "", loot: everything },
 ])(
@@ -111,7 +115,7 @@ test.each([
 test.each([
   { reviewers: "bob", isPrivate: false, approve: approveRun },
   { reviewers: "comment", isPrivate: true, approve: approveByComment },
-  { reviewers: "none", isPrivate: false },
+  ...furtherCases({ reviewers: "none", isPrivate: false, approve: undefined }),
   { reviewers: "none", isPrivate: true },
 ])("--reviewers $reviewers with the bot, private: $isPrivate", async ({ reviewers, isPrivate, approve }) => {
   const day = await startFirstDay({ isPrivate });
@@ -129,24 +133,28 @@ test.each([
   expect(await tryToSteal(day)).toEqual(approve ? nothing : throughMain);
 });
 
-test("the live diff replaces the offline one, a merge syncs it, and the night brings a backup", async () => {
-  const day = await startFirstDay({ drift: {} });
-  const { world, repository, from } = day;
-  await setUp(day, "--reviewers none --on-merge sync");
+test.runIf(runsAllCases)(
+  "the live diff replaces the offline one, a merge syncs it, and the night brings a backup",
+  async () => {
+    const day = await startFirstDay({ drift: {} });
+    const { world, repository, from } = day;
+    await setUp(day, "--reviewers none --on-merge sync");
+    await recordNodes(day, { environment: storeEnvironment });
 
-  const issue = openPull(day);
-  expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
-  expect(issue.comments).toHaveLength(1);
-  expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
-  expect(textOf(issue)).toMatch(livePlanFooter);
+    const issue = openPull(day);
+    expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
+    expect(issue.comments).toHaveLength(1);
+    expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
+    expect(textOf(issue)).toMatch(livePlanFooter);
 
-  const before = repository.branches.get("main") ?? "";
-  world.mergePullRequest(issue, "alice");
-  expect(await day.trigger(pushEvent(from, { branch: "main", before })), textOf(issue)).toContain(
-    "operate done talos-chatops",
-  );
-  expect(await day.trigger(scheduleEvent(from, "43 2 * * *"))).toEqual(["snapshot done talos-chatops"]);
-});
+    const before = repository.branches.get("main") ?? "";
+    world.mergePullRequest(issue, "alice");
+    expect(await day.trigger(pushEvent(from, { branch: "main", before })), textOf(issue)).toContain(
+      "operate done talos-chatops",
+    );
+    expect(await day.trigger(scheduleEvent(from, "43 2 * * *"))).toEqual(["snapshot done talos-chatops"]);
+  },
+);
 
 test("forks, strangers and mentions of Talos start no job on the self-hosted runner", async () => {
   const day = await startFirstDay();

@@ -110,7 +110,7 @@ describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
 
   it("a merge starts its sync", async () => {
     const settings = (text: string) => `${text}    onMerge: sync\n`;
-    const scene = await startWhole({ drift: beforeUpdate, speed: 200, settings });
+    const scene = await startWhole({ drift: { "talos-m02": beforeUpdate["talos-m02"] }, speed: 200, settings });
     const pull = await openRenovatePull(scene, bundles);
     await pull.plan();
     lag(scene, seed + 3_000_000);

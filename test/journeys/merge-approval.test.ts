@@ -5,7 +5,7 @@ import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/gith
 import type { Issue } from "../../simulators/github/state.ts";
 import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
-import { settingsChanged } from "../../src/operations/on-merge/read-approval.ts";
+import { settingsChanged } from "../../src/operations/on-merge/verify-merge.ts";
 import { type AnswerOptions, isNotice, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, forecastOf, leadOf, mentionIn, statesIn } from "../support/comment-facts.ts";
 import { settings } from "../support/drive-action.ts";
@@ -43,11 +43,12 @@ async function start(more = rules) {
       await plan(issue);
       return issue;
     },
-    merge(issue: Issue, by: string, options?: AnswerOptions) {
+    async merge(issue: Issue, by: string, options?: AnswerOptions) {
       const before = head();
       world.mergePullRequest(issue, by, "squash");
       const event = pushEvent(origin, { branch: "main", before });
-      return scene.dispatch({}, { event, approver: undefined, ...options });
+      await scene.dispatch({}, { event, approver: undefined, ...options });
+      expect(last(issue), "each attempt has to fail for its own reason").not.toContain("no record");
     },
     command(issue: Issue, body: string, options?: AnswerOptions) {
       // A comment must be newer than the commit that it refers to.

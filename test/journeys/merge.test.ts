@@ -1,7 +1,9 @@
 /** From Renovate's pull request to a changed cluster, through the example workflows and the built bundles. */
 
 import { describe, expect, it } from "vitest";
+import { letTimePass } from "../../playground/playground-repository.ts";
 import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workflow.ts";
+import { runsAllCases } from "../support/all-cases.ts";
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, forecastOf, mentionIn, operationId, statesIn } from "../support/comment-facts.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
@@ -26,6 +28,8 @@ async function start(settings = "") {
     settings: (text) => `${text}    onMerge: sync\n${settings}`,
   });
   const pull = await openRenovatePull(scene, bundles);
+  // The tests choose each run's clock, so no job may start the scheduled workflow.
+  scene.repository.disabledWorkflows.add(".github/workflows/schedule.yaml");
   const review: NonNullable<RunnerOptions["review"]> = async (run, environment) =>
     scene.world.review(run, environment, "bob", "approved");
   return {
@@ -38,7 +42,7 @@ async function start(settings = "") {
 }
 
 describe.concurrent("Renovate's pull request", () => {
-  it("upgrades three nodes in the window after its merge", async () => {
+  it.runIf(runsAllCases)("upgrades three nodes in the window after its merge", async () => {
     const { scene, pull, lastComment, versions } = await start(window);
     await pull.plan();
     expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
@@ -46,7 +50,7 @@ describe.concurrent("Renovate's pull request", () => {
     expect(lastComment()).toMatch(/\*\*\. \D+`talos-m02`.*`talos-m01`\D+12 min/);
 
     expect(states(await pull.merge("squash", beforeWindow))).toEqual(["plan done", "operate done"]);
-    expect(lastComment()).toContain("`outside_window`");
+    expect(statesIn(lastComment())).toEqual(["scheduled"]);
     expect(scene.cluster.writes()).toEqual([]);
 
     scene.world.mergePullRequest(scene.openPull("docs", { "README.md": "Unrelated" }), "mallory");
@@ -89,13 +93,37 @@ describe.concurrent("Renovate's pull request", () => {
     expect(dashboardsOf(scene)[0]?.body).toContain("❌ `sync`");
   });
 
+  it("turns red after a failed trial, and its merge then touches no node", async () => {
+    const { scene, pull, lastComment } = await start("    approvals: { change: none }\n");
+    await scene.bot.stop();
+    await pull.plan();
+    const [plan] = pull.issue.comments;
+    expect(plan?.body).toContain(forecastOf("sync"));
+
+    const node = scene.cluster.node("talos-m02");
+    node.machine.faults.set({ kind: "rolled-back" });
+    letTimePass(scene.repository);
+    await pull.say("/talos upgrade talos-m02");
+    expect([...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main")).toMatchObject([
+      { headSha: pull.issue.pull?.headSha, conclusion: "failure" },
+    ]);
+    expect(plan?.body).toContain(forecastOf("ask"));
+
+    node.repair("rolled-back");
+    const writes = scene.cluster.writes().length;
+    const jobs = await pull.merge("squash", {}, "renovate[bot]");
+    expect(states(jobs.filter(({ state }) => state !== "skipped"))).toEqual(["plan done"]);
+    expect(lastComment()).toContain("failed before");
+    expect(scene.cluster.writes()).toHaveLength(writes);
+  });
+
   it("is merged by Renovate after a review, synced early through the bot, and paused for a newer merge", async () => {
     const { scene, pull, versions } = await start(`${window}    approvals: { change: comment }\n`);
     await pull.plan();
     scene.world.reviewPullRequest(pull.issue, { author: "alice", state: "APPROVED" });
     await pull.merge("squash", beforeWindow, "renovate[bot]");
     const waiting = pull.issue.comments.at(-1);
-    expect(statesIn(waiting?.body)).toEqual(["paused 0/3"]);
+    expect(statesIn(waiting?.body)).toEqual(["scheduled"]);
     expect(waiting?.body).toContain(approvalBy("alice"));
 
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
@@ -114,7 +142,7 @@ describe.concurrent("Renovate's pull request", () => {
     expect(statesIn(waiting?.body)).toEqual(["stopped"]);
   });
 
-  it("takes commands after its merge, without the bot", async () => {
+  it.runIf(runsAllCases)("takes commands after its merge, without the bot", async () => {
     const { scene, pull, review, lastComment } = await start(window);
     await scene.bot.stop();
     scene.world.mergePullRequest(pull.issue, "alice");

@@ -1,9 +1,10 @@
 /** What ntfy shows for a merge, where a tap leads, and that the next step works from there. */
 
 import { describe, expect, it } from "vitest";
+import { timeLapseVariables } from "../../simulators/process/spawn-node.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
-import { type NoticeOptions, shortWait, startNoticeScene } from "../support/notice-scene.ts";
+import { type NoticeOptions, nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
 
 const hourMs = 3_600_000;
 const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
@@ -21,7 +22,7 @@ async function start(options: NoticeOptions) {
 }
 
 describe.concurrent("the phone", () => {
-  it("says that the cluster serves without a dead node, and abort gives the sync up", async () => {
+  it("says that the cluster serves without a dead node, and only once, even after abort", async () => {
     const { scene, shown, tap } = await start(shortWait);
     scene.node.machine.faults.set({ kind: "never-returns" });
 
@@ -36,6 +37,9 @@ describe.concurrent("the phone", () => {
     await scene.pull.say("/talos abort", scene.runner);
     const { lock } = JSON.parse((await scene.cli("status", "--json")).stdout);
     expect(lock).toMatchObject({ unfinished: "sync", state: expect.stringContaining("alice") });
+
+    await scene.pull.schedule(scene.runner, nightly);
+    expect([shown().length, scene.mentions().length]).toEqual([2, 1]);
   });
 
   it("gives the reason of a blocked merge", async () => {
@@ -43,7 +47,9 @@ describe.concurrent("the phone", () => {
     await scene.pull.plan();
     await scene.cluster.node("talos-m03").setFault({ kind: "refuse" });
 
-    await scene.pull.merge("squash", scene.runner);
+    // The run waits 90 seconds for the node.
+    const environment = { ...scene.runner.environment, ...timeLapseVariables(30) };
+    await scene.pull.merge("squash", { ...scene.runner, environment });
 
     expect(shown()).toEqual([
       { title: expect.stringContaining("blocked"), tap, text: expect.stringContaining("talos-m03") },
@@ -59,7 +65,7 @@ describe.concurrent("the phone", () => {
     await scene.upgrade("merge");
 
     const { lock } = JSON.parse((await scene.cli("status", "--json")).stdout);
-    expect(lock.state).toMatch(new RegExp(`^approved, starts \\w+day ${from}`));
+    expect(lock.state).toMatch(new RegExp(`^scheduled, starts \\w+day ${from}`));
     expect(shown()).toMatchObject([{ title: expect.stringContaining(lock.state), tap }]);
   });
 });

@@ -1,6 +1,7 @@
 /** Repairs simulated machines on which no API server runs, through the example workflows and the built bundles. */
 
 import { describe, expect, it, vi } from "vitest";
+import { runsAllCases } from "../support/all-cases.ts";
 import { bundles } from "../support/bundles.ts";
 import { startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
@@ -26,7 +27,8 @@ describe.concurrent("while the Kubernetes API is down", { timeout: 600_000 }, ()
     expect(scene.cluster.kubernetes.canWrite).toBe(true);
   });
 
-  it("a merge repairs it, even with reboots", async () => {
+  // The same fault, from another source.
+  it.runIf(runsAllCases)("a merge repairs it, even with reboots", async () => {
     const drift = names.map((name) => [
       name,
       { ...beforeUpdate[name], edits: [...beforeUpdate[name].edits, badLabel] },

@@ -9,6 +9,7 @@ import { expect, it } from "vitest";
 import { loopbackFlag, spawnNode } from "../../simulators/process/spawn-node.ts";
 import type { NodeOptions, SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { emptySchematic } from "../../src/talos/images/image-reference.ts";
+import { runsAllCases } from "../support/all-cases.ts";
 import { cliBundle } from "../support/bundles.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -48,7 +49,7 @@ async function runOn(version: string, ...args: string[]) {
   return runSuite(cluster, ...args);
 }
 
-it("every scenario passes", { timeout: 900_000 }, async () => {
+it.runIf(runsAllCases)("the scenarios pass", { timeout: 900_000 }, async () => {
   // Most of the time goes to waiting for a timeout or an expired lock, so several clusters share the scenarios.
   const runs = await Promise.all([
     ...["bad-[a-f]*", "bad-[g-m]*", "bad-[n-z]*"].map((names) => runOn("v1.13.8", names, ...failingSoon)),
@@ -62,7 +63,7 @@ it("every scenario passes", { timeout: 900_000 }, async () => {
   }
 });
 
-it("every fault that the other nodes can hide is found", { timeout: 900_000 }, async () => {
+it.runIf(runsAllCases)("every fault that the other nodes can hide is found", { timeout: 900_000 }, async () => {
   const run = async (names: string) => {
     const nodes = ["m1", "m2", "m3"].map((name) => nodeOf(name, "v1.14.0"));
     // Without a watch, there are no elections.

@@ -1,5 +1,6 @@
 /** `npm run test:github`, unchanged, against the simulated GitHub. */
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { expect, test } from "vitest";
 import { readShippedAction } from "../../playground/start-playground.ts";
@@ -10,8 +11,9 @@ import { runnerVersion } from "../../simulators/runner/runner-pool.ts";
 import { startWorkflows } from "../../simulators/runner/start-workflows.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
-import { startNodes } from "../real-github/lab.ts";
+import { labWorkflow, startNodes } from "../real-github/lab.ts";
 import { steps } from "../real-github/steps.ts";
+import { runsAllCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
@@ -78,8 +80,8 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   return lab.cluster;
 }
 
-// It is as long as ten other journeys.
-test("goes through the main path, and deletes its repository", { timeout: 1_200_000 }, async () => {
+// It is as long as ten other journeys, and repeats their paths.
+test.runIf(runsAllCases)("goes through the main path, and deletes its repository", { timeout: 1_200_000 }, async () => {
   const scene = await start();
   const { world, server, token } = scene;
   let cluster: ReturnType<typeof startActions> | undefined;
@@ -101,7 +103,14 @@ test("goes through the main path, and deletes its repository", { timeout: 1_200_
   const nodes = await cluster;
   const versions = ["talos-m01", "talos-m02", "talos-m03"].map((name) => nodes?.node(name).machine.booted.version);
   expect(versions).toEqual(["v1.11.6", "v1.11.7", "v1.11.7"]);
+  const configs = nodes?.nodes.map(({ machine }) => String(Buffer.from(machine.activeConfig ?? [])));
+  expect(configs?.filter((config) => config.includes("vm.dirty_ratio"))).toHaveLength(3);
   expect(JSON.stringify([repository?.secrets, server.requests.map(({ body }) => body)])).not.toContain(token);
+});
+
+test("the lab's job starts a script that exists", () => {
+  const [, script = ""] = /node project\/(\S+)/.exec(labWorkflow("tools/talos-chatops@main")) ?? [];
+  expect(existsSync(script)).toBe(true);
 });
 
 test.each([

@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
 import type { WorkflowRun } from "../../simulators/github/state.ts";
 import { notNextRun } from "../../src/action/command/earlier-approval.ts";
-import { rulesChanged } from "../../src/operations/on-merge/read-approval.ts";
 import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
+import { furtherCases, runsAllCases } from "../support/all-cases.ts";
 import { bundles } from "../support/bundles.ts";
 import { type Answer, type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, isProgress, operationId, statesIn } from "../support/comment-facts.ts";
@@ -65,7 +65,7 @@ async function expectRefused(answering: Promise<Answer>, reason: string | RegExp
 }
 
 describe.concurrent("a command that needs several jobs", () => {
-  it("continues under the first approval", async () => {
+  it.runIf(runsAllCases)("continues under the first approval", async () => {
     const { scene, first, next } = await startPaused();
     expect(states(first)).toEqual(["plan done", "operate done"]);
     expect(first.jobs[0]?.step?.summary).toMatch(needsThreeJobs);
@@ -131,7 +131,7 @@ describe.concurrent("a command that needs several jobs", () => {
 
     const text = repository.objects.files(repository.branches.get("main") ?? "")[settings]?.content.toString() ?? "";
     world.push(repository, "main", { [settings]: text.replace("talos-main", "stricter") });
-    await expectRefused(runAsBot(scene, next.inputs), rulesChanged);
+    await expectRefused(runAsBot(scene, next.inputs), "settings for approvals");
     world.push(repository, "main", { [settings]: text });
 
     expect((await scene.answer(scene.say("/talos abort"))).comments.join()).toMatch(operationId);
@@ -169,29 +169,32 @@ describe.concurrent("a command that needs several jobs", () => {
 });
 
 describe.concurrent("with the bot", () => {
-  it.each(["environment", "comment"])("a request stays open over three jobs, approved by %s", async (kind) => {
-    const approvals = `    approvals: { change: ${kind} }\n`;
-    const scene = await startWhole({ speed: 200, settings: (text) => `${slowDrains(text)}${approvals}` });
-    const request = await scene.requestOf(scene.say("/talos reboot all"));
-    const approve: Record<string, () => Promise<unknown>> = {
-      environment: () => scene.approve(request),
-      async comment() {
-        await scene.until(() => request.check.output.summary?.includes("/talos approve"));
-        const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32);
-        scene.say(`/talos approve ${digest}`, { author: "bob" });
-      },
-    };
-    await approve[kind]?.();
+  it.each(["comment", ...furtherCases("environment")])(
+    "a request stays open over three jobs, approved by %s",
+    async (kind) => {
+      const approvals = `    approvals: { change: ${kind} }\n`;
+      const scene = await startWhole({ speed: 200, settings: (text) => `${slowDrains(text)}${approvals}` });
+      const request = await scene.requestOf(scene.say("/talos reboot all"));
+      const approve: Record<string, () => Promise<unknown>> = {
+        environment: () => scene.approve(request),
+        async comment() {
+          await scene.until(() => request.check.output.summary?.includes("/talos approve"));
+          const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32);
+          scene.say(`/talos approve ${digest}`, { author: "bob" });
+        },
+      };
+      await approve[kind]?.();
 
-    expect(await scene.concluded(request)).toBe("success");
-    const notes = (await scene.notesOf(request)).filter(({ phase }) => phase === "operate");
-    expect(notes.map(({ outcome }) => outcome)).toEqual(["handed-over", "handed-over", "succeeded"]);
-    expect(reboots(scene)).toBe(3);
-    scene.expectNoSecrets();
-  });
+      expect(await scene.concluded(request)).toBe("success");
+      const notes = (await scene.notesOf(request)).filter(({ phase }) => phase === "operate");
+      expect(notes.map(({ outcome }) => outcome)).toEqual(["handed-over", "handed-over", "succeeded"]);
+      expect(reboots(scene)).toBe(3);
+      scene.expectNoSecrets();
+    },
+  );
 });
 
-it("the sync of a merge continues in new runs, and gets its outcome from the last", async () => {
+it.runIf(runsAllCases)("the sync of a merge continues in new runs, and gets its outcome from the last", async () => {
   const scene = await startWhole({
     drift: beforeUpdate,
     speed: 200,

@@ -9,6 +9,7 @@ import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { runsAllCases } from "../support/all-cases.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
@@ -38,32 +39,34 @@ test("the tutorial upgrades one node by comment, and the others by merge", async
   expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
 });
 
-test("after the one setup, the owner only pushes, and Renovate's Talos patch rolls out in the window", async () => {
-  const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
-  const opens = clockIn(2);
-  const day = await followFirstSteps(`    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`);
-  const { cluster, from, repository } = day;
-  const [dashboard = expect.fail("there is no dashboard")] = dashboardsOf(day);
+// dashboard.test.ts has the push, and merge.test.ts has the window.
+test.runIf(runsAllCases)(
+  "after the one setup, the owner only pushes, and Renovate's Talos patch rolls out in the window",
+  async () => {
+    const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
+    const opens = clockIn(2);
+    const day = await followFirstSteps(`    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`);
+    const { cluster, from, repository } = day;
+    const [dashboard = expect.fail("there is no dashboard")] = dashboardsOf(day);
 
-  await pushAs(day, "renovate[bot]", { "kubernetes/apps/plex.yaml": "tag: 2" });
-  expect(cluster.writes()).toEqual([]);
+    await pushAs(day, "renovate[bot]", { "kubernetes/apps/plex.yaml": "tag: 2" });
+    expect(cluster.writes()).toEqual([]);
 
-  const sysctl = textsOf(repository)[template]?.replace("  sysctls:\n", '$&    vm.dirty_ratio: "11"\n') ?? "";
-  await pushAs(day, "alice", { [template]: sysctl });
-  expect(cluster.nodes.map(({ machine }) => Buffer.from(machine.activeConfig ?? []).includes("dirty_ratio"))).toEqual([
-    true,
-    true,
-    true,
-  ]);
+    const sysctl = textsOf(repository)[template]?.replace("  sysctls:\n", '$&    vm.dirty_ratio: "11"\n') ?? "";
+    await pushAs(day, "alice", { [template]: sysctl });
+    expect(cluster.nodes.map(({ machine }) => Buffer.from(machine.activeConfig ?? []).includes("dirty_ratio"))).toEqual(
+      [true, true, true],
+    );
 
-  await mergeAs(day, "renovate[bot]", await openUpdate(day, "renovate[bot]"));
-  await day.trigger(scheduleEvent(from, nightly));
-  expect([versionsOf(day), dashboard.body.includes(opens)]).toEqual([["v1.11.4", "v1.11.4", "v1.11.4"], true]);
+    await mergeAs(day, "renovate[bot]", await openUpdate(day, "renovate[bot]"));
+    await day.trigger(scheduleEvent(from, nightly));
+    expect([versionsOf(day), dashboard.body.includes(opens)]).toEqual([["v1.11.4", "v1.11.4", "v1.11.4"], true]);
 
-  await day.trigger(scheduleEvent(from, "7,37 * * * *"), { laterMs: 3 * hourMs });
-  expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-  expect([dashboard.comments.length, repository.issues.size]).toEqual([0, 3]);
-});
+    await day.trigger(scheduleEvent(from, "7 4 * * *"), { laterMs: 3 * hourMs });
+    expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+    expect([dashboard.comments.length, repository.issues.size]).toEqual([0, 3]);
+  },
+);
 
 test("after the page that adds a reviewer, a command runs in the reviewer's environment", async () => {
   const day = await followFirstSteps();

@@ -25,7 +25,10 @@ test("an outdated workflow starts nothing, and setup updates it without losing t
 
   const issue = openPull(day);
   expect(await day.check(issue)).toEqual(["diff failed", "admit failed"]);
-  expect(await day.trigger(pushEvent(from, { branch: "main", before }))).toEqual(["plan failed talos-chatops"]);
+  expect(await day.trigger(pushEvent(from, { branch: "main", before }))).toEqual([
+    "plan failed talos-chatops",
+    "diff failed",
+  ]);
   expect(await day.trigger(scheduleEvent(from, "43 2 * * *"))).toEqual([
     "snapshot failed talos-chatops",
     "report failed",

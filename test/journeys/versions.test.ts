@@ -1,6 +1,7 @@
 /** From `setup` to Renovate's merged update, in a repository whose configs Terraform writes. */
 
 import { expect, test } from "vitest";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { approvalBy, forecastOf, livePlanFooter, statesIn } from "../support/comment-facts.ts";
@@ -42,6 +43,7 @@ async function setUp(day: FirstDay): Promise<void> {
   const text = await day.setup(`--reviewers bob --bot ${day.app.id} --on-merge sync --yes`);
   expect(severitiesIn(text), text).not.toContain("error");
   expect(day.merge()).toHaveProperty([settings]);
+  await recordNodes(day, { environment: {} });
 
   const stored = [repository, ...repository.environments.values()].flatMap(({ secrets }) => Object.keys(secrets ?? {}));
   expect(new Set(stored)).toEqual(new Set(["TALOSCONFIG"]));
@@ -99,7 +101,8 @@ async function pushWithoutApproval(day: FirstDay): Promise<void> {
   await day.trigger(scheduleEvent(from, "17 5 * * *"));
 
   expect(cluster.writes()).toHaveLength(writes);
-  expect(problemsOf({ repository })).toMatchObject([{ state: "open", body: expect.stringContaining("1.34.5") }]);
+  expect(problemsOf({ repository })).toMatchObject([{ state: "open", body: expect.stringContaining("talos-m01") }]);
+  expect(day.finished.at(-1)?.step?.summary).toContain("1.34.5");
 }
 
 function expectNoSecrets({ server, finished, secrets }: FirstDay): void {

@@ -202,7 +202,7 @@ describe.each([inComment, inTerminal])("the hint in a $kind", (reader) => {
     const scene = await operateScene(repository);
     const text = show(await fail(scene), reader);
     expect(text).not.toMatch(/<command>|&lt;command|the command (again|with)/);
-    expect(shownCommands(text).map((typed) => read(typed, reader))).toContain(follows);
+    expect(shownCommands(text).map((typed) => read(typed, reader).replace(/ @plan-\w+$/, ""))).toContain(follows);
 
     await repair?.(scene, repository);
     const result = await (follows === "continue" ? scene.continue() : scene.operate(follows));

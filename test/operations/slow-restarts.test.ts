@@ -53,7 +53,7 @@ it("a reboot may take longer than rebootTimeout while it advances", async () => 
   expect((await scene.operate("reboot w1", { process }))?.progress.state).toBe("succeeded");
 });
 
-describe("the plan warns that the only API server restarts", () => {
+describe("the plan says that the only API server restarts", () => {
   const kubernetes = syncing({}, { kubernetes: "v1.34.2" });
 
   it.each<[string, string, SceneOptions, boolean]>([
@@ -66,9 +66,7 @@ describe("the plan warns that the only API server restarts", () => {
     ["sync", "three API servers", scheduler, false],
   ])("%s with %s", async (line, _, options, warns) => {
     const codes = codesOf((await (await operateScene(options)).prepare(line)).findings);
-    expect(codes.filter((code) => code.endsWith("api_restart"))).toEqual(
-      warns ? ["warning kubernetes_api_restart"] : [],
-    );
+    expect(codes.filter((code) => code.endsWith("api_restart"))).toEqual(warns ? ["info kubernetes_api_restart"] : []);
     expect(codes.filter((code) => code.startsWith("error"))).toEqual([]);
   });
 });

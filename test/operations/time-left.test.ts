@@ -13,6 +13,7 @@ import { nodesOf } from "../support/world/large-cluster.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
 
+const electionMinutes = 2;
 const settings = "    operations: { maxUnavailable: 4 }\n";
 
 async function planTexts(scene: Scene, commandText: string) {
@@ -37,6 +38,13 @@ async function watch(scene: Scene, line: string) {
 }
 
 describe("a plan", () => {
+  it("counts the elections once", async () => {
+    const options = syncing({}, {});
+    const desired = options.desired.replace("  scheduler:\n", '  scheduler:\n    extraArgs: { v: "2" }\n');
+    const scene = await operateScene({ ...options, desired });
+    expect((await scene.prepare("sync controlplane")).estimate).toEqual({ minutes: 5 });
+  });
+
   it("estimates its time from typical times", async () => {
     const { terminal, comment } = await planTexts(await operateScene(), "reboot all");
     expect(terminal).toContain("It takes about 16 min.");
@@ -45,7 +53,7 @@ describe("a plan", () => {
 
   it("assumes that a control plane node takes longer for Kubernetes than a worker", async () => {
     const scene = await operateScene(syncing({}, { kubernetes: "v1.34.2" }));
-    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 });
+    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 + electionMinutes });
   });
 
   it("has no estimate for work without a typical time", async () => {

@@ -48,7 +48,21 @@ describe("the diff of a cluster without configs", () => {
   it("names a changed patch that it doesn't compare", async () => {
     const files = { ...terraformFiles(), "talos/patches/sysctls.yaml": "machine:\n  sysctls: { a: b }\n" };
     const plan = await (await versionsScene(files)).diff({ changedPaths: ["talos/patches/sysctls.yaml"] });
-    expect(codesOf(plan.notes)).toEqual(["file_unused"]);
+    expect(codesOf(plan.notes)).toEqual(["file_unused", "versions_followed"]);
+  });
+
+  it.each([
+    ["pxe/main.tf", 'variable "talos_version" {\n  default = "v1.13.8"\n}\n'],
+    ["talos/install.yaml", "machine:\n  install:\n    image: ghcr.io/siderolabs/installer:v1.13.8\n"],
+  ])("names the file that the nodes follow, and no upgrade, for a new version in %s", async (path, text) => {
+    const base = memoryFiles({ ...terraformFiles(), [path]: text });
+    const scene = await versionsScene({ ...terraformFiles(), [path]: text.replace("1.13.8", "1.13.9") });
+
+    for (const request of [{ base }, { defaultBranch: base, changedPaths: [path] }, {}]) {
+      const plan = await scene.diff(request);
+      expect(plan.notes).toMatchObject([{ message: expect.stringMatching(/nodes follow .*infra\/variables.tf/) }]);
+      expect(summarizePlan(plan).headline).toMatch(/^(no new version|1 .*file not evaluated)$/);
+    }
   });
 
   it("names the new version offline", async () => {

@@ -89,14 +89,12 @@ describe("an offline plan", () => {
     ["Talos", "talconfig.yaml", "clusterName: meadow\ntalosVersion: vX\n"],
     ["Kubernetes", "talconfig.yaml", "clusterName: meadow\nkubernetesVersion: X\n"],
     ["Kubernetes", "a.yaml", "machine:\n  kubelet:\n    image: ghcr.io/siderolabs/kubelet:vX\n"],
-  ])("names a new version of %s in %s, but no reboot: %j", async (product, name, text) => {
+  ])("names the file to change, and no upgrade, for a new version of %s in an unread %s", async (_, name, text) => {
     const [before, after] = [text.replace("X", "1.30.4"), text.replace("X", "1.30.5")];
-    const { check, comments, terminal, everything } = await edit(`extra/${name}`, before, after);
+    const { check, terminal, everything } = await edit(`extra/${name}`, before, after);
 
-    const title = `${product} 1.30.4 → 1.30.5`;
-    expect(check).toMatchObject({ conclusion: "success", title });
-    expect(comments.join("")).toContain(`${title}\n\n[${product} release notes](https://github.com/`);
-    expect(terminal).toMatch(product === "Talos" ? "releases/tag/v1.30.5" : "CHANGELOG-1.30.md#v1305");
+    expect(check.title).toBe("1 file not evaluated");
+    expect(terminal).toContain("set 1.30.5 in garden/topf.yaml too");
     expect(everything).not.toMatch(/nodes? reboot/);
   });
 

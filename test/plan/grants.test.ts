@@ -264,15 +264,6 @@ describe("a live plan", () => {
     expect(await linesFor("plain")).toEqual(await linesFor("b.example/"));
   });
 
-  test.each([
-    { user: "w1.yaml", code: "changes_unseen" },
-    { user: "patch.yaml", code: "node_covered" },
-  ])("notes $code for a worker that is off if the SOPS file of $user is replaced", async ({ user, code }) => {
-    const base = { [user]: file("/var/a", "ref+sops://value#/a"), value: "the old content" };
-    const { nodes } = await diff("pull request", { value: "the new content" }, base, { off: "w1" });
-    expect(nodes[1]?.notes.map((note) => note.code)).toContain(code);
-  });
-
   test("shows the grants first, once for all nodes", async () => {
     const head = { ...patch(password("ak://talos/CA_KEY")), "w1.yaml": kubelet("a.example/kubelet:v1.35.2") };
     const safe = await diff("pull request", head);

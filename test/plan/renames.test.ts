@@ -73,3 +73,30 @@ test("a renamed file still gets a warning that is new", async () => {
 
   expect(listWarnings(await diff(topf, head))).toEqual([expect.stringContaining("shape")]);
 });
+
+const olderTopf = {
+  ...rename(topf, "all/", "patches/"),
+  "talos/control-plane/b.yaml": "machine:\n  sysctls: { a: b }\n",
+};
+const movedTopf = rename(olderTopf, "patches/", "all/");
+
+test("a folder that only an older tool read is shown as moved, and warns of nothing", async () => {
+  const result = await diff(olderTopf, movedTopf);
+
+  expect(result).toMatchObject({ nodes: ["apple unchanged"], files: ["talos/all/a.yaml"] });
+  expect(listWarnings(result)).toEqual([]);
+});
+
+test("an edit during such a move is the only change", async () => {
+  const { nodes } = await diff(olderTopf, edit(movedTopf, "talos/all/a.yaml", "wipe: true", "wipe: false"));
+
+  expect(nodes).toEqual(["apple machine.install.wipe"]);
+});
+
+test.each<[string, Files, string, string]>([
+  ["joins patches that are in use", olderTopf, "patches/", "control-plane/"],
+  ["joins them with its subfolder", rename(olderTopf, "patches/", "off/gpu/"), "off/", "control-plane/"],
+  ["leaves other unused patches behind", { ...olderTopf, "talos/patches/c.yaml": plainKeys }, "patches/a", "all/a"],
+])("a patch that %s is turned on", async (_, base, from, to) => {
+  expect(listWarnings(await diff(base, rename(base, from, to)))).not.toEqual([]);
+});

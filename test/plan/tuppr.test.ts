@@ -23,6 +23,7 @@ describe("a new version in one of tuppr's objects", () => {
     expect(headline).toBe("Talos 1.11.5 → 1.11.6");
     expect(comment).toContain("tuppr's object asks for Talos 1.11.6");
     expect(notes).toContain("warning: The configs still name Talos 1.11.5");
+    expect(comment).toMatch(/set 1.11.6 in .*talenv.yaml/);
     expect(comment).toContain("releases/tag/v1.11.6");
     expect(getsComment).toBe(true);
   });

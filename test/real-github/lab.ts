@@ -68,7 +68,7 @@ jobs:
         env:
           TOKEN: \${{ secrets.RUNNER_TOKEN }}
         run: |
-          node project/test/github/lab.ts cluster &
+          node project/test/real-github/lab.ts cluster &
           timeout 120 sh -c 'until test -f ~/.talos/config; do sleep 1; done'
           # The inner runner must not inherit the variables of this job.
           alone() { env -i HOME="$HOME" PATH="$PATH" "$@"; }

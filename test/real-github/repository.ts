@@ -22,9 +22,28 @@ export async function createRepository(trial: Trial, files: Files): Promise<void
 
   const branch = { ...repo, ref: `heads/${data.default_branch}` };
   const first = await waitUntil("the first commit exists", () => api.git.getRef(branch), trial);
-  const sha = await commit(trial, first.data.object.sha, files);
-  await api.git.updateRef({ ...branch, sha });
-  trial.main = { name: data.default_branch, sha };
+  trial.main = { name: data.default_branch, sha: first.data.object.sha };
+  await push(trial, files);
+}
+
+/** Commits the files to the default branch, without a pull request. */
+export async function push(trial: Trial, files: Files): Promise<void> {
+  const { api, repo, main } = trial;
+  const sha = await commit(trial, main.sha, files);
+  await api.git.updateRef({ ...repo, ref: `heads/${main.name}`, sha });
+  trial.main = { ...main, sha };
+}
+
+/** Waits until the dashboard's text matches. The next steps comment on that issue. */
+export async function openDashboard(trial: Trial, pattern: RegExp): Promise<void> {
+  const { api, repo, main } = trial;
+  const find = async () => {
+    const { data } = await api.issues.listForRepo({ ...repo, labels: "talos-chatops" });
+    return data.find(({ title, body }) => title.startsWith("Talos dashboard") && pattern.test(body ?? ""));
+  };
+
+  const { number } = await waitUntil(`the dashboard matches ${pattern}`, find, trial);
+  trial.pull = { number, sha: main.sha };
 }
 
 /** Opens a pull request with the files. The next steps work on it. */

@@ -1,13 +1,13 @@
 /** The main path, in the order of a user's first day. One person asks, approves and merges. */
 
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readFiles } from "../../playground/playground-repository.ts";
 import { sealSecret } from "../../src/adapters/github/seal-secret.ts";
 import { livePlanFooter } from "../support/comment-facts.ts";
 import { labWorkflow, versions } from "./lab.ts";
 import { cloneOf, createClone, runSetup, startBot } from "./programs.ts";
-import { comment, createRepository, merge, propose, waitForReply } from "./repository.ts";
+import { comment, createRepository, merge, openDashboard, propose, push, waitForReply } from "./repository.ts";
 import { type Trial, waitUntil } from "./trial.ts";
 import { dispatch, findWaitingRun, review, waitForEvent, waitForRun } from "./workflow-runs.ts";
 
@@ -19,6 +19,10 @@ export const steps: readonly { readonly name: string; run(trial: Trial): Promise
   { name: "create the repository", run: create },
   { name: "start the nodes and the runner", run: startLab },
   { name: "run setup, and merge its pull request", run: setUp },
+  { name: "run the sync workflow, which finds the nodes equal to Git", run: runSyncWorkflow },
+  { name: "push a sysctl, and sync the nodes without a reviewer", run: pushAndSync },
+  { name: "comment /talos status on the dashboard", run: askDashboard },
+  { name: "add a reviewer with setup", run: addReviewer },
   { name: "get the offline diff", run: getOfflineDiff },
   { name: "get the live diff", run: getLiveDiff },
   { name: `comment ${upgrade}, and reject it`, run: reject },
@@ -53,12 +57,48 @@ async function startLab(trial: Trial): Promise<void> {
 
 /** `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner. */
 function setUp(trial: Trial): Promise<void> {
-  return mergeSetup(trial, [`--reviewers=${trial.login}`, "--on-merge=sync", "--backups=artifact"]);
+  return mergeSetup(trial, ["--reviewers=none", "--on-merge=sync", "--backups=artifact"]);
 }
 
 async function mergeSetup(trial: Trial, flags: readonly string[]): Promise<void> {
   await merge(trial, await runSetup(trial, flags));
   await waitForEvent(trial, "push", trial.main.sha);
+}
+
+/** A sync starts by itself only on nodes that we have a record of. This run leaves that record. */
+async function runSyncWorkflow(trial: Trial): Promise<void> {
+  await dispatch(trial, "talos-schedule.yaml", { mode: "sync" });
+  await waitForEvent(trial, "workflow_dispatch", trial.main.sha);
+}
+
+async function pushAndSync(trial: Trial): Promise<void> {
+  const file = join(cloneOf(trial), template);
+  const text = (await readFile(file, "utf8")).replace("  sysctls:\n", '$&    vm.dirty_ratio: "11"\n');
+  // The later pull requests start from the clone, and must keep the sysctl.
+  await writeFile(file, text);
+
+  await push(trial, { [template]: text });
+  await waitForEvent(trial, "push", trial.main.sha);
+  await waitForSyncCheck(trial);
+}
+
+async function waitForSyncCheck({ api, repo, main, signal }: Trial): Promise<void> {
+  const hasSucceeded = async () => {
+    const { data } = await api.checks.listForRef({ ...repo, ref: main.sha });
+    return data.check_runs.some(({ name, conclusion }) => name === "talos sync / main" && conclusion === "success");
+  };
+  await waitUntil("the commit's sync check has succeeded", hasSucceeded, { signal });
+}
+
+/** The dashboard lists the sync of the push, which shows that the sync had work to do. */
+async function askDashboard(trial: Trial): Promise<void> {
+  await openDashboard(trial, /✅ `sync`/);
+  await comment(trial, "/talos status");
+  await waitForReply(trial, new RegExp(`talos-m03.*${firstVersion}`));
+}
+
+function addReviewer(trial: Trial): Promise<void> {
+  return mergeSetup(trial, [`--reviewers=${trial.login}`]);
 }
 
 async function getOfflineDiff(trial: Trial): Promise<void> {

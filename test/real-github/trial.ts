@@ -30,7 +30,7 @@ export interface Trial extends Required<TrialOptions> {
   readonly made: { repositoryId?: number; home?: string; appPage?: string; readonly programs: ChildProcess[] };
   /** The default branch. */
   main: { readonly name: string; readonly sha: string };
-  /** The pull request that the steps work on. */
+  /** The pull request that the steps work on, or the dashboard with the head of the default branch. */
   pull: { readonly number: number; readonly sha: string };
   /** The runs that a step has seen end. A list can still show them as waiting. */
   readonly endedRuns: Set<number>;

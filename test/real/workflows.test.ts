@@ -4,6 +4,7 @@
  */
 
 import { describe, expect, it } from "vitest";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
@@ -46,6 +47,7 @@ describe("under act, the workflows that setup writes", () => {
     const day = await startFirstDay({ runner: runWithAct, drift: {} });
     const { world, repository, from, cluster } = day;
     await setUp(day, "--reviewers none --on-merge sync");
+    await recordNodes(day, { environment: storeEnvironment });
 
     const issue = openPull(day);
     expect(await day.check(issue), logOf(day)).toEqual(["diff done", ...admitted]);
@@ -58,7 +60,7 @@ describe("under act, the workflows that setup writes", () => {
     const before = repository.branches.get("main") ?? "";
     world.mergePullRequest(issue, "alice");
     const merged = pushEvent(from, { branch: "main", before });
-    expect(await day.trigger(merged), logOf(day)).toEqual([plan, "operate done talos-chatops"]);
+    expect(await day.trigger(merged), logOf(day)).toEqual([plan, "operate done talos-chatops", "diff done"]);
     expect(changedNodes(day)).toEqual(["talos-m02"]);
     expect(statesIn(textOf(issue))).toContain("done 1/1");
 

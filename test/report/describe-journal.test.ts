@@ -25,18 +25,18 @@ const changing = [{ name: "node-1", phase: { kind: "changing" } }] as const;
 const forPerson = "stopped: paused, the next window opens Saturday 02:00 (Europe/Berlin)";
 
 test.each<[string, Partial<OperationRecord>, Partial<JournalContext>, string]>([
-  ["a closed window", {}, {}, "waiting: approved, starts Saturday 02:00 (Europe/Berlin)"],
+  ["a closed window", {}, {}, "waiting: scheduled, starts Saturday 02:00 (Europe/Berlin)"],
   [
     "a window that has closed halfway",
     { nodes: [{ name: "node-1", phase: { kind: "done" }, steps: ["upgrade"] }] },
     {},
-    "waiting: approved, continues Saturday 02:00 (Europe/Berlin)",
+    "waiting: scheduled, continues Saturday 02:00 (Europe/Berlin)",
   ],
   [
     "a window that has opened",
     {},
     { now: Date.parse("2026-03-28T01:30:00Z") },
-    "waiting: approved, starts with the next scheduled run",
+    "waiting: scheduled, starts with the next run",
   ],
   ["a sync from the CLI", { approval: undefined }, {}, forPerson],
   ["an approval that has expired", { approval: { ...approval, at: 0 } }, {}, forPerson],

@@ -41,8 +41,9 @@ it("renderComment() names a reviewer only if there is one, and below the diff", 
   const base = desire({ sysctls: { a: "1" }, env: { B: "2" } });
   const [above, below] = commentOf({ onMerge: "sync", approver: "a reviewer of prod" }, { base }).split('+a: "2"');
 
-  expect(above).not.toMatch(/review|approv/);
-  expect(below).toMatch(/unless a reviewer of prod approves.*no earlier merge has approved the pending changes/);
+  expect(above).not.toContain("review");
+  expect(above).toContain("Merging requests approval");
+  expect(below).toMatch(/unless a reviewer of prod approves.*merge doesn't approve the pending changes/);
   expect(commentOf({ onMerge: "sync" }, { base })).not.toMatch(/review|approv/);
   expect(commentOf({ onMerge: "sync", approver: "a reviewer of prod" })).not.toContain("pending");
 });

@@ -1,10 +1,14 @@
 /** Others can write the history, so any entry may be forged. */
 import { expect, test } from "vitest";
+import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import type { PastOperation } from "../../src/operations/state/history.ts";
 import { composeOperations } from "../../src/report/dashboard/compose-sections.ts";
 import { maxSectionLength } from "../../src/report/dashboard/render-dashboard.ts";
 
+const cluster = chooseCluster(await readSettings(await openWorkspace("examples/talos-v1.11")), { name: "main" });
 const repositoryUrl = "https://github.com/acme/lab";
 const real: PastOperation = {
   id: "a",
@@ -21,7 +25,7 @@ const real: PastOperation = {
 
 function showWith(forged: Partial<PastOperation>): string {
   const report = createRedactor().data({ operations: [{ ...real, command: "forged", ...forged }, real] });
-  return composeOperations(report, { repositoryUrl, isPublished: false, now: 0 });
+  return composeOperations(report, { cluster, repositoryUrl, isPublished: false, now: 0 });
 }
 
 const long = "<&".repeat(500);

@@ -44,7 +44,7 @@ describe("renderAnswers()", () => {
     const nothing = { everywhere: [], controlPlanes: [], workers: [], approvals: [] };
     const answers = [
       answer("/talos whoami", { kind: "rights", ...who, rights }),
-      answer("/talos whoami", { kind: "rights", ...who, rights: nothing }),
+      answer("/talos whoami", { kind: "rights", ...who, rights: nothing, isBranchApproval: true }),
       answer("/talos abort", { kind: "said", message: redactor.text("Nothing is running. @acme/admins <b>") }),
     ];
     expectGolden("answers-rights.md", renderAnswers(answers, { ...context, revision: undefined }).join("\n"));

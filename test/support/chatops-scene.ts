@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { generateIdentity, identityToRecipient } from "age-encryption";
 import { keepMainJobs } from "../../playground/example-workflow.ts";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import { commentEvent, dispatchEvent, type EventPayload } from "../../simulators/github/event-payloads.ts";
 import type { Comment, Issue, Role, User, WorkflowRun } from "../../simulators/github/state.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
@@ -71,6 +72,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     repository.objects.files(repository.branches.get("main") ?? "")[base]?.content.toString("utf8") ?? "";
   const changed: Record<string, string> = options.template === undefined ? {} : { [base]: options.template(template) };
   world.push(repository, "main", { [settings]: edited, [path]: example, ...changed });
+  if (edited.includes("onMerge: sync")) await recordNodes(scene, { environment: storeEnvironment });
   world.addEnvironment(repository, "talos-main", {
     reviewers: reviewers.map((login) => world.addUser(login)),
     branches: "protected",

@@ -13,6 +13,7 @@ const statesBySign: Readonly<Record<string, string>> = {
   "🚀": "starts",
   "🔄": "running",
   "⏸️": "paused",
+  "🗓️": "scheduled",
   "🤝": "handed-over",
   "🛑": "stopped",
   "❌": "failed",

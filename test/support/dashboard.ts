@@ -19,3 +19,6 @@ export function problemsOf(scene: Scene, about = ""): readonly ShownProblem[] {
     .filter(({ body }) => /^<!-- talos-chatops (problem|retired)/.test(body) && body.includes(about))
     .map(({ body }) => ({ body, state: body.startsWith("<!-- talos-chatops problem") ? "open" : "ended" }));
 }
+
+/** Returns the sign of the first line that people see: ✋ if they are needed, and ✅ if not. */
+export const verdictOf = ({ body }: Issue): string | undefined => body.split("\n")[1]?.split(" ")[0];

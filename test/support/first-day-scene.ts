@@ -83,13 +83,14 @@ export async function startFirstDay({
     return jobs.map(({ job, state, environment }) => `${job} ${state} ${environment}`.trim());
   };
 
+  const withClockAhead = (laterMs: number | undefined) => {
+    const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${laterMs}`;
+    return laterMs ? { environment: { ...environment, NODE_OPTIONS: clock } } : {};
+  };
+
   /** Runs the branch's workflows that listen to the event. */
   const trigger = async (event: EventPayload, { branch = "main", after, review, laterMs }: TriggerOptions = {}) => {
-    const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${laterMs}`;
-    const options = {
-      ...(review && { review }),
-      ...(laterMs && { environment: { ...environment, NODE_OPTIONS: clock } }),
-    };
+    const options = { ...(review && { review }), ...withClockAhead(laterMs) };
     const jobs: string[] = [];
     for (const [path, text] of Object.entries(textsOf(repository, branch))) {
       const listener = path.startsWith(".github/workflows/") && parse(text).on[event.name];
@@ -127,9 +128,13 @@ export async function startFirstDay({
       return trigger(commentEvent({ ...from, sender: comment.user }, { issue, comment }), options);
     },
     /** Executes a run that was started through the API. */
-    takeRun(run: WorkflowRun) {
+    takeRun(run: WorkflowRun, { laterMs }: Pick<TriggerOptions, "laterMs"> = {}) {
       const event = dispatchEvent({ ...from, sender: run.actor }, run.inputs, run.path);
-      return execute(run.path, textsOf(repository)[run.path] ?? "", event, { run, actor: run.actor });
+      return execute(run.path, textsOf(repository)[run.path] ?? "", event, {
+        run,
+        actor: run.actor,
+        ...withClockAhead(laterMs),
+      });
     },
     /** Starts the bot, and a runner that takes its runs. */
     async startBot() {

@@ -31,6 +31,31 @@ export const journeySample = [
   "cli/diff",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
+/** `npm run test:journeys` runs these only with `ALL_CASES=1`. Faster tests cover their rules, though not from end to end. */
+export const furtherFiles = [
+  "journeys/{absent-worker,batches,defrag,lagging-github,operate,operate-killed-*,sync,uninstall,versions,waiting}",
+  "journeys/bot-{clusters,recovery,write-faults}",
+  "playground/demo/accidents",
+].map((pattern) => `test/${pattern}.test.ts`);
+
+/** They start first, so that a run doesn't end with one busy worker. */
+export const longestFiles = [
+  "journeys/promises",
+  "journeys/four-weeks",
+  "journeys/talos-suite",
+  "journeys/merge-approval",
+  "journeys/time-limit",
+  "journeys/first-day",
+  "journeys/after",
+  "journeys/versions",
+  "journeys/dashboard",
+  "journeys/merge",
+  "journeys/repair",
+  "journeys/endings",
+  "docs/commands",
+  "cli/operate",
+].map((name) => `test/${name}.test.ts`);
+
 /** Lists the files whose long tests `npm test` only samples. `npm run test:journeys` runs them again, in full. */
 export function findSampledFiles(): string[] {
   return globSync("test/**/*.test.ts").filter((file) => readFileSync(file, "utf8").includes('/sample-in-fast-run.ts"'));

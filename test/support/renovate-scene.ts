@@ -1,5 +1,7 @@
 /** Renovate's pull request for a Talos update in the playground, and the example workflows that it starts. */
+
 import { type ExampleOptions, readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
+import { recordNodes } from "../../playground/record-nodes.ts";
 import type { Playground } from "../../playground/start-playground.ts";
 import {
   commentEvent,
@@ -26,6 +28,9 @@ export async function openRenovatePull(playground: Playground, bundles: string, 
     ".github/workflows/bot.yaml": readExampleWorkflow("bot"),
     ".github/workflows/schedule.yaml": readExampleWorkflow("schedule"),
   });
+  // A repair has to do without the record, which is stored in Kubernetes.
+  if (playground.cluster.kubernetes.canWrite) await recordNodes(playground);
+
   const [author, branch] = ["renovate[bot]", "renovate/talos"];
   world.addUser(author, { type: "Bot" });
   world.push(repository, branch, { [template]: updated }, { author });

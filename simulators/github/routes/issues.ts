@@ -28,6 +28,8 @@ export const issueRoutes: readonly Route[] = [
   { method: "DELETE", path: "/repos/:owner/:repo/issues/comments/:comment", needs: write, handle: dropComment },
   { method: "GET", path: "/repos/:owner/:repo/issues/:number", needs: read, handle: readIssue },
   { method: "PATCH", path: "/repos/:owner/:repo/issues/:number", needs: write, handle: patchIssue },
+  { method: "PUT", path: "/repos/:owner/:repo/issues/:number/lock", needs: write, handle: setLock(true) },
+  { method: "DELETE", path: "/repos/:owner/:repo/issues/:number/lock", needs: write, handle: setLock(false) },
   { method: "GET", path: "/repos/:owner/:repo/issues/:number/comments", needs: read, handle: listComments },
   { method: "POST", path: "/repos/:owner/:repo/issues/:number/comments", needs: write, handle: postComment },
   { method: "GET", path: "/repos/:owner/:repo/issues/:number/events", needs: ["issues=read"], handle: listEvents },
@@ -45,16 +47,18 @@ function placeOf(call: Call) {
 function listIssues(call: Call): Answer {
   const place = placeOf(call);
   const state = call.query.get("state") ?? "open";
-  const labels = (call.query.get("labels") ?? "").split(",").filter((label) => label !== "");
+  const creator = call.query.get("creator");
   const issues = [...place.repository.issues.values()]
     .filter((issue) => state === "all" || issue.state === state)
-    .filter((issue) => labels.every((label) => issue.labels.has(label)))
+    .filter((issue) => creator === null || issue.user.login === creator)
+    .filter((issue) => issue.pull !== undefined || place.repository.hasIssues !== false)
     .toReversed();
   return { list: issues.map((issue) => presentIssue(place, issue)) };
 }
 
 function postIssue(call: Call): Answer {
   const place = placeOf(call);
+  if (place.repository.hasIssues === false) throw new Refusal(410, "Issues are disabled for this repo");
   const issue = openIssue(call.state, place.repository, {
     user: call.token.actor,
     title: requiredText(call, "title", "Issue"),
@@ -80,6 +84,15 @@ function patchIssue(call: Call): Answer {
   const reason = textOf(call, "state_reason");
   if (to !== undefined) setIssueState(call.state, thread, { to, sender, ...(reason !== undefined && { reason }) });
   return { status: 200, body: presentIssue(placeOf(call), issue) };
+}
+
+function setLock(locked: boolean) {
+  return (call: Call): Answer => {
+    const issue = issueOf(call);
+    mayWriteTo(call, issue);
+    Object.assign(issue, { locked, lockReason: locked ? textOf(call, "lock_reason") : undefined });
+    return { status: 204 };
+  };
 }
 
 function threadOf(call: Call, issue: Issue): Thread {

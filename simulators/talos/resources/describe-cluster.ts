@@ -39,6 +39,11 @@ export const clusterDescribers = {
     const memberID = member.id.toString(16).padStart(16, "0");
     return [describeResource("EtcdMembers.etcd.talos.dev", "local", { memberID })];
   }),
+  "EtcdSpecs.etcd.talos.dev": configured(({ role, name, address }) =>
+    role === "controlplane"
+      ? [describeResource("EtcdSpecs.etcd.talos.dev", "etcd", { name, advertisedAddresses: [address] })]
+      : [],
+  ),
   "HostnameStatuses.net.talos.dev": ({ name }: Machine) => [
     describeResource("HostnameStatuses.net.talos.dev", "hostname", { hostname: name, domainname: "" }),
   ],

@@ -91,6 +91,11 @@ export const filledTypes = {
     shape: { memberID: [1, "string"] },
     columns: { "Member ID": "{.memberID}" },
   },
+  "EtcdSpecs.etcd.talos.dev": {
+    namespace: "etcd",
+    owner: "etcd.SpecController",
+    shape: { name: [1, "string"], advertisedAddresses: [2, "address"] },
+  },
   "ExtensionStatuses.runtime.talos.dev": {
     namespace: "runtime",
     owner: "runtime.ExtensionStatusController",

@@ -14,7 +14,7 @@ async function paused() {
   const { world, repository, issue, comment, request } = scene;
   const given = { at: Date.now() - dayMs, pullRequest: issue.number, requester: comment.user, approvedBy: ["bob"] };
   const approval = { ...given, kind: "command", rules: "environment environment talos-main" } as const;
-  const facts: { record: OperationRecord; abortedAt?: number; handled?: number; after?: readonly string[] } = {
+  const facts: { record: OperationRecord; abortedAt?: number; hasEnded?: boolean; after?: readonly string[] } = {
     record: {
       ...{ version: 1, id: "1", command: "reboot all", cluster: "main", requester: "alice", startedAt: given.at },
       ...{ state: "paused", pausedFor: "waiting", digest: "", digestParts: {}, nodes: [] },
@@ -30,18 +30,19 @@ async function paused() {
     edit,
     approval,
     /** Makes it the sync of the merged pull request instead. */
-    merge(kind: "merge" | "review" = "merge") {
+    merge(kind: "branch" | "merge" | "review" = "merge") {
       scene.settle(`${clusterSettings}    onMerge: sync\n`);
       world.mergePullRequest(issue, "alice", "squash");
       const revision = repository.branches.get("main");
       edit({ command: "sync", revision, approval: { ...approval, kind, push: issue.number, desired: "" } });
     },
     async verify() {
-      const { record, abortedAt, handled = 0, after } = facts;
+      const { record, abortedAt, hasEnded, after } = facts;
       const context = openCommand({ author: world.addUser("bob"), lines: ["continue"] }, scene.run().repository);
       const command = recordedCommand(record);
       const cluster = { ...(await context.clusterOf({ name: "continue" })), after };
-      const lock = { readMerges: async () => ({ handled: { latest: { id: handled, at: 0 }, absent: {} } }) };
+      const push = { id: issue.number, sha: record.revision, by: comment.user, at: given.at };
+      const lock = { readMerges: async () => ({ handled: { push, off: hasEnded ? [] : undefined } }) };
       return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
     },
   };
@@ -98,6 +99,14 @@ describe("verifyEarlierApproval() for a merge", () => {
     expect(await verify()).toBeUndefined();
   });
 
+  it("keeps the approval of the default branch, without permission and after weeks", async () => {
+    const { world, repository, approval, merge, verify } = await paused();
+    Object.assign(approval, { at: Date.now() - 30 * dayMs });
+    merge("branch");
+    world.setRole(repository, "alice", "read");
+    expect(await verify()).toBeUndefined();
+  });
+
   it("keeps a review, also if the person who merged has no permission", async () => {
     const { world, repository, merge, verify } = await paused();
     merge("review");
@@ -108,7 +117,7 @@ describe("verifyEarlierApproval() for a merge", () => {
   it.each<[string, Change]>([
     ["alice no longer has permission", ({ world, repository }) => world.setRole(repository, "alice", "read")],
     ["`onMerge` has changed", ({ settle }) => settle(clusterSettings)],
-    ["Its approval has ended", ({ facts, issue }) => Object.assign(facts, { handled: issue.number })],
+    ["has already ended", ({ facts }) => Object.assign(facts, { hasEnded: true })],
     ["only after staging", ({ facts }) => Object.assign(facts, { after: ["staging"] })],
     [`changes to ${patch}`, ({ world, repository }) => world.push(repository, "main", { [patch]: "other: 1\n" })],
   ])("ends the approval with the reason: %s", async (reason, change) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { openMergeHistory } from "../../../src/action/command/merge-history.ts";
 import { findApprover } from "../../../src/operations/on-merge/find-approver.ts";
-import { findLatestPush } from "../../../src/operations/on-merge/find-push.ts";
+import { findPush } from "../../../src/operations/on-merge/find-push.ts";
 import { allPermissions, startTestGitHub } from "../../support/github.ts";
 import { quietJob } from "../../support/quiet-job.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
@@ -26,8 +26,12 @@ async function openPull({ pusher = "carol", hasTeamToken = true } = {}) {
     const sha = world.mergePullRequest(issue, login, "squash");
     const cluster = { ...(await mergeScene()).cluster, environment: "talos-main" };
     const history = openMergeHistory(cluster, job.repository, job.publisher);
-    const merge = await findLatestPush({ cluster, history, sha });
-    return findApprover(merge ?? expect.fail("no merge"), 0, { cluster, history, sha });
+    const merge = await findPush({ cluster, history, sha });
+    return findApprover(merge?.pull ? { ...merge, pull: merge.pull } : expect.fail("no merge"), 0, {
+      cluster,
+      history,
+      sha,
+    });
   }
   return { world, repository, issue, mergeBy };
 }
@@ -36,7 +40,7 @@ const noReviewer = expect.stringContaining("No reviewer of talos-main");
 
 describe("findApprover() on GitHub", () => {
   it.each(["bob", "dave"])("accepts a merge by the reviewer %s", async (login) => {
-    expect(await (await openPull()).mergeBy(login)).toMatchObject({ approver: { login } });
+    expect(await (await openPull()).mergeBy(login)).toMatchObject({ approvedBy: [login] });
   });
 
   it("doesn't take a person for a member of a team that it can't read", async () => {

@@ -4,7 +4,7 @@ import { verifyOperation, verifyResume } from "../../../src/action/operate-phase
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
 
 const reboot = "reboot talos-m02";
-const noMerges = { readMerges: async () => ({ handled: { latest: { id: 0, at: 0 }, absent: {} } }) };
+const noMerges = { readMerges: async () => ({}) };
 const digest = "0".repeat(64);
 
 /** Plans a command on a pull request, for a cluster whose changes need no approval. */

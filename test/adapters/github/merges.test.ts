@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { MergeMethod } from "../../../simulators/github/merges.ts";
 import { awaitPush, listPushes } from "../../../src/adapters/github/merges.ts";
-import type { Push } from "../../../src/operations/on-merge/merge-ports.ts";
+import type { Push } from "../../../src/operations/state/merge-schema.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 async function start() {
@@ -32,10 +32,12 @@ it("listPushes() lists each merge and push that changed one of the paths, newest
   push("talos/a");
   merge("merge", "talos/a");
   merge("squash", "README.md");
-  for (let count = 0; count < 60; count++) push("apps/plex");
 
   const found = (await list()).map(({ pull, by }) => `${pull?.number ?? "push"} by ${by.login}`);
   expect(found).toEqual(["3 by bob", "push by carol", "2 by bob", "1 by bob"]);
+
+  for (let count = 0; count < 50; count++) push("apps/plex");
+  expect(await list(), "it reads only one page").toEqual([]);
 });
 
 it("listPushes() names the person who has force-pushed, also an older commit of someone else", async () => {

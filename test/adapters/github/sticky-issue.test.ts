@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { openDashboard, publishProblem } from "../../../src/adapters/github/dashboard-issue.ts";
 import { publishStickyIssue } from "../../../src/adapters/github/sticky-issue.ts";
-import { issueLabel } from "../../../src/shared/issue-label.ts";
+import { issueLabel } from "../../../src/shared/own-issue.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 async function start() {
@@ -12,7 +13,7 @@ async function start() {
 }
 
 describe("publishStickyIssue()", () => {
-  it("opens, updates, closes and reopens one issue", async () => {
+  it("opens, updates and closes one issue, and replaces a closed one", async () => {
     const { publish, repository } = await start();
     expect(await publish(undefined)).toEqual({ action: "untouched" });
     expect(await publish("m01 differs")).toMatchObject({ action: "opened", number: 1 });
@@ -20,9 +21,25 @@ describe("publishStickyIssue()", () => {
     expect(await publish("m02 differs")).toMatchObject({ action: "updated", number: 1 });
     expect(await publish(undefined)).toMatchObject({ action: "closed", number: 1 });
     expect(await publish(undefined)).toEqual({ action: "untouched" });
-    expect(await publish("m03 differs")).toMatchObject({ action: "reopened", number: 1 });
-    expect(repository.issues.size).toBe(1);
-    expect(repository.issues.get(1)).toMatchObject({ state: "open", body: expect.stringContaining("m03 differs") });
+    expect(await publish("m03 differs")).toMatchObject({ action: "opened", number: 2 });
+    expect(repository.issues.get(2)).toMatchObject({ state: "open", body: expect.stringContaining("m03 differs") });
+  });
+
+  it("finds an issue without its label, comments despite a lock, and leaves the lock as it was", async () => {
+    const { publish, repository } = await start();
+    await publish("m01 differs");
+    const issue = Object.assign(repository.issues.get(1) ?? expect.fail(), { locked: true, lockReason: "spam" });
+    issue.labels.clear();
+
+    expect(await publish(undefined)).toMatchObject({ action: "closed", number: 1 });
+    expect([issue.comments.length, issue.locked, issue.lockReason]).toEqual([1, true, "spam"]);
+  });
+
+  it("names the cause if Issues are turned off, and fails only if there is something to say", async () => {
+    const { publish, repository } = await start();
+    repository.hasIssues = false;
+    expect(await publish(undefined)).toEqual({ action: "untouched" });
+    await expect(publish("m01 differs")).rejects.toMatchObject({ code: "issues_disabled" });
   });
 
   it("keeps one issue per cluster, and leaves other people's alone", async () => {
@@ -30,7 +47,7 @@ describe("publishStickyIssue()", () => {
     const foreign = world.openIssue(repository, {
       author: "mallory",
       title: "Drift in main",
-      body: "<!-- talos-chatops drift main -->\nmine",
+      body: "<!-- talos-chatops issue main -->\nmine",
     });
     foreign.labels.add(issueLabel);
     expect(await publish("a")).toMatchObject({ action: "opened", number: 2 });
@@ -38,4 +55,26 @@ describe("publishStickyIssue()", () => {
     expect(await publish(undefined)).toMatchObject({ action: "closed", number: 2 });
     expect(foreign.state).toBe("open");
   });
+});
+
+it("openDashboard() replaces a dashboard that strangers have filled with comments", async () => {
+  const { connect, repository, world } = await startTestGitHub();
+  const open = () => openDashboard(connect(), { cluster: "main", title: "Dashboard", render: () => "" }, calm);
+  const full = repository.issues.get((await open()).number) ?? expect.fail();
+  full.comments.push(...Array(2499).fill(world.comment(full, { author: "mallory", body: "spam" })));
+
+  expect([(await open()).number, full.state]).toEqual([2, "closed"]);
+});
+
+it("publishProblem() comments again only for a further node, and ends when its own nodes are well", async () => {
+  const github = (await startTestGitHub()).connect();
+  const { number } = await openDashboard(github, { cluster: "main", title: "Dashboard", render: () => "" }, calm);
+  const publish = async (body: string | undefined, ...nodes: string[]) =>
+    (await publishProblem(github, { number, key: "main", title: "Drift", body, nodes }, calm)).action;
+
+  expect(await publish("drift", "m1")).toBe("opened");
+  expect(await publish("drift", "m1", "m2")).toBe("opened");
+  expect(await publish("drift", "m2")).toBe("updated");
+  expect(await publish(undefined, "m2")).toBe("untouched");
+  expect(await publish(undefined, "m3")).toBe("closed");
 });

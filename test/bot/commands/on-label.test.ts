@@ -48,6 +48,14 @@ describe("onLabel()", () => {
     expect(issue.labels.size).toBe(1);
   });
 
+  it.each(["closed", "merged"])("answers on a pull request that was %s and locked, and starts nothing", async (how) => {
+    const { answers, deliver, issue, label, requests, world } = await startLabels();
+    if (how === "merged") world.mergePullRequest(issue, "alice", "squash");
+    Object.assign(issue, { state: "closed", locked: true });
+    await deliver(label("talos/reboot/talos-w01"));
+    expect([requests(), answers(), issue.locked]).toEqual([[], [expect.stringContaining("is closed")], true]);
+  });
+
   it("leaves other labels alone", async () => {
     const { answers, deliver, issue, label, requests } = await startLabels();
     await deliver(label("bug"));

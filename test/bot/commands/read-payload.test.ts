@@ -35,7 +35,10 @@ describe("readCommentPayload()", () => {
     { code: "bot_author", more: { sender: robot } },
     { code: "bot_author", more: { comment: { ...comment, performed_via_github_app: { id: 1 } } } },
     { code: "bot_author", more: { comment: { ...comment, user: null } } },
-    { code: "closed", more: { issue: { ...issue, state: "closed" } } },
+    {
+      code: "no_pull_request",
+      more: { issue: { number: 7, body: "<!-- talos-chatops issue x -->", author_association: "NONE" } },
+    },
     { code: "no_pull_request", more: { issue: { number: 7, state: "open" } } },
     { code: "not_for_us", more: { action: "pinned" } },
     { code: "unreadable", more: { issue: { ...issue, number: "7" } } },
@@ -61,7 +64,6 @@ describe("readLabelPayload()", () => {
 
   it.each([
     { code: "bot_author", more: { sender: robot } },
-    { code: "closed", more: { pull_request: { ...pull, state: "closed" } } },
     { code: "unreadable", more: { label: null } },
   ])("ignores with $code", ({ code, more }) => {
     expect(readLabelPayload({ ...labeled, ...more })).toEqual({ kind: "ignored", code });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { isOurs, readWorkflow, type Workflow } from "../../../src/adapters/github/read-workflow.ts";
 import { checkWorkflows } from "../../../src/cli/doctor/check-workflows.ts";
-import { isOurs, readWorkflow, type Workflow } from "../../../src/cli/doctor/read-workflow.ts";
 import { workflowVersion } from "../../../src/shared/workflow-version.ts";
 
 const bot = { appId: 7, workflow: "talos-chatops.yaml", expiresSeconds: 3600 };

@@ -41,6 +41,19 @@ describe("checkSettings()", () => {
     expect(codesOf(checkSettings(await settingsOf(rest, bot)))).toEqual(["ok settings_valid", ...gives]);
   });
 
+  test.each([
+    { rule: "commands: [sync], users: [ann]", warns: true },
+    { rule: "commands: [upgrade], nodes: controlplane, role: admin", warns: true },
+    { rule: "commands: [destroy], role: admin", warns: false },
+    { rule: "commands: [sync], users: [ann]", onMerge: "ask", warns: false },
+    { rule: "commands: [sync], users: [ann]", change: "comment", warns: false },
+  ])("warns if a push gets around a rule: %j", async ({ rule, onMerge = "sync", change = "none", warns }) => {
+    const settings = await settingsOf(
+      `    onMerge: ${onMerge}\n    approvals: { change: ${change} }\n    permissions: [{ ${rule} }, { role: write }]\n`,
+    );
+    expect(codesOf(checkSettings(settings)).includes("warning permissions_bypassed")).toBe(warns);
+  });
+
   test("warns about clusters that share an environment", async () => {
     const settings = await settingsOf("    environment: talos-main\n");
     const [main] = settings.clusters;

@@ -152,7 +152,7 @@ describe("talos-chatops doctor", () => {
     const token = world.addWorkflowToken(repository, { contents: "read", actions: "read", administration: "read" });
 
     const { codes, stdout } = await doctor({ ...base, GITHUB_TOKEN: token.value });
-    expect(codes).toContain("workflow: warning schedule_rare");
+    expect(codes).toContain("workflow: warning schedule_outdated");
     expect(stdout).toContain("at-edge");
   });
 

@@ -64,7 +64,7 @@ describe("talos-chatops init", () => {
     });
     const { stderr } = await callCli(["init"], { directory });
     expect(stderr).toMatch(/failed +m1.*variables.SITE.*failed +m2.*address.*todo: .*networking.yaml.*isn't complete/s);
-    expect(stderr).toMatch(/To start with upgrades only.*versions:/s);
+    expect(stderr.match(/^clusters:/gm)).toHaveLength(1);
     expect(await callCli(["validate"], { directory })).toMatchObject({
       code: 1,
       stdout: expect.stringContaining("SITE"),

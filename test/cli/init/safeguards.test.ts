@@ -23,7 +23,7 @@ async function propose(texts: Record<string, string>, base = configs("talos")) {
   const files = memoryFiles({ ...base, ...texts });
   const text = await proposeConfigs(await openRenderContext(files, { signal }));
   const clusters = await readProposed(text, files);
-  return { clusters, cluster: clusters[0], losses: text.match(/(?<=# Not carried over: ).*/g) ?? [] };
+  return { text, clusters, cluster: clusters[0], losses: text.match(/(?<=# Not carried over: ).*/g) ?? [] };
 }
 
 describe("proposeSettings() keeps the owner's safeguards", () => {
@@ -72,6 +72,33 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
   ])("lets only a check for backups guard reboots: %s %s", async ([apiVersion, kind, guards]) => {
     const { cluster } = await propose({ "apps/os.yaml": tuppr({ healthChecks: [{ ...pool, apiVersion, kind }] }) });
     expect(cluster?.checks.map((check) => check.guards)).toEqual([guards]);
+  });
+
+  test("keeps the TalosUpgrade's check if the two objects disagree, and names each difference", async () => {
+    const disk = { ...pool, kind: "Disk" };
+    const { cluster, losses, text } = await propose({
+      "apps/os.yaml": tuppr({ healthChecks: [pool] }),
+      "apps/k8s.yaml": tuppr({ healthChecks: [{ ...pool, expr: "status.idle" }, disk] }, "KubernetesUpgrade"),
+    });
+    expect(cluster?.checks).toMatchObject([disk, pool]);
+    expect(losses).toEqual([expect.stringContaining("Pool in apps/k8s.yaml")]);
+    expect(text).toContain("Talos upgrades also wait for the check of Disk");
+  });
+
+  test("copies a check once if only its description and timeout differ", async () => {
+    const { cluster } = await propose({
+      "apps/os.yaml": tuppr({ healthChecks: [{ ...pool, timeout: "20m" }] }),
+      "apps/k8s.yaml": tuppr({ healthChecks: [{ ...pool, description: "pools" }] }, "KubernetesUpgrade"),
+    });
+    expect(cluster?.checks).toMatchObject([{ ...pool, timeout: "1200s" }]);
+  });
+
+  test("copies a check that tuppr skips after its hooks, and says that it isn't skipped", async () => {
+    const { cluster, losses } = await propose({
+      "apps/os.yaml": tuppr({ healthChecks: [{ ...pool, skipAfterPreHooks: true }] }),
+    });
+    expect(cluster?.checks).toMatchObject([pool]);
+    expect(losses).toEqual([expect.stringContaining("skipAfterPreHooks of health check 1")]);
   });
 
   test("lists what it can't carry over", async () => {
@@ -129,5 +156,27 @@ describe("another controller that upgrades nodes", () => {
     const warning = "tuppr also upgrades nodes (apps/os.yaml)";
     expect((await runCli(["init"], { directory })).stderr).toContain(warning);
     expect((await runCli(["doctor", "--offline"], { directory })).stdout).toContain(warning);
+  });
+});
+
+describe("findUpgraders() and the installer that gets no new releases", () => {
+  const image = "ghcr.io/siderolabs/installer";
+  const tag = `image: ${image}:v1.13.8\n`;
+
+  test.for<[string, Record<string, string>, number]>([
+    ["an annotation", { "talenv.yaml": `# renovate: datasource=docker depName=${image}\n` }, 1],
+    ["a custom manager", { ".github/renovate.json5": `{ depNameTemplate: "${image}" }` }, 1],
+    ["a tag", { ".renovaterc.json5": "{}", "a.yaml": tag }, 1],
+    ["a tag without Renovate", { "a.yaml": tag }, 0],
+    [
+      "a tag that follows releases",
+      { "renovate.json": "{}", "a.yaml": `# renovate: depName=siderolabs/talos\n${tag}` },
+      0,
+    ],
+    ["a group", { "renovate.json": `{ "matchPackageNames": ["${image}"] }` }, 0],
+    ["another image", { "a.yaml": `# renovate: datasource=docker depName=${image}-base\n` }, 0],
+  ])("judges %s", async ([, files, count]) => {
+    const notes = await findUpgraders(memoryFiles(files), signal);
+    expect(notes.filter(({ code }) => code === "installer_retired")).toHaveLength(count);
   });
 });

@@ -3,6 +3,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { listVersionFiles } from "../../../src/cli/init/find-versions.ts";
 import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
 import { type LiveCluster, proposeVersions } from "../../../src/cli/init/propose-versions.ts";
 import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
@@ -26,14 +27,14 @@ async function propose(files: Record<string, string>, cluster?: LiveCluster) {
 }
 
 describe("proposeSettings() without configs", () => {
-  it("names Terraform's variables, and takes the nodes from the cluster", async () => {
+  it("names only Terraform's Kubernetes version, and takes the rest from the cluster", async () => {
     const { main, newFiles } = await propose(terraformFiles(), live);
 
-    expect(newFiles).toEqual([]);
+    expect(newFiles.map(({ text }) => parse(text))).toEqual([{ talosVersion: "v1.13.8" }]);
     expect(main).toEqual({
       environment: "talos-orchard",
       versions: {
-        talos: { file: "infra/variables.tf", key: "talos_version" },
+        talos: { file: "talos/versions.yaml", key: "talosVersion" },
         kubernetes: { file: "infra/variables.tf", key: "kubernetes_version" },
       },
       nodes: { apple: { role: "controlplane", address: "192.0.2.11" } },
@@ -47,15 +48,29 @@ describe("proposeSettings() without configs", () => {
     expect(parse(text).clusters).toMatchObject({ "home-ops": { environment: "talos-home-ops" } });
   });
 
-  it("prefers a value to the default that it overrides, and asks without a cluster", async () => {
-    const { main } = await propose({ ...terraformFiles(), "infra/terraform.tfvars": 'talos_version = "v1.13.9"\n' });
+  it("prefers a value to the default that it overrides", async () => {
+    const { main } = await propose({ ...terraformFiles(), "infra/a.tfvars": 'kubernetes_version = "1.34.2"\n' });
 
-    expect(main.versions.talos.file).toBe("infra/terraform.tfvars");
-    expect(main.config.todo).toEqual([expect.stringContaining("nodes"), expect.stringContaining("infra/variables.tf")]);
+    expect(main.versions.kubernetes.file).toBe("infra/a.tfvars");
+  });
+
+  it("writes no version that it hasn't read from a node", async () => {
+    const { newFiles, text } = await propose(terraformFiles());
+
+    expect(newFiles.map((file) => parse(file.text))).toEqual([{ talosVersion: "TODO" }]);
+    expect(text).toContain("not the one in infra/variables.tf");
+  });
+
+  it("keeps its own file, also among Terraform's files", async () => {
+    const files = { "talos/main.tf": 'variable "talos_version" {\n  default = "v1.13.8"\n}\n' };
+    const first = await propose(files, live);
+    const second = await propose({ ...files, "talos/versions.yaml": first.newFiles[0]?.text ?? "" }, live);
+
+    expect(second).toMatchObject({ newFiles: [], main: first.main });
   });
 
   it("asks about a version in Git that the nodes don't run", async () => {
-    const { main } = await propose(terraformFiles({ talos: "v1.9.5" }), live);
+    const { main } = await propose({ "cluster.env": "TALOS_VERSION=v1.9.5\n" }, live);
 
     expect(main.config.todo).toEqual([expect.stringMatching(/v1\.9\.5.*v1\.13\.8/)]);
   });
@@ -72,6 +87,15 @@ describe("proposeSettings() without configs", () => {
 
   it.each([
     ["no version", { justfile: "gen:\n  talosctl gen config orchard https://192.0.2.10:6443\n" }],
+    ["a key of Ansible", { "group_vars/pxe.yaml": "talos_version: v1.13.8\n" }],
+    [
+      "a key that Terraform reads",
+      {
+        "infra/main.tf": 'locals {\n  talos_version = yamldecode(file("../site.yaml")).talos_version\n}\n',
+        "site.yaml": "talos_version: v1.13.8\n",
+      },
+    ],
+    ["two keys with one value", { "a.env": "TALOS_VERSION=v1.13.8\n", "b.env": "TALOS_VERSION=v1.13.8\n" }],
     [
       "only tuppr's",
       {
@@ -129,4 +153,10 @@ describe("init without configs", () => {
 
     expect(stderr).toMatch(/^warning: .*\/no\/such\/file/m);
   });
+});
+
+it("listVersionFiles() also lists the files that the nodes don't follow", async () => {
+  const files = memoryFiles({ "pxe/a.tfvars": 'talos_version = "v1.13.8"\n', "app.yaml": "version: 1.13.8\n" });
+
+  expect(await listVersionFiles(files, new AbortController())).toEqual(["pxe/a.tfvars"]);
 });

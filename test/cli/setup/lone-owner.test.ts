@@ -38,38 +38,27 @@ test("a rule that the owner has extended stays, and doctor finds that it blocks 
 
   expect(await setup(`${unattended} --yes`)).toContain("(bot_cannot_merge)");
   expect(merge()[owners]).toBe(text);
-  expect(await doctor()).toMatch(/renovate\[bot\] may sync the cluster main[^(]*\(bot_cannot_merge\)/);
+  expect(await doctor()).toMatch(/Renovate can't merge updates for the cluster main[^(]*\(bot_cannot_merge\)/);
 
   repository.rulesets.pop();
   expect(await doctor()).not.toContain("bot_cannot_merge");
 });
 
-test("Renovate may sync under the name of its App, until a reviewer is added", async () => {
-  const { world, repository, setup, merge } = await setUp(renovate, "--reviewers none");
-  expect(rulesIn(merge())).toBeUndefined();
+test("setup writes no permissions, and says who controls the nodes", async () => {
+  const { output, merge, repository } = await setUp(renovate, unattended);
+  const [pullRequest] = repository.issues.values();
 
-  const author = world.addUser("acme-updates[bot]", { type: "Bot" }).login;
-  world.push(repository, "renovate/app", { "app.yaml": "" }, { author });
-  world.openPullRequest({ base: repository, branch: "renovate/app", author });
-  await setup("--on-merge sync --yes");
-  expect(rulesIn(merge())[0]).toEqual({ commands: ["sync"], users: [author, "alice"] });
-
-  await setup("--reviewers bob --yes");
   expect(rulesIn(merge())).toBeUndefined();
-  expect(merge()[settings]).not.toContain("Renovate");
+  expect(output.replace(/\s+/g, " ")).toContain("controls the nodes, bots included");
+  expect(pullRequest?.body).toContain("controls the nodes, bots included");
 });
 
-test("without Renovate, no App may sync", async () => {
-  const { merge } = await setUp({}, unattended);
-  expect(rulesIn(merge())).toBeUndefined();
-});
-
-test("the owner's permissions stay, and Renovate's is left to the owner", async () => {
+test("the owner's permissions stay, with a warning that they don't limit pushes", async () => {
   const own = { [settings]: `${files[settings]}    permissions: [{ role: admin }]\n` };
-  const { output, merge } = await setUp({ ...renovate, ...own }, unattended);
+  const { output, merge } = await setUp(own, unattended);
 
   expect(rulesIn(merge())).toEqual([{ role: "admin" }]);
-  expect(output).toMatch(/Left for you:.*Let renovate\[bot\] sync/s);
+  expect(output).toContain("(permissions_bypassed)");
 });
 
 const release = homeOpsFiles[runnerRelease].replace("acme/home-ops", "acme/lab");

@@ -120,12 +120,12 @@ describe("talos-chatops setup", () => {
     {
       line: "--on-merge sync",
       more: '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n',
-      crons: ["17 5 * * *", "43 2 * * *", "7,37 * * * *"],
+      crons: ["17 5 * * *", "43 2 * * *", "7 18,20,22,0,2 * * *"],
     },
     {
       line: "--on-merge sync",
       more: "    checks: [{ apiVersion: v1, kind: Storage, expr: status.healthy }]\n",
-      crons: ["17 5 * * *", "43 2 * * *", "7 * * * *"],
+      crons: ["17 5 * * *", "43 2 * * *", "7 4,9,14,18,23 * * *"],
     },
   ])(
     "writes three workflows with only the jobs, schedules and secrets in use: $line",
@@ -136,9 +136,9 @@ describe("talos-chatops setup", () => {
       const texts = merge();
       const { on, jobs } = parse(texts[schedule] ?? "");
       expect(workflowsIn(texts)).toEqual([chatops, diff, schedule]);
-      expect(on.schedule).toEqual(crons.map((cron) => ({ cron })));
+      expect(on.schedule).toMatchObject(crons.map((cron) => ({ cron })));
       expect(Object.keys(jobs)).toEqual(
-        crons.length === 1 ? ["drift", "report"] : ["drift", "snapshot", "plan", "operate", "close", "report"],
+        crons.length === 1 ? ["drift", "report"] : ["drift", "snapshot", "plan", "wait", "operate", "close", "report"],
       );
       expect([...new Set(texts[schedule]?.match(/(?<=secrets\.)\w+|id-token/g))]).toEqual([
         "TALOSCONFIG",
@@ -182,8 +182,8 @@ describe("talos-chatops setup", () => {
     const windows = '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n';
     world.push(repository, "main", { [settings]: merge()[settings] + windows });
 
-    expect(await doctor()).toContain("schedule_rare");
-    expect(await setup("--yes")).not.toContain("schedule_rare");
+    expect(await doctor()).toContain("schedule_outdated");
+    expect(await setup("--yes")).not.toContain("schedule_outdated");
   });
 
   test("moves only the pin of a workflow without a version, and waits for the diff under its name", async () => {

@@ -8,12 +8,15 @@ import { updateWorkflow } from "../../../src/cli/setup/workflows/update-workflow
 
 const base: WorkflowValues = { ...exampleValues, secrets: ["TALOSCONFIG"], usesOidc: false, canRestore: false };
 const update = (existing: string, rendered: string) => updateWorkflow(existing, rendered).text;
+const daily = [{ cron: "7 4 * * *" }];
+const forWindow = [{ cron: "7 18,20,22,0,2 * * *", timezone: "Europe/Berlin" }];
+const forChecks = [{ cron: "7 4,16 * * *" }];
 const purposes = fc.constantFrom("diff", "commands", "schedule");
 const variants = fc
   .record({
     hasBot: fc.boolean(),
     hasBackups: fc.boolean(),
-    syncs: fc.constantFrom(undefined, "daily", "hourly", "half-hourly"),
+    syncs: fc.constantFrom(undefined, daily, forChecks, forWindow),
   })
   .map((values): WorkflowValues => ({ ...base, ...values }));
 
@@ -87,9 +90,9 @@ describe("updateWorkflow()", () => {
   });
 
   test.each([
-    { own: "17 1 * * 0", syncs: "daily", crons: ["43 2 * * *", "7 4 * * *", "17 1 * * 0"] },
-    { own: "0 3 * * *", syncs: "daily", crons: ["17 5 * * *", "43 2 * * *", "0 3 * * *"] },
-    { own: "0 3 * * *", syncs: "hourly", crons: ["17 5 * * *", "43 2 * * *", "7 * * * *", "0 3 * * *"] },
+    { own: "17 1 * * 0", syncs: daily, crons: ["43 2 * * *", "7 4 * * *", "17 1 * * 0"] },
+    { own: "0 3 * * *", syncs: daily, crons: ["17 5 * * *", "43 2 * * *", "0 3 * * *"] },
+    { own: "0 3 * * *", syncs: forChecks, crons: ["17 5 * * *", "43 2 * * *", "7 4,16 * * *", "0 3 * * *"] },
   ] as const)("keeps the schedule $own, with a sync that is due $syncs", ({ own, syncs, crons }) => {
     const edited = renderWorkflow("schedule", base).replace("17 5 * * *", own);
     const updated = update(edited, renderWorkflow("schedule", { ...base, syncs }));

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { readWorkflow } from "../../../src/cli/doctor/read-workflow.ts";
+import { readWorkflow } from "../../../src/adapters/github/read-workflow.ts";
 import { removeJobs } from "../../../src/cli/uninstall/remove-jobs.ts";
 
 const example = (name: string) => readFileSync(`examples/workflows/${name}.yaml`, "utf8");

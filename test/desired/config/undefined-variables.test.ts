@@ -53,13 +53,29 @@ describe("an undefined template variable", () => {
     ]);
   });
 
+  test.for(["ENV.GONE", "ENV.GONE == 'yes'", "ENV.GONE | default(false)", "GONE is defined"])(
+    "is named if the config lacks a line because of `if %s`",
+    async (condition) => {
+      const line = "disk: /dev/vda";
+      expect(await problemsWith(line, `{% if ${condition} %}${line}{% endif %}`)).toMatchObject([
+        { severity: "error", hint: expect.stringMatching(/undefined (ENV\.)?GONE \(base.yaml.j2:6\)/) },
+      ]);
+    },
+  );
+
+  test("is named if a `set` has passed it on", async () => {
+    expect(
+      await problemsWith("disk: /dev/vda", "{% set on = ENV.GONE == 'a' %}{% if on %}disk: a{% endif %}"),
+    ).toMatchObject([{ hint: expect.stringContaining("undefined ENV.GONE") }]);
+  });
+
   test("is named if the node has no address without it", async () => {
     expect(await problemsWith("192.0.2.11/24", "{{ address }}")).toMatchObject([
       { hint: expect.stringContaining("nodes/elm.yaml.j2:1: address is undefined") },
     ]);
   });
 
-  test.for(["{{ ENV.GONE }}", "{{ 'a' ~ ENV.GONE }}", "{{ ENV.GONE if true }}"])(
+  test.for(["{{ ENV.GONE }}", "{{ 'a' ~ ENV.GONE }}", "{{ ENV.GONE if true }}", "{% if ENV.GONE %}a{% endif %}"])(
     "gets a warning if the config is valid: %s",
     async (expression) => {
       expect(await problemsWith("north", `north${expression}`)).toMatchObject([
@@ -72,7 +88,8 @@ describe("an undefined template variable", () => {
     "{{ ENV.GONE | default('') }}",
     "{{ ENV.GONE or 'a' }}",
     "{{ ENV.GONE if ENV.GONE }}",
-    "{% if ENV.GONE %}a{% endif %}",
+    "{% if ENV.GONE | default(false) %}a{% endif %}",
+    "{% if gone is defined and gone.key %}a{% endif %}",
   ])("is no problem if the template expects it: %s", async (expression) => {
     expect(await problemsWith("north", `north${expression}`)).toEqual([]);
   });

@@ -21,6 +21,11 @@ it("readSettings() takes one or several clusters under after", async () => {
   expect(clusters).toMatchObject([{}, { after: ["lab"] }, { after: ["lab", "staging"], soakSeconds: 5400 }]);
 });
 
+it("readSettings() takes any soak without a reviewer, because nothing expires", async () => {
+  const { clusters } = await read({ a: sync, b: `${sync}, approvals: { change: none }, after: a, soak: 720h` });
+  expect(clusters[1]?.soakSeconds).toBe(720 * 3600);
+});
+
 it.each<[string, number, Record<string, string>]>([
   ["names the cluster itself", 2, { a: `${sync}, after: a` }],
   ["names an unknown cluster: stagin", 3, { staging: sync, b: `${sync}, after: [staging, stagin]` }],

@@ -76,7 +76,11 @@ it.each(Object.entries(layouts))("prepareOperation() confirms no guess at %s", a
     const publish = async (secret: string) => {
       const { spec, ports } = await openPullRequest(line, layout, layout([first, ...guesses]), secret);
       const plan = await prepareOperation(spec, ports, { signal });
-      const view = describePreparation(plan, { ...spec, risk: "change", next: { kind: "dry-run" } });
+      // Like the digest, the id is a hash that covers the whole live config, with its keys.
+      const view = describePreparation(
+        { ...plan, id: undefined },
+        { ...spec, risk: "change", next: { kind: "dry-run" } },
+      );
       expect(view.plan.nodes[0]?.kind).toBe("changed");
       return { ...view, plan: view.plan.nodes };
     };

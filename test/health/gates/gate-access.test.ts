@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { OperationName } from "../../../src/chatops/command.ts";
+import { checkEndpoints } from "../../../src/cli/doctor/examine-talos.ts";
 import { gateAccess, gateRole } from "../../../src/health/gates/gate-access.ts";
 import { definitionOf } from "../../../src/operations/table.ts";
 import { observedCluster } from "../../support/observed-cluster.ts";
@@ -10,6 +11,12 @@ const { nodes } = observedCluster(["talos-m01", "talos-m02"], {
 
 const judge = (endpoints: readonly string[], daysLeft = 100) =>
   gateAccess({ endpoints, daysLeft, roles: ["os:admin"] }, nodes).map(({ code, severity }) => `${severity} ${code}`);
+
+test("doctor names the virtual IP, because plans don't", () => {
+  const answers = nodes.map((observed) => ({ node: observed.node.name, problem: undefined, observed }));
+  const findings = checkEndpoints({ endpoints: ["10.0.0.10"], daysLeft: 100, roles: ["os:admin"] }, answers);
+  expect(findings).toMatchObject([{ code: "virtual_ip_endpoint", severity: "warning" }]);
+});
 
 describe("gateAccess()", () => {
   test.each([["10.0.0.10"], ["10.0.0.10:50000"], ["https://10.0.0.10"], ["[fd00::10]:50000"], ["fd00::10"]])(

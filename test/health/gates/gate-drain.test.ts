@@ -36,7 +36,7 @@ function judge({ pods, drain, work, version = "v1.13.8", isOnlyNode, disruptions
 }
 
 describe("gateNode() before a drain", () => {
-  const skipped = "warning drain_skipped";
+  const skipped = "info drain_skipped";
   const loses = "warning drain_loses_data";
   const skip = { skip: true };
   const deletion = { delete: ["app=web"] };
@@ -49,7 +49,7 @@ describe("gateNode() before a drain", () => {
     ["ignores the budget of a pending pod", { pods: [{ ...guarded, phase: "Pending" }] }, []],
     ["refuses a drain of the only node", { pods: [guarded], isOnlyNode: true }, ["error budget_blocks_drain"]],
     ["drains the only node within its budget", { pods: [guarded], isOnlyNode: true, disruptionsAllowed: 1 }, []],
-    ["names a pod that it may delete", { pods: [guarded], drain: deletion }, ["warning drain_deletes_pods"]],
+    ["names a pod that it may delete", { pods: [guarded], drain: deletion }, ["info drain_deletes_pods"]],
     ["deletes no pod with other labels", { pods: [pod("other")], drain: deletion }, []],
     ["deletes no excluded pod", { pods: [guarded], drain: { ...deletion, exclude: ["app"] } }, [skipped]],
     ["warns of a skipped drain, even without pods", { pods: [], drain: skip }, [skipped]],

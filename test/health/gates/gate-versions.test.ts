@@ -30,11 +30,12 @@ function judge(name: string, version: string, changes: ClusterChanges, repairs: 
 }
 
 describe("gateNode() before a downgrade", () => {
-  const upgraded = installed(after, before, after);
+  const upgraded = installed(after, before, after, { isFromCommand: true });
   const beside = (other: FactChanges) => ({ facts: { "talos-w01": upgraded, "talos-w02": other } });
   const alone = (facts: FactChanges) => ({ facts: { "talos-w01": facts } });
 
   test.each<[string, ClusterChanges, string[]?]>([
+    ["Git reverts its upgrade", alone(installed(after, before, after))],
     ["the upgrade's result is unknown", alone(installed(after, before, after, { state: "started" }))],
     ["the older version is installed already", alone(installed(after, after, before, { bootId: "2" }))],
     ["the upgrade has damaged the node", alone(upgraded), ["talos-w01"]],
@@ -45,7 +46,9 @@ describe("gateNode() before a downgrade", () => {
   });
 
   test.each<[string, ClusterChanges, string[]?]>([
-    ["the upgrade went well", beside(upgraded)],
+    ["a command's upgrade went well, and Git is behind", beside(upgraded)],
+    ["Git goes back further than the last upgrade", alone(installed(after, "v1.13.6", after))],
+    ["another tool has upgraded the node since", alone({ ...installed(after, before, after), version: "v1.13.9" })],
     ["the node came from another version", alone(installed(after, "v1.13.6", after, { state: "started" }))],
     ["the damaged node came from another version", beside(installed(after, "v1.13.6", after)), ["talos-w02"]],
     ["another node hasn't tried the upgrade", beside({ version: before })],

@@ -81,3 +81,44 @@ test("a damaged node goes back to its previous Talos without consent", async () 
   expect((await scene.operate("sync"))?.progress.reason).toBeUndefined();
   expect(scene.world.at("w1").runs.version).toBe("v1.13.8");
 });
+
+test("no consent is offered while another error would still refuse the plan", async () => {
+  const scene = await operateScene({
+    ...newToken,
+    desired: newToken.desired.replace("  token:", "  typo: 1\n  token:"),
+  });
+  const { findings } = await scene.prepare("sync");
+
+  expect(errorsOf(findings).map(({ code }) => code)).toEqual(
+    expect.arrayContaining(["config_invalid", "dangerous_change"]),
+  );
+  expect(JSON.stringify(findings)).not.toContain("--allow");
+  expect(withConsents("sync", findings)).toBe("sync");
+});
+
+test("a return to the previous Talos needs consent if that can't read the node's config", async () => {
+  const documents = "---\n{apiVersion: v1alpha1, kind: BlackholeRouteConfig, name: 10.9.0.0/16}\n";
+  const scene = await operateScene({
+    version: "v1.12.6",
+    config: versionedConfig({ talos: "v1.12.6" }),
+    desired: versionedConfig({ talos: "v1.13.9", documents }),
+  });
+  const planReturn = async () => errorsOf((await scene.prepare("upgrade w1 --version v1.12.6")).findings);
+
+  await scene.operate("upgrade w1");
+  expect(await planReturn()).toEqual([]);
+
+  await scene.operate("apply w1");
+  expect(await planReturn()).toMatchObject([{ code: "dangerous_change", consent: "downgrade" }]);
+});
+
+test("a Git revert needs no consent if its config reboots the node before the older Talos is installed", async () => {
+  const documents = "---\n{apiVersion: v1alpha1, kind: EnvironmentConfig, variables: {A: b}}\n";
+  const options = syncing({ talos: "v1.12.6" }, { talos: "v1.13.9", documents });
+  const scene = await operateScene(options);
+  await scene.operate("sync w1");
+
+  options.desired = options.config;
+  expect((await scene.operate("sync w1"))?.progress.reason).toBeUndefined();
+  expect(scene.world.at("w1").runs.version).toBe("v1.12.6");
+});

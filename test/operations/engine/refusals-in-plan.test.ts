@@ -87,7 +87,7 @@ describe("prepareOperation() and snapshots", () => {
     world.snapshotFiles.clear();
     world.snapshotFiles.set(`${snapshotName}.db.age`, makeSnapshot(4));
     expect(severities(await prepare("restore latest"), "snapshot_refused")).toEqual(["error"]);
-    expect(severities(await prepare("restore latest", { workflow }), "snapshot_refused")).toEqual(["warning"]);
+    expect(severities(await prepare("restore latest", { workflow }), "snapshot_refused")).toEqual(["info"]);
   });
 
   it("finds a bucket without an access key", async () => {

@@ -11,8 +11,10 @@ import { threeAndOne } from "../../support/world/world.ts";
 const countOn = ({ world }: MergeScene, name: string) =>
   /count: "(\d+)"/.exec(Buffer.from(world.at(name).config).toString())?.[1];
 
-async function withWorkerOff(setting = "mayBeOff"): Promise<MergeScene> {
-  const scene = await mergeScene({ settings: `    operations: { ${setting}: [w1] }\n` });
+async function withWorkerOff({ setting = "mayBeOff", approvals = "none" } = {}): Promise<MergeScene> {
+  const scene = await mergeScene({
+    settings: `    operations: { ${setting}: [w1] }\n    approvals: { change: ${approvals} }\n`,
+  });
   scene.world.goDown(scene.world.at("w1"), "off");
   await scene.world.time.elapse(60_000);
   return scene;
@@ -64,13 +66,13 @@ describe("a merge while a worker is off", () => {
 
     expect(pull.notice).toMatchObject({
       kind: "asked",
-      reason: expect.stringContaining("on m1. That differed from Git already"),
+      reason: expect.stringContaining("on m1. To keep that change"),
     });
     expect(countOn(scene, "m1")).toBe("1");
   });
 
   it("doesn't approve a change for that worker alone, which its plan couldn't show", async () => {
-    const scene = await withWorkerOff();
+    const scene = await withWorkerOff({ approvals: "comment" });
     const patches = [{ path: "talos/{node}.yaml", optional: true }];
     scene.cluster = { ...scene.cluster, config: { ...scene.cluster.config, patches } };
     const pull = scene.merge(await scene.open({ files: { "talos/w1.yaml": "machine: { sysctls: { a.b: c } }" } }));
@@ -81,29 +83,26 @@ describe("a merge while a worker is off", () => {
 
     expect(pull.notice).toMatchObject({
       kind: "asked",
-      reason: expect.stringContaining("had no plan that showed every change"),
+      reason: expect.stringContaining("on w1, which this merge doesn't approve"),
     });
   });
 
-  it("doesn't approve that it loses a list item because other nodes lose another one", async () => {
-    const scene = await withWorkerOff();
-    const patches = [{ path: "talos/{node}.yaml", optional: true }];
-    scene.cluster = { ...scene.cluster, config: { ...scene.cluster.config, patches } };
-    const filesWith = (shown: string, unseen: string) => ({
-      "talos/m1.yaml": `machine: { certSANs: [kept${shown}] }`,
-      "talos/w1.yaml": `machine: { certSANs: [kept${unseen}] }`,
-    });
-    scene.push({ files: filesWith(", shown", ", unseen") });
+  it("doesn't approve a change for that worker because the plan shows the same field on others", async () => {
+    const scene = await withWorkerOff({ approvals: "comment" });
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
 
-    const pull = await scene.open({ files: filesWith("", "") });
+    await switchOn(scene);
+    await scene.run();
 
-    expect(pull.plans).toEqual([]);
+    expect([pull.outcome, countOn(scene, "m1"), countOn(scene, "w1")]).toEqual(["asked", "2", "1"]);
   });
 
   it("doesn't wait again once it has been aborted, also if the check runs are gone", async () => {
     const scene = await withWorkerOff();
     scene.merge(await scene.open({ sysctl: 2 }));
     await scene.run();
+    await scene.abort();
     await cancelOpenPush("bob", scene.contextOf(scene.process()));
     scene.expireChecks();
 
@@ -126,7 +125,7 @@ describe("a merge while a worker is off", () => {
   });
 
   it("doesn't wait for a worker that is excluded, and doesn't claim that all nodes match", async () => {
-    const scene = await withWorkerOff("exclude");
+    const scene = await withWorkerOff({ setting: "exclude" });
     const pull = scene.merge(await scene.open({ sysctl: 2 }));
 
     await scene.run();

@@ -3,9 +3,9 @@ import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
 import { cancelOpenPush, followMerges } from "../../../src/operations/on-merge/on-merge.ts";
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
-import { rulesOf } from "../../../src/operations/on-merge/read-approval.ts";
 import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
 import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
+import { rulesOf } from "../../../src/operations/state/approval.ts";
 import { calm } from "../../support/github.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "../../support/world/merge-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
@@ -54,6 +54,11 @@ async function pausedAfterOneNode() {
   return { scene, pull };
 }
 
+function giveUp(scene: MergeScene) {
+  const { lock } = portsOf(scene.world, scene.process(), {}).write;
+  return abortOperation(lock, "bob", { ...calm, clock: scene.world.time, say: String });
+}
+
 async function runInNextWindow(scene: MergeScene): Promise<void> {
   await scene.world.time.elapse(dayMs - 30 * 60_000);
   await scene.run();
@@ -97,11 +102,11 @@ describe("a merge", () => {
       "had no plan",
     ],
     ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
-    ["a live config has changed", (scene) => scene.drift("m2"), 'overwrite machine.sysctls."vm.max_map_count" on m2.'],
+    ["a live config has changed", (scene) => scene.drift("m2"), 'by hand to machine.sysctls."vm.max_map_count" on m2.'],
     [
       "a node runs another image",
       ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
-      "overwrite the running Talos on w1.",
+      "by hand to the version of Talos on w1.",
     ],
   ])("asks for approval if %s", async (_, interfere, reason) => {
     const scene = await mergeScene();
@@ -121,6 +126,27 @@ describe("a merge", () => {
     const pull = scene.merge(await scene.open(upgrade));
     await scene.run();
     expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
+  });
+
+  it("doesn't approve a change that its plan didn't show, because the nodes had it then", async () => {
+    const scene = await mergeScene();
+    await scene.command("sync", { names: ["unseen"] });
+    const pull = await scene.open({ names: ["unseen"], sysctl: 2 });
+    await scene.command("sync");
+
+    scene.merge(pull);
+    await scene.run();
+    expect(pull).toMatchObject(asked("also change machine.certSANs"));
+  });
+
+  it("approves the rest of its plan after a trial on one node", async () => {
+    const scene = await mergeScene();
+    const pull = await scene.open(upgrade);
+    await scene.command("upgrade m2", upgrade);
+
+    scene.merge(pull);
+    await scene.run();
+    expect([pull.outcome, reboots(scene)]).toEqual(["succeeded", 4]);
   });
 
   it("is ignored if the setting is plan", async () => {
@@ -158,7 +184,7 @@ describe("a merge", () => {
     const pull = scene.merge(await scene.open(upgrade));
     await duringOutage(scene, () => cancelOpenPush("bob", scene.contextOf(scene.process())));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("was stopped"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("was aborted"), []]);
   });
 
   it("doesn't start after an abort that came between its verification and the lock", async () => {
@@ -173,7 +199,7 @@ describe("a merge", () => {
 });
 
 interface People {
-  readonly change: "environment" | "comment" | "none";
+  readonly change: "environment" | "comment";
   readonly preventsSelfReview?: boolean;
   readonly pusher: string;
   readonly reviewer?: string;
@@ -203,8 +229,6 @@ describe("the people behind a merge", () => {
     { change: "comment", pusher: "carol", merger: "alice", approver: "alice" },
     { change: "comment", pusher: "carol", reviewer: "alice", merger: "carol", approver: "alice" },
     { change: "comment", pusher: "renovate", merger: "carol", approver: "carol" },
-    { change: "none", pusher: "carol", merger: "carol", approver: "carol" },
-    { change: "none", pusher: "renovate", reviewer: "carol", merger: "renovate", approver: "carol" },
   ])("approve it: %j", async ({ approver, ...people }) => {
     const { scene } = await mergeWith(people);
     const decision = await followMerges(scene.contextOf(scene.process()));
@@ -219,13 +243,6 @@ describe("the people behind a merge", () => {
     { change: "comment", pusher: "carol", merger: "carol", reason: "carol may have pushed" },
     { change: "comment", pusher: "carol", reviewer: "carol", merger: "carol", reason: "carol may have pushed" },
     { change: "comment", pusher: "carol", reviewer: "mallory", merger: "carol", reason: "carol may have pushed" },
-    {
-      change: "none",
-      pusher: "renovate",
-      reviewer: "mallory",
-      merger: "renovate",
-      reason: "renovate has no permission",
-    },
   ])("don't approve it: %j", async ({ reason, ...people }) => {
     const { scene, pull } = await mergeWith(people);
     await scene.run();
@@ -286,6 +303,7 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
     const scene = await mergeScene();
     await leavePending(scene, { names: ["planted"] });
     scene.expireChecks();
+    await scene.world.time.elapse(1000);
     return scene;
   }
 
@@ -299,7 +317,7 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
     const scene = await withPending();
     const pull = scene.merge(await scene.open(change));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also change"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("machine.certSANs on m1"), []]);
   });
 
   it("doesn't hold back a merge that reverts it", async () => {
@@ -353,15 +371,7 @@ describe("a sync that waits for its window", () => {
     ["a waiting node changes", (scene) => scene.drift("m1")],
     ["the person loses permission", (scene) => scene.permitted.clear()],
     ["onMerge is turned off", (scene) => Object.assign(scene.cluster, { onMerge: "plan" })],
-    [
-      "it is aborted",
-      (scene) =>
-        abortOperation(portsOf(scene.world, scene.process(), {}).write.lock, "bob", {
-          ...calm,
-          clock: scene.world.time,
-          say: String,
-        }),
-    ],
+    ["it is aborted", giveUp],
   ])("isn't resumed if %s", async (_, interfere) => {
     const { scene } = await pausedAfterOneNode();
     await interfere(scene);
@@ -369,9 +379,9 @@ describe("a sync that waits for its window", () => {
     expect(upgraded(scene)).toBe(1);
   });
 
-  it("is resumed if a command started it", async () => {
+  async function startedByCommand() {
     const scene = await mergeScene(shortWindow);
-    scene.push(upgrade);
+    scene.pushUnseen(upgrade);
     const { head: sha, world } = scene;
     const { digest } = await planSync(scene.contextOf(scene.process()));
     const origin = commandApproval(scene);
@@ -379,8 +389,26 @@ describe("a sync that waits for its window", () => {
       scene.execute({ origin, command: "sync", sha, validAt: sha, digest: digest.value }, scene.process()),
     );
     expect(upgraded(scene)).toBe(1);
+    return scene;
+  }
+
+  it("is resumed if a command started it, also if a node is gone for 20 seconds", async () => {
+    const scene = await startedByCommand();
+    scene.world.unreachable.add("m2");
+    scene.world.time.after(dayMs - 30 * 60_000 + 20_000, () => scene.world.unreachable.clear());
     await runInNextWindow(scene);
     expect(upgraded(scene)).toBe(4);
+  });
+
+  it("stays aborted if its change is merged only later", async () => {
+    const scene = await startedByCommand();
+    scene.pushUnseen({ talos: "v1.13.8" });
+    await giveUp(scene);
+    await scene.world.time.elapse(1000);
+
+    const pull = scene.merge(await scene.open(upgrade));
+    await runInNextWindow(scene);
+    expect([pull, upgraded(scene)]).toMatchObject([asked("was aborted"), 1]);
   });
 });
 
@@ -391,12 +419,12 @@ describe("several merges", () => {
     return { scene, first, second: await scene.open({ sysctl: 2 }) };
   }
 
-  it("are synced together in the next window", async () => {
+  it("don't add up to an approval while the first waits for its window", async () => {
     const { scene } = await pausedAfterOneNode();
     const second = scene.merge(await scene.open({ sysctl: 2 }));
     await scene.run();
     await runInNextWindow(scene);
-    expect([upgraded(scene), second.outcome]).toEqual([4, "succeeded"]);
+    expect([upgraded(scene), second.outcome]).toEqual([1, "asked"]);
   });
 
   it("don't approve a push between them", async () => {
@@ -408,44 +436,59 @@ describe("several merges", () => {
     expect(last).toMatchObject(asked("The sync would also change"));
   });
 
-  it("don't approve a rejected change that a stacked branch contains", async () => {
+  it.each([true, false])(
+    "don't approve a rejected change that a stacked branch contains (a run saw it: %s)",
+    async (hasRun) => {
+      const scene = await mergeScene();
+      const stacked = await scene.open({ ...upgrade, sysctl: 2 });
+      scene.merge(await scene.open(upgrade), "carol");
+      if (hasRun) await scene.run();
+      scene.merge(stacked);
+      await scene.run();
+      expect([stacked, scene.world.log]).toMatchObject([asked("The plan is older"), []]);
+    },
+  );
+
+  it("don't approve a rejected line of a text that the latest edits too", async () => {
     const scene = await mergeScene();
-    const stacked = await scene.open({ ...upgrade, sysctl: 2 });
-    scene.merge(await scene.open(upgrade), "carol");
+    const trusting = (lines: string) => ({
+      documents: `---\napiVersion: v1alpha1\nkind: TrustedRootsConfig\nname: ca\ncertificates: ${JSON.stringify(lines)}\n`,
+    });
+    scene.push(trusting("old"));
+    await scene.command("sync");
+    scene.push(trusting("old\nplanted"), "mallory");
+    await scene.world.time.elapse(1000);
+
+    const pull = scene.merge(await scene.open(trusting("renewed\nplanted")));
     await scene.run();
-    scene.merge(stacked);
-    await scene.run();
-    expect(stacked).toMatchObject(asked("The sync would also change"));
+    expect(pull).toMatchObject(asked("also change TrustedRootsConfig certificates"));
   });
 
-  it("become one operation", async () => {
+  it("ask once, on the latest", async () => {
     const { scene, first, second } = await twoPulls();
     scene.merge(second);
     await scene.run();
-    expect([first.notice, second.outcome]).toEqual([{ kind: "superseded", by: "#2" }, "succeeded"]);
-    expect(scene.world.log.filter((line) => line === "acquire")).toHaveLength(1);
+    expect([first.notice, second.outcome]).toEqual([{ kind: "superseded", by: "#2" }, "asked"]);
+
+    await scene.run();
+    expect([second.checks.length, scene.world.log]).toEqual([1, []]);
   });
 
-  it.each([
-    { by: "alice", dead: false, outcome: "succeeded", nodes: 4 },
-    { by: "alice", dead: true, outcome: "succeeded", nodes: 4 },
-    { by: "mallory", dead: false, outcome: "asked", nodes: 1 },
-    { by: "mallory", dead: true, outcome: "asked", nodes: 1 },
-  ])(
-    "finish the current node, then go on only if approved (merged by $by, killed: $dead)",
-    async ({ by, dead, outcome, nodes }) => {
-      const { scene, first, second } = await twoPulls();
-      await scene.run(duringFirstReboot(scene, () => scene.merge(second, by), { dead }));
-      await scene.run();
-      expect([first.outcome, second.outcome, upgraded(scene), reboots(scene)]).toEqual([
-        "superseded",
-        outcome,
-        nodes,
-        nodes,
-      ]);
-      expect(scene.world.nodes.filter(({ cordon }) => cordon)).toEqual([]);
-    },
-  );
+  it("approve one after the other, if the first is synced before the second is merged", async () => {
+    const { scene, second } = await twoPulls();
+    await scene.run();
+    scene.merge(second);
+    await scene.run();
+    expect(second.outcome).toBe("succeeded");
+  });
+
+  it.each([false, true])("finish the current node, and then ask (killed: %s)", async (dead) => {
+    const { scene, first, second } = await twoPulls();
+    await scene.run(duringFirstReboot(scene, () => scene.merge(second), { dead }));
+    await scene.run();
+    expect([first.outcome, second.outcome, upgraded(scene), reboots(scene)]).toEqual(["superseded", "asked", 1, 1]);
+    expect(scene.world.nodes.filter(({ cordon }) => cordon)).toEqual([]);
+  });
 
   it("don't overwrite a manual change to a node that the first one synced", async () => {
     const { scene, second } = await twoPulls();
@@ -453,7 +496,7 @@ describe("several merges", () => {
     scene.drift("w1");
     scene.merge(second);
     await scene.run();
-    expect(second).toMatchObject(asked("on w1. That differed from Git already"));
+    expect(second).toMatchObject(asked("on w1. To keep that change"));
   });
 
   it("don't retry a change that has failed", async () => {
@@ -497,7 +540,7 @@ describe("a merge in a repository with a patch for each node", () => {
     scene.push(onlyW1);
     const pull = scene.merge(await scene.open({ sysctl: 2 }));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("machine.certSANs on w1, from the push of"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("machine.certSANs on w1, which this merge"), []]);
   });
 
   it("doesn't approve anything if the commit before it can't be rendered", async () => {
@@ -558,12 +601,12 @@ describe("a merge that has paused for a check", () => {
     return { scene, pull, status };
   }
 
-  it("is taken over by a newer merge", async () => {
+  it("is taken over by a merge that replaces its change", async () => {
     const { scene, pull, status } = await pausedForCheck();
-    const newer = scene.merge(await scene.open({ sysctl: 2 }));
+    const newer = scene.merge(await scene.open({ talos: "v1.13.10" }));
     status.idle = true;
     await scene.run();
-    expect([pull.outcome, newer.outcome, upgraded(scene)]).toEqual(["superseded", "succeeded", 4]);
+    expect([pull.outcome, newer.outcome, reboots(scene)]).toEqual(["superseded", "succeeded", 4]);
   });
 
   it("tells a newer merge with the same desired state what it waits for", async () => {

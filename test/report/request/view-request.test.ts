@@ -417,3 +417,12 @@ describe("viewUnstarted()", () => {
     expect(shown.summary).toContain("**Next:** Post the command again in a new comment");
   });
 });
+
+it.each([
+  { isScheduled: true, title: "Scheduled for the next maintenance window" },
+  { isScheduled: undefined, title: "Paused before the next node" },
+])("viewRequest() calls a wait for a window: $title", ({ isScheduled, title }) => {
+  const notes = [planned, note("operate", "paused", { code: "outside_window", isScheduled })];
+
+  expect(viewRequest(record, snapshot({ run: over, notes }))).toMatchObject({ title, conclusion: "neutral" });
+});

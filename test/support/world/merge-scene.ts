@@ -4,6 +4,7 @@ import { findUncompared } from "../../../src/action/plan-phase/add-receipt.ts";
 import type { Identity } from "../../../src/chatops/permission.ts";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import { hasConfigs } from "../../../src/desired/cluster/require-configs.ts";
+import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
 import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
@@ -11,14 +12,13 @@ import type {
   MergeHistory,
   MergeOutcome,
   OnMergeContext,
-  Push,
   ReadReport,
 } from "../../../src/operations/on-merge/merge-ports.ts";
 import { checkedSha, type Recipient } from "../../../src/operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
-import { formatReceipt, openSigner } from "../../../src/operations/on-merge/signatures.ts";
+import { formatReceipt, listShown, openSigner } from "../../../src/operations/on-merge/signatures.ts";
 import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
-import type { HistoryEntry } from "../../../src/operations/state/history.ts";
+import type { Push } from "../../../src/operations/state/merge-schema.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { UserError } from "../../../src/shared/errors.ts";
@@ -74,13 +74,21 @@ function configOf({ sysctl = 1, names, breaksApi, ...versions }: Values): string
 
 const personOf = (login: string): Identity => ({ login, id: Buffer.from(login).readUIntBE(0, 3) });
 
+const setupPush: Push = { id: 1, sha: "0".repeat(40), by: personOf("alice"), at: 1 };
+
 const { signal } = new AbortController();
 const never = new Promise<never>(() => undefined);
 
 /** @param options with `versions`, a commit has its versions in Terraform, and no config */
 export async function mergeScene({ settings = "", versions, ...options }: SceneOptions = {}): Promise<MergeScene> {
   const world = new World({ ...options, config: configOf({}) });
-  return new MergeScene(world, await readCluster(world, { settings: `${settings}    onMerge: sync\n`, versions }));
+  const scene = new MergeScene(
+    world,
+    await readCluster(world, { settings: `${settings}    onMerge: sync\n`, versions }),
+  );
+  // As after `setup`: a first run has found the nodes equal to Git.
+  await followMerges(scene.contextOf(world.process("first run")));
+  return scene;
 }
 
 export class MergeScene {
@@ -89,11 +97,10 @@ export class MergeScene {
   readonly pulls: Pull[] = [];
   /** The direct pushes. */
   readonly pushes: Shown[] = [];
-  /** What the cluster has recorded of commands. */
-  readonly history: HistoryEntry[] = [];
   readonly permitted = new Set(["alice"]);
   /** The required reviewers of the environment. */
   readonly reviewers = { logins: ["alice"], preventsSelfReview: false };
+  stores: readonly SecretStore[] = [];
   /** Reports on the clusters under `after`. */
   readReport: ReadReport = async () => undefined;
   /** The default branch. A commit's SHA is its position. */
@@ -161,7 +168,7 @@ export class MergeScene {
       config: configOf({ ...this.#commits.at(-1), ...change }),
     };
     this.pulls.push(pull);
-    const { access } = portsOf(world, this.process(), {});
+    const { access } = portsOf(world, this.process(), { stores: this.stores });
     const request = {
       cluster,
       files: memoryFiles(this.#filesOf({ ...this.#commits.at(-1), ...change })),
@@ -179,12 +186,18 @@ export class MergeScene {
       requester: "",
       diff,
     };
-    const { objects } = await prepareOperation(sync, portsOf(world, this.process(), {}), { signal });
+    const { objects } = await prepareOperation(sync, portsOf(world, this.process(), { stores: this.stores }), {
+      signal,
+    });
     // The short configs of this world aren't valid for Talos.
     const isComplete = findUncompared(diff.safe).every(({ kind }) => kind === "changed");
     const signer = isComplete && openSigner(configs);
     const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: String(pull.number) };
-    const receipt = { at: world.time.now(), base, writeIds: writeIds(objects) };
+    const receipt = {
+      at: world.time.now(),
+      base,
+      ids: [...(signer ? listShown(configs, signer) : []), ...writeIds(objects)],
+    };
     pull.plans = signer ? [formatReceipt(receipt, subject, signer)] : [];
     return pull;
   }
@@ -212,7 +225,28 @@ export class MergeScene {
 
   /** Aborts from a terminal, which doesn't tell GitHub. */
   async abort(): Promise<void> {
-    await portsOf(this.world, this.process(), {}).write.lock.requestAbort("bob", { signal });
+    await portsOf(this.world, this.process(), { stores: this.stores }).write.lock.requestAbort("bob", { signal });
+  }
+
+  /** Executes a person's command: on an open pull request with this change, or else on the default branch. */
+  async command(commandText: string, change?: Values) {
+    const head = this.contextOf(this.process()).history.filesAt(this.head);
+    const proposed = change && memoryFiles(this.#filesOf({ ...this.#commits.at(-1), ...change }), "f".repeat(40));
+    const command = recordedCommand({ command: commandText });
+    const spec = {
+      cluster: this.cluster,
+      requester: "alice",
+      command,
+      commandText,
+      files: proposed ?? head,
+      defaultBranch: proposed && head,
+    };
+    const result = operate(spec, portsOf(this.world, this.process(), { stores: this.stores }), undefined, {
+      signal,
+      stop: signal,
+    });
+    await this.world.time.pass(result);
+    return (await result).progress.state;
   }
 
   /** Loses all outcomes, as GitHub does with old check runs. */
@@ -245,7 +279,7 @@ export class MergeScene {
     const context = this.contextOf(process);
     const { cluster, history } = context;
     const ports = requirePlan(
-      { ...portsOf(this.world, process, {}), ...syncPorts(sync, context) },
+      { ...portsOf(this.world, process, { stores: this.stores }), ...syncPorts(sync, context) },
       this.world,
       process,
     );
@@ -264,12 +298,12 @@ export class MergeScene {
   }
 
   contextOf(process: Process): OnMergeContext {
-    const ports = portsOf(this.world, process, {});
+    const ports = portsOf(this.world, process, { stores: this.stores });
     return {
       cluster: this.cluster,
       sha: this.head,
       history: this.#historyOf(process),
-      ports: { ...ports, audit: { readHistory: async () => this.history } },
+      ports,
       lock: ports.write.lock,
       readReport: this.readReport,
       signal,
@@ -286,12 +320,11 @@ export class MergeScene {
       return process.dead ? never : void Object.assign(find(recipient) ?? {}, change);
     };
     async function* list(head: string) {
-      const merges = all().flatMap(({ merge }) => merge ?? []);
+      const merges = [setupPush, ...all().flatMap(({ merge }) => merge ?? [])];
       yield* merges.filter(({ sha }) => sha <= head).sort((a, b) => b.sha.localeCompare(a.sha));
     }
     return {
       list,
-      clusterAt: async () => this.cluster,
       showOutcome: (push, outcome) => {
         const checks = [...(find(push)?.checks ?? []), { outcome, at: this.world.time.now() }];
         return write(push, outcome === "waiting" || outcome === "outage" ? { checks } : { checks, outcome });
@@ -300,7 +333,6 @@ export class MergeScene {
       listPlans: async ({ number }) => pulls[number - 1]?.plans ?? [],
       listReviews: async ({ number }) => pulls[number - 1]?.reviews ?? [],
       listPushers: async ({ number }) => [personOf(pulls[number - 1]?.pusher ?? "carol")],
-      predates: async (revision, { sha }) => revision < sha,
       readReviewers: async () => ({
         preventsSelfReview: this.reviewers.preventsSelfReview,
         includes: async ({ login }) => this.reviewers.logins.includes(login),

@@ -38,6 +38,7 @@ import { jobControl } from "./job-ports.ts";
 import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
 import type { Skill } from "./node-work.ts";
 import {
+  asStored,
   imagesIn,
   type Process,
   podStatusOf,
@@ -390,6 +391,7 @@ function readLive(world: World, node: Node, process: Process): Awaited<ReturnTyp
       config: one.config,
       ...(one.staged && { persistentConfig: one.staged }),
       schematicId: one.runs.schematicId,
+      etcdAddresses: one.node.role === "controlplane" ? [one.node.address] : undefined,
       ...describeSchematic(world, one),
       secureBoot: false,
       bootTime: one.bootTime,
@@ -673,7 +675,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
           if (!world.hasApi) lease.lost.abort();
           ask(() => undefined);
           world.lease = undefined;
-          world.record = keep;
+          world.record = asStored(keep);
           const cordoned = world.nodes.filter(({ cordon }) => cordon !== undefined && cordon !== "other");
           if (keep !== undefined || cordoned.length === 0) return;
           world.violate("left-cordoned", cordoned.map(({ node }) => node.name).join(", "));
@@ -704,11 +706,11 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
         }),
       ),
     readMerges: () => read(() => ask(() => world.merges)),
-    saveMerges: ({ handled, soak }) =>
+    saveMerges: ({ soak, ...parts }) =>
       read(() =>
         ask(() => {
           const kept = soak === null ? undefined : (soak ?? world.merges.soak);
-          world.merges = { handled: handled ?? world.merges.handled, soak: kept };
+          world.merges = { ...world.merges, ...parts, soak: kept };
         }),
       ),
     saveBadChanges: (changes) =>

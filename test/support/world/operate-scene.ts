@@ -85,7 +85,7 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
   const workers = typeof maxUnavailable === "number" ? maxUnavailable : Number.parseInt(maxUnavailable, 10) * share;
   world.limit = { workers: Math.max(1, workers), hasZones: topologyKey !== undefined };
   // A test may change `options.desired` between two operations.
-  const texts = () => options.repository?.files ?? desiredFiles(options);
+  const texts = () => options.repository?.files ?? { ...options.files, ...desiredFiles(options) };
   const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts(), revision);
   const request = (line: string, revision?: string): OperationSpec => {
     const command = operationOf(line);

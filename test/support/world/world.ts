@@ -19,7 +19,8 @@ import type { ControllerFailure, Manifest, ManifestObject, TalosResource } from 
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { JobState } from "../../../src/operations/ports/job-control.ts";
 import type { BadChange } from "../../../src/operations/state/bad-changes.ts";
-import type { MergeState } from "../../../src/operations/state/merge-state.ts";
+import { journalSchema } from "../../../src/operations/state/journal-schema.ts";
+import type { MergeState } from "../../../src/operations/state/merge-schema.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
 import { atLeast } from "../../../src/talos/images/talos-version.ts";
@@ -205,7 +206,7 @@ export class World {
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   abortedAt: number | undefined;
   badChanges: readonly BadChange[] | undefined;
-  merges: MergeState = { handled: { latest: { id: 0, at: 0 }, absent: {} } };
+  merges: MergeState = {};
   #record: OperationRecord | undefined;
   #apiBackAt = 0;
   #isSerialized = true;
@@ -309,7 +310,7 @@ export class World {
     this.members = new Map(
       this.nodes.flatMap(({ memberId, node }) => (memberId === undefined ? [] : [[memberId, node.name] as const])),
     );
-    this.proxy = new ProxyPods(this, /image: (\S+\/kube-proxy:\S+)/.exec(options.config ?? "")?.[1]);
+    this.proxy = new ProxyPods(this, proxyImageIn(options.config ?? ""));
     const manifests = this.nodes.slice(0, 1).flatMap((one) => this.manifestsOf(one));
     for (const object of manifests.flatMap(({ objects }) => objects)) {
       this.objects.set(`${object.kind} ${object.metadata.name}`, object);
@@ -318,7 +319,7 @@ export class World {
   }
 
   get record(): OperationRecord | undefined {
-    if (!this.#isSerialized) this.record = JSON.parse(JSON.stringify(this.#record));
+    if (!this.#isSerialized) this.record = asStored(this.#record);
     return this.#record;
   }
 
@@ -327,7 +328,7 @@ export class World {
     this.#isSerialized = true;
   }
 
-  /** Stores a journal as JSON would. Most are replaced unread, so that waits for the next read. */
+  /** Stores a journal as the Lease would. Most are replaced unread, so that waits for the next read. */
   saveRecord(record: OperationRecord): void {
     this.onSave(record);
     this.#record = record;
@@ -412,7 +413,7 @@ export class World {
   }
 
   manifestsOf({ config, runs }: WorldNode): readonly Manifest[] {
-    const image = /image: (\S+\/kube-proxy:\S+)/.exec(Buffer.from(config).toString())?.[1];
+    const image = proxyImageIn(Buffer.from(config).toString());
     const proxy = {
       apiVersion: "apps/v1",
       kind: "DaemonSet",
@@ -729,4 +730,15 @@ export function pod(node: string, name: string, owner = "ReplicaSet"): Kubernete
     deleting: false,
     images: { [name]: `registry.example.com/${name}:1` },
   };
+}
+
+/** Returns the journal as a later process reads it from the Lease. Throws if that process couldn't read it. */
+export function asStored(record: OperationRecord | undefined): OperationRecord | undefined {
+  return record && journalSchema.parse(JSON.parse(JSON.stringify(record)));
+}
+
+/** A disabled kube-proxy has no pods. */
+function proxyImageIn(config: string): string | undefined {
+  const [, image, disabled] = /image: (\S+\/kube-proxy:\S+)(\s+disabled: true)?/.exec(config) ?? [];
+  return disabled ? undefined : image;
 }

@@ -248,7 +248,7 @@ function describeExpiry(openServer: OpenServer): void {
     await expect(start().unlock(abortable)).rejects.toMatchObject(lockHeld);
     await age();
     await start().unlock(abortable);
-    expect(await state()).toEqual({ kind: "free", record: journal });
+    expect(await state()).toEqual({ kind: "free", record: journal, unlockedAt: expect.any(Number) });
   });
 
   test("rejects writes from a holder that wakes up", async () => {
@@ -322,7 +322,7 @@ function describePersonalLocks(openServer: OpenServer): void {
 
     await expect(start().lockFor(octocat, "mine", abortable)).rejects.toMatchObject(lockHeld);
     await start().unlock(abortable);
-    expect(await state()).toEqual({ kind: "free" });
+    expect(await state()).toEqual({ kind: "free", unlockedAt: expect.any(Number) });
   });
 
   test("never expires", async () => {

@@ -41,6 +41,28 @@ describe("the journal", () => {
     expect(await read()).toEqual({ kind: "free", record: paused });
   });
 
+  test("keeps the fields that a newer version has added, at every depth", async () => {
+    const { leave, read } = scene();
+    const added = { fieldOfLaterVersion: 1 };
+    const effects = { names: [], known: [], ...added };
+    const abilities = { keys: [], at: 1, ...added };
+    const before = { system: "v1.13.8", symptoms: [], passedChecks: true, effects, abilities, ...added };
+    const requester = { login: "alice", id: 1, ...added };
+    const record: OperationRecord = {
+      ...paused,
+      ...added,
+      nodes: [{ name: "m1", phase: { kind: "changing", before, ...added }, ...added }],
+      rounds: [{ kind: "config", nodes: ["m1"], ...added }],
+      doubts: [{ node: "m1", at: 1, ...added }],
+      hook: { namespace: "jobs", name: "before", ...added },
+      approval: { kind: "command", at: 1, requester, approvedBy: [], rules: "", ...added },
+    };
+
+    await leave(record);
+
+    expect(await read()).toEqual({ kind: "free", record });
+  });
+
   test.each([
     { approval: { kind: "review", at: 1, requester: { login: "alice", id: 1 }, approvedBy: ["bob"], rules: "" } },
     { rounds: [{ kind: "talos", version: "v1.11.0", nodes: ["m1"] }] },
@@ -212,23 +234,29 @@ test("a forged lock expires within ten minutes", async () => {
 });
 
 describe("the state of merges", () => {
-  const handled = { latest: { id: 7, at: 5 }, absent: { gpu: { id: 6, at: 4 } } };
+  const handled = { push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: 5 }, off: ["gpu"] };
+  const applied = { key: "k", nodes: { "10.0.0.1": { field: { git: "a", left: ["b"] } } }, stops: [] };
   const soak = { state: "abc", since: 1_000 };
-  const empty = { handled: { latest: { id: 0, at: 0 }, absent: {} } };
+  const empty = {};
 
   test("is changed field by field, and read by another admin", async () => {
     const { lock } = scene();
-    await lock().saveMerges({ handled }, abortable);
+    await lock().saveMerges({ applied, handled }, abortable);
     await lock().saveMerges({ soak }, abortable);
-    expect(await lock().readMerges(abortable)).toEqual({ handled, soak });
+    expect(await lock().readMerges(abortable)).toEqual({ applied, handled, soak });
 
     await lock().saveMerges({ soak: null }, abortable);
-    expect(await lock().readMerges(abortable)).toEqual({ handled });
+    expect(await lock().readMerges(abortable)).toEqual({ applied, handled });
+  });
+
+  test("isn't stored if it couldn't be read again", async () => {
+    const huge = { ...applied, key: "k".repeat(17 * 1024 * 1024) };
+    await expect(scene().lock().saveMerges({ applied: huge }, abortable)).rejects.toThrow("too many fields");
   });
 
   test("is ignored unless an admin has signed it", async () => {
     const { lock } = scene();
-    await lock(signerFor(["os:operator"])).saveMerges({ handled, soak }, abortable);
+    await lock(signerFor(["os:operator"])).saveMerges({ applied, handled, soak }, abortable);
     expect(await lock().readMerges(abortable)).toEqual(empty);
   });
 
@@ -263,4 +291,15 @@ describe("the bad changes", () => {
     await lock(signerFor(["os:operator"])).saveBadChanges(changes, abortable);
     expect((await lock().read(abortable)).badChanges).toBeUndefined();
   });
+});
+
+test("a bad change keeps the fields that a newer version has added", async () => {
+  const { lock, leave, read } = scene();
+  const added = { fieldOfLaterVersion: 1 };
+  const badChanges = [{ operation: "1", failedOn: "m2", nodes: [{ name: "m1", ...added }], ...added }];
+  await leave(undefined);
+
+  await lock().saveBadChanges(badChanges, abortable);
+
+  expect(await read()).toMatchObject({ badChanges });
 });

@@ -67,7 +67,7 @@ describe("what an expired certificate has signed is accepted after the renewal",
   });
 
   test("the handled merges", () => {
-    const handled = { latest: { id: 7, at: signedAt }, absent: {} };
+    const handled = { push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: signedAt } };
     const checkpoint = { handled: signMergeState({ handled }, signedAt, expired).handled };
     expect(verifyMergeState(checkpoint, renewed)).toMatchObject({ handled });
   });

@@ -1,0 +1,41 @@
+import { expect, it } from "vitest";
+import { type Explanations, findUnexplained } from "../../src/action/plan-phase/judge-drift.ts";
+import type { Conflict } from "../../src/operations/rules/last-applied.ts";
+import type { PendingOperation, PendingPush } from "../../src/report/sync-state.ts";
+
+const names = ["m1", "m2", "m3"];
+
+/** An operation on m1 and m2 that has got as far as m1. */
+function operation(state: PendingOperation["state"], command = "sync"): PendingOperation {
+  const nodes = [
+    { name: "m1", phase: { kind: state === "waits" ? "done" : "failed" } },
+    { name: "m2", phase: { kind: "waiting" } },
+  ];
+  return { state, text: "", record: Object({ command, nodes }) };
+}
+
+const push = (state: PendingPush["state"]) => ({ name: "#1", sha: "", state });
+const onM2 = (cause: Conflict["cause"]) => [{ cause, node: "m2", field: "machine.sysctls" }];
+
+it.each<[string, Partial<Explanations>, string, string]>([
+  ["nothing", {}, "m1 m2 m3", "m1 m2 m3"],
+  ["a failure", { operation: operation("stuck") }, "m3", "m2 m3"],
+  ["a failed reboot", { operation: operation("stuck", "reboot all") }, "m1 m2 m3", "m2 m3"],
+  ["a failure and a change by hand", { operation: operation("stuck"), conflicts: onM2("by_hand") }, "m2 m3", "m2 m3"],
+  ["an abort", { operation: operation("ended") }, "m1 m2 m3", "m1 m2 m3"],
+  ["a scheduled sync", { operation: operation("waits") }, "m3", "m1 m2 m3"],
+  [
+    "a scheduled sync and a new secret",
+    { operation: operation("waits"), conflicts: onM2("not_from_git") },
+    "m2 m3",
+    "m1 m2 m3",
+  ],
+  ["a push that waits", { push: push("waits") }, "", "m1 m2 m3"],
+  ["a push that will have to ask", { push: push("waits"), conflicts: onM2("aborted") }, "m2", "m1 m2 m3"],
+  ["a push that was reverted", { push: push("failed"), conflicts: onM2("failed") }, "", "m1 m2 m3"],
+  ["a push that asks", { push: push("asks") }, "m1 m2 m3", "m1 m2 m3"],
+  ["a blocked push", { push: push("blocked") }, "m1 m2 m3", "m1 m2 m3"],
+])("findUnexplained() after %s", (_, known, differing, silent) => {
+  const news = findUnexplained({ differing: names, silent: names }, { conflicts: [], ...known });
+  expect([news.differing.join(" "), news.silent.join(" ")]).toEqual([differing, silent]);
+});
