@@ -82,8 +82,8 @@ async function runJob(task: ActiveTask, runner: Runner, job: Job, cancel: Cancel
 async function keepSchedule(task: ActiveTask, job: Job): Promise<void> {
   const { phase, mode } = job.inputs;
   if (mode === "drift") {
-    const { checkSchedule } = await import("./schedule/check-schedule.ts");
-    await checkSchedule(job).catch(ignoreUserError);
+    const { checkWorkflow } = await import("./schedule/check-workflow.ts");
+    await checkWorkflow(job).catch(ignoreUserError);
   } else if (mode === "sync" && (phase === "operate" || task.kind === "commit")) {
     const { followWindows } = await import("./schedule/follow-windows.ts");
     await followWindows(job);

@@ -257,12 +257,12 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
   },
   {
     name: "init",
-    summary: "write the settings file from the repository's recipes",
+    summary: "write the settings file, or update it after your files have moved",
     description:
       "Reads the recipes of just, Task, Make and mise without running them. Then renders every node and lists what is missing.\nIf it can't build the configs, it writes only the versions, and reads the nodes from your talosconfig's cluster.",
     options: [
-      { flags: "--force", description: "replace an existing settings file" },
-      { flags: "--dry-run", description: "print the file instead of writing it" },
+      { flags: "--force", description: "in existing settings, also replace paths and variables that still fit" },
+      { flags: "--dry-run", description: "print the file or its diff instead of writing it" },
     ],
     examples: [
       { line: "init --dry-run", does: "print the settings without writing them" },

@@ -16,6 +16,7 @@ import { compareWithLive } from "./compare-with-live.ts";
 import { dropStandingTemplateNotes } from "./drop-standing-notes.ts";
 import { noteFollowedKeys } from "./followed-versions.ts";
 import { noteConfigOwner } from "./note-config-owner.ts";
+import { noteNewNodes } from "./note-new-nodes.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
 import { compareByFile, compareJobs, type FileComparison } from "./offline/compare-by-file.ts";
 import { compareVersions } from "./offline/compare-versions.ts";
@@ -75,7 +76,7 @@ export async function planChanges(
     detected: cluster.detected && { isOnlyCluster: !cluster.neighborPaths?.length },
     isVersionsOnly: !hasConfigs(cluster) || undefined,
     digest: digestPlan({ revision: files.revision, command, nodes: configs }),
-    notes: [...onTemplates, ...comparison.notes],
+    notes: [...onTemplates, ...(await noteNewNodes(request, diffs, { signal })), ...comparison.notes],
   };
 
   // They quote only Git. Redacting one would confirm a guess at a secret.

@@ -249,8 +249,8 @@ test("added and removed nodes are named, and a removed node's config isn't shown
   const added = await diff(topf({ nodes: [...nodes, cp("garden-fig-03", 13)] }));
   const removed = await diff(topf({ nodes: nodes.slice(0, 2) }));
 
-  expect(added.check.title).toBe("1 node added");
-  expect(added.comment).toContain("- **Added to the repository**: `garden-fig-03`.");
+  expect(added.check.title).toBe("1 new node");
+  expect(added.comment).toMatch(/- \*\*New node\*\*: `garden-fig-03`.*`\/talos join garden-fig-03`/);
   expect(added.comment).toContain("```diff");
   expect(removed.check.title).toBe("1 node removed");
   expect(removed.comment).toContain("- **Removed from the repository**: `garden-pea-01`.");
@@ -408,7 +408,7 @@ describe("the notes of an offline diff", () => {
   test("say nothing about contacting a node", async () => {
     const { comment } = await diff(topf({ nodes: [...nodes, { ...cp("garden-fig-03", 0), ip: "ref+op://a/b/ip" }] }));
 
-    expect(comment).toContain("1 node added");
+    expect(comment).toContain("1 new node");
     expect(comment).not.toContain("is contacted by its name");
   });
 

@@ -105,7 +105,7 @@ describe("an offline diff of a talhelper repository", () => {
     const base = edited("10.0.0.2", "10.0.0.2, 10.0.0.3, 10.0.0.4");
     const { text } = await diff(base, edited("10.0.0.2", "10.0.1.2, 10.0.1.4"));
 
-    expect(text).toContain("2 nodes added, 3 nodes removed");
+    expect(text).toContain("2 new nodes, 3 nodes removed");
   });
 
   test("fails a new talconfig that names a missing patch", async () => {

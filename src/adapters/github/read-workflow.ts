@@ -14,6 +14,8 @@ export interface Workflow {
   /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
+  /** The `paths` of each trigger that has some. */
+  readonly pathFilters: readonly (readonly string[])[];
   readonly schedules: readonly ScheduleEntry[];
   readonly dispatchInputs: readonly string[];
   readonly runName: string;
@@ -65,6 +67,9 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     version: version === undefined ? undefined : Number(version),
     isOffline: jobs.every(isOffline),
     triggers: triggersOf(on),
+    pathFilters: Object.values(toMap(on))
+      .map((trigger) => readNames(toMap(trigger)["paths"]))
+      .filter(({ length }) => length > 0),
     schedules: [toMap(on)["schedule"] ?? []].flat().map(scheduleEntryOf),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),

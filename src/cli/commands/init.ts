@@ -1,50 +1,52 @@
 import { join } from "node:path";
 import pMap from "p-map";
+import { readWorkflows } from "../../adapters/github/read-workflow.ts";
+import { noteUnwatchedFiles } from "../../adapters/github/unwatched-files.ts";
 import { readRepositoryName } from "../../adapters/workspace/git.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
+import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
-import { UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
-import { proposeSettings, type Start, withNewFiles } from "../init/propose-settings.ts";
+import {
+  type ProposedSettings,
+  proposeSettings,
+  type Start,
+  surveyRepository,
+  withNewFiles,
+} from "../init/propose-settings.ts";
+import { type UpdatedSettings, updateSettings } from "../init/update/update-settings.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
-import { openRepository, settingsPath } from "../terminal/open-repository.ts";
+import { formatDiff } from "../terminal/format-diff.ts";
+import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
 import { readLiveCluster } from "../terminal/read-live-cluster.ts";
 import { formatNote } from "../terminal/show-error.ts";
 
-/** Detects the repository's layout, writes the settings file, and lists what is still missing. */
+/** Writes the settings file, or fits an existing one to the repository's layout. Then lists what is still missing. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;
   const repository = await openRepository(call);
   const { root, files } = repository;
   const path = settingsPath(call, root);
+  const old = await files.read(path, call);
   const context = await openRenderContext(await onlyTracked(root, files), { signal });
-  const start = await proposeSettings(context, () => readLiveCluster(call, repository), {
-    workTree: files,
-    repositoryName: await readRepositoryName(root),
-  });
-  const { text, newFiles, alternative } = start;
-  const warnings = await findUpgraders(context.files, signal);
+  const settings = await findSettings(call, repository, context, { path, old });
+  const { text, newFiles, alternative, notes = [] } = settings;
   const clusters = await readProposed(text, files);
 
-  const isDryRun = options.flag("dryRun");
-  if (!isDryRun) {
-    for (const file of [{ path, text }, ...newFiles]) await writeFile(call, root, file);
+  // The settings go last, so that they never name a file that is missing.
+  const changed = text === old ? newFiles : [...newFiles, { path, text }];
+  if (!options.flag("dryRun")) {
+    for (const file of changed) await writeFileAtomically(join(root, file.path), file.text, { replace: true });
   }
 
-  // Open questions would hide what else is missing.
-  const findings = await pMap(
-    clusters.filter(({ nodes }) => nodes.length > 0),
-    (cluster) =>
-      checkCluster(
-        call,
-        { ...cluster, config: { ...cluster.config, todo: [] } },
-        { root, files: withNewFiles(files, start) },
-      ),
-  );
+  const unwatched = noteUnwatchedFiles(await readWorkflows(files, call), clusters);
+  const warnings = [...notes, ...(await findUpgraders(context.files, signal)), ...unwatched];
+  const findings = await checkClusters(call, clusters, { root, files: withNewFiles(files, settings) });
   const questions = clusters.flatMap(({ config }) => config.todo ?? []);
   const results = findings.map(describeFinding);
   const complete = questions.length === 0 && results.every(({ nodes }) => nodes.every(({ ok }) => ok));
@@ -54,20 +56,64 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     return 0;
   }
 
-  if (!isDryRun) output.say(logText(text));
-  output.write(isDryRun ? text : `wrote ${path}\n`);
-  for (const file of newFiles) output.say(describeNewFile(file, isDryRun));
+  showSettings(call, { path, old }, settings);
   const passedLabel = questions.length > 0 ? "open" : "ok";
   for (const finding of findings) output.say(formatFinding(finding, output.color.stderr, passedLabel));
   for (const warning of warnings) output.say(formatNote(warning, output.color.stderr));
   for (const question of questions) output.say(`todo: ${logText(question)}`);
 
-  if (!start.hasConfigs) output.say(describeStart(start));
-
-  if (!complete) output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
-  else
-    output.say(`${start.hasConfigs ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`);
+  const renders = clusters.some(hasConfigs);
+  if (old === undefined && !renders) output.say(describeStart(settings));
+  if (complete)
+    output.say(`${renders ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`);
+  else output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
   return 0;
+}
+
+interface SettingsFile {
+  readonly path: string;
+  /** Its text before this run. */
+  readonly old: string | undefined;
+}
+
+type FoundSettings = ProposedSettings & Partial<Start & UpdatedSettings>;
+
+async function findSettings(
+  call: CommandCall,
+  repository: Repository,
+  context: RenderContext,
+  { path, old }: SettingsFile,
+): Promise<FoundSettings> {
+  const { root, files: workTree } = repository;
+  const readLive = () => readLiveCluster(call, repository);
+  if (old === undefined)
+    return proposeSettings(context, readLive, { workTree, repositoryName: await readRepositoryName(root) });
+
+  const survey = await surveyRepository(context, readLive, workTree);
+  return updateSettings({ path, text: old }, survey, { force: call.options.flag("force") });
+}
+
+/** Open questions would hide what else is missing. */
+function checkClusters(call: CommandCall, clusters: readonly Cluster[], repository: Repository) {
+  const withNodes = clusters.filter(({ nodes }) => nodes.length > 0);
+  return pMap(withNodes, (cluster) =>
+    checkCluster(call, { ...cluster, config: { ...cluster.config, todo: [] } }, repository),
+  );
+}
+
+function showSettings(call: CommandCall, { path, old }: SettingsFile, { text, newFiles }: FoundSettings): void {
+  const { options, output } = call;
+  const isDryRun = options.flag("dryRun");
+
+  if (old === undefined) {
+    if (!isDryRun) output.say(logText(text));
+    output.write(isDryRun ? text : `wrote ${path}\n`);
+  } else if (old === text) {
+    output.write(`${path} needs no update. init sees a new file only after git add.\n`);
+  } else {
+    output.write(`${formatDiff(call, { path, old, text })}${isDryRun ? "" : `updated ${path}\n`}`);
+  }
+  for (const file of newFiles) output.say(describeNewFile(file, isDryRun));
 }
 
 function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: boolean): string {
@@ -76,21 +122,11 @@ function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: bo
 }
 
 /** Says what works with versions only, and how to add the configs. */
-function describeStart({ alternative }: Start): string {
+function describeStart({ alternative }: FoundSettings): string {
   const works = "With versions only, you can use diff, status, upgrade, upgrade-k8s, sync, reboot and etcd snapshot.";
   const next =
     "apply and new nodes need the configs. For talosctl gen config, use the setting config.generate: see docs/guides/versions.md#add-configs.";
   const draft =
     "\ninit found configs, but can't build them yet. For a draft of their settings, run: talos-chatops init --config draft.yaml --dry-run --json | jq -r .alternative.text";
   return `\n${works}\n${next}${alternative ? draft : ""}`;
-}
-
-async function writeFile({ options }: CommandCall, root: string, { path, text }: Start["newFiles"][number]) {
-  const isWritten = await writeFileAtomically(join(root, path), text, { replace: options.flag("force") });
-  if (isWritten) return;
-
-  throw new UserError(`Cannot write ${path}: it exists`, {
-    code: "input_invalid",
-    hint: "Use --force to replace it, or --dry-run to print the new settings.",
-  });
 }

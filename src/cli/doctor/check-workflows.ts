@@ -1,6 +1,7 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import { isOurs, isSelfHosted, type Workflow } from "../../adapters/github/read-workflow.ts";
+import { noteUnwatchedFiles } from "../../adapters/github/unwatched-files.ts";
 import type { BotSettings, Cluster } from "../../desired/cluster/cluster.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
@@ -158,4 +159,9 @@ export function* checkSchedules(workflows: readonly Workflow[], clusters: readon
     "The schedule doesn't fit the settings, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
     runSetup,
   );
+}
+
+/** Warns if the Talos files have moved since `setup` wrote the workflows' `paths`. */
+export function* checkPaths(workflows: readonly Workflow[], clusters: readonly Cluster[]): Findings {
+  for (const { code, message } of noteUnwatchedFiles(workflows, clusters)) yield warning(code, message, runSetup);
 }

@@ -27,6 +27,7 @@ import {
 import {
   checkDefaults,
   checkDisabled,
+  checkPaths,
   checkSchedules,
   checkWorkflows,
   diffsOnly,
@@ -98,7 +99,7 @@ export async function examineRepository(
   let workflows: readonly Workflow[] = [];
   const workflowFindings = await tryCheck("workflow", async () => {
     workflows = await readWorkflows(files, { signal });
-    return checkWorkflows(workflows, settings.bot, branch.name);
+    return [...checkWorkflows(workflows, settings.bot, branch.name), ...checkPaths(workflows, settings.clusters)];
   });
   if (showsOnlyDiffs(workflows)) return [...workflowFindings, diffsOnly];
 

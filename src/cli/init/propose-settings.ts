@@ -18,7 +18,7 @@ import { askForAddresses } from "./ask-for-addresses.ts";
 import { findVersions, type VersionMention } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
-import { type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
+import { type KnownCluster, type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
 import { isWrittenByInit } from "./versions-file.ts";
 
 /** One way to describe the repository's clusters. */
@@ -40,6 +40,25 @@ interface Surroundings {
   readonly repositoryName?: string;
 }
 
+/** What `init` knows of a repository. All but `workTree` has only the files that Git tracks. */
+export interface Survey {
+  readonly context: RenderContext;
+  readonly paths: readonly string[];
+  readonly texts: Texts;
+  readonly workTree: RepositoryFiles;
+  readonly readLive: () => Promise<LiveCluster | undefined>;
+}
+
+/** Lists a repository's files, and reads those that can belong to Talos or to a recipe. */
+export async function surveyRepository(
+  context: RenderContext,
+  readLive: Survey["readLive"],
+  workTree: RepositoryFiles,
+): Promise<Survey> {
+  const paths = await context.files.list("", context);
+  return { context, paths, texts: await readTexts(context, paths.filter(isCandidate)), workTree, readLive };
+}
+
 /**
  * Proposes the settings that work now: with configs if a node's config can be built, else with versions only.
  *
@@ -50,9 +69,8 @@ export async function proposeSettings(
   readLive: () => Promise<LiveCluster | undefined>,
   { workTree = context.files, repositoryName }: Surroundings = {},
 ): Promise<Start> {
-  const paths = await context.files.list("", context);
-  const texts = await readTexts(context, paths.filter(isCandidate));
-  const drafts = await proposeDrafts(texts, context);
+  const survey = await surveyRepository(context, readLive, workTree);
+  const drafts = await proposeDrafts(survey.texts, context);
   const withConfigs =
     drafts.length === 0 ? undefined : { text: formatSettings(renameMain(drafts, [repositoryName])), newFiles: [] };
 
@@ -63,19 +81,8 @@ export async function proposeSettings(
   // One talosconfig can't tell which of several clusters it is for.
   const live = drafts.length > 1 ? undefined : await readLive();
 
-  const withVersions = await readTexts(
-    context,
-    paths.filter((path) => texts.has(path) || isVariablesFile(path)),
-  );
   const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [], isBuilt: false }];
-  const proposals = await pMap(clusters, async (cluster) => {
-    const own = textsOf(cluster, clusters, withVersions);
-    const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
-    const mentions = findVersions(own);
-    const newFile = (await findFreePath(names, mentions, workTree)) ?? `talos/${cluster.name}-upgrade-versions.yaml`;
-    const { proposal, ...rest } = proposeVersions({ ...cluster, live, newFile, mentions });
-    return { ...rest, proposal: withSafeguards(proposal, own) };
-  });
+  const proposals = await pMap(clusters, (cluster) => proposeVersionsFor({ ...cluster, live }, clusters, survey));
   // Without a draft, the nodes are those of the talosconfig, whose context is named after their cluster.
   const otherNames = [drafts.length === 0 ? live?.context : undefined, repositoryName];
   const versionsOnly = {
@@ -89,6 +96,25 @@ export async function proposeSettings(
   };
 
   return { ...versionsOnly, hasConfigs, alternative: withConfigs };
+}
+
+/** Proposes versions only for one of the clusters, from the files that belong to it. */
+export async function proposeVersionsFor(
+  cluster: Omit<KnownCluster, "mentions" | "newFile">,
+  clusters: readonly Place[],
+  { context, paths, texts, workTree }: Survey,
+): Promise<VersionsProposal> {
+  const withVersions = paths.filter((path) => texts.has(path) || isVariablesFile(path));
+  const own = textsOf(cluster, clusters, await readTexts(context, withVersions));
+  const mentions = findVersions(own);
+
+  const keptFiles = Object.values(cluster.kept ?? {}).map((source) => source !== "unset" && source?.file);
+  const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
+  const unused = names.filter((name) => !keptFiles.includes(name));
+  const newFile = (await findFreePath(unused, mentions, workTree)) ?? `talos/${cluster.name}-upgrade-versions.yaml`;
+
+  const { proposal, ...rest } = proposeVersions({ ...cluster, newFile, mentions });
+  return { ...rest, proposal: withSafeguards(proposal, own) };
 }
 
 /**

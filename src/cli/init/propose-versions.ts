@@ -22,6 +22,8 @@ export interface KnownCluster extends Pick<Proposal, "name" | "folder"> {
   readonly live: LiveCluster | undefined;
   /** A path that the repository doesn't have yet. */
   readonly newFile: string;
+  /** What existing settings have chosen. `unset` leaves that version alone. */
+  readonly kept?: Partial<Record<"talos" | "kubernetes", VersionSource | "unset">>;
 }
 
 export interface VersionsProposal {
@@ -57,10 +59,10 @@ function isOtherCluster({ nodes, live }: KnownCluster): boolean {
 }
 
 const askForNodes =
-  "Run init --force with your talosconfig, or list each node under nodes, such as talos-m01: { role: controlplane, address: 192.0.2.11 }.";
+  "Run init again with your talosconfig, or list each node under nodes, such as talos-m01: { role: controlplane, address: 192.0.2.11 }.";
 
 interface Choice {
-  readonly source: VersionSource;
+  readonly source?: VersionSource;
   /** For the new file. */
   readonly lines?: string;
   readonly remark?: string;
@@ -68,7 +70,10 @@ interface Choice {
 }
 
 /** A new file gets only a version that was read from a node, because one from Git may be for anything else. */
-function chooseSource(product: Product, { mentions: all, live, newFile }: KnownCluster): Choice {
+function chooseSource(product: Product, { mentions: all, live, newFile, kept }: KnownCluster): Choice {
+  const chosen = product === "Talos" ? kept?.talos : kept?.kubernetes;
+  if (chosen !== undefined) return chosen === "unset" ? {} : { source: chosen };
+
   const mentions = all.filter((mention) => mention.product === product);
   const running = live?.versions[product];
 

@@ -1,13 +1,12 @@
 /** Shows and applies the steps of `setup` and `uninstall`. */
 
-import { structuredPatch } from "diff";
 import { isRefused } from "../../adapters/github/github-error.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
 import { UserError } from "../../shared/errors.ts";
-import { logText } from "../../shared/plain-text.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
-import type { FileChange, SetupStep } from "./setup-step.ts";
+import { formatDiff } from "../terminal/format-diff.ts";
+import type { SetupStep } from "./setup-step.ts";
 
 /**
  * Asks for confirmation, unless `--yes` is given. You can ask for the diff first, which `--dry-run` always prints.
@@ -25,19 +24,6 @@ export async function confirmSteps(call: CommandCall, steps: readonly SetupStep[
 
   if (steps.length > 0 && !call.options.flag("yes")) await confirm(call, { showDiff });
   return steps.length > 0;
-}
-
-function formatDiff({ output: { terminal } }: CommandCall, { path, old = "", text }: FileChange): string {
-  const heading = paint(logLine(path), "bold", terminal);
-  if (text === undefined) return `${heading} is deleted\n`;
-
-  const colorLine = (line: string) => {
-    const shown = logText(line);
-    if (line.startsWith("+")) return paint(shown, "green", terminal);
-    return line.startsWith("-") ? paint(shown, "red", terminal) : shown;
-  };
-  const { hunks } = structuredPatch(path, path, old, text, "", "", { context: 2 });
-  return `${heading}\n${hunks.map(({ lines }) => lines.map(colorLine).join("\n")).join("\n …\n")}\n`;
 }
 
 /** Formats a numbered list under a heading, or nothing without steps. A step that is left to you says how to do it. */

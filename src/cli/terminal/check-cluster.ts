@@ -85,7 +85,7 @@ async function strayFiles(cluster: Cluster, { files }: Repository): Promise<read
       code: "node_unlisted",
       severity: "warning",
       message: `There is ${layoutOf(cluster.config).hasNodeList ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
-      hint: "Add it to nodes, or remove the file.",
+      hint: "Run `talos-chatops init` to add it to nodes, or remove the file.",
     }));
 }
 

@@ -8,7 +8,7 @@ export function checkNodes(
   clusters: readonly KnownCluster[],
 ): CommandProblem | undefined {
   for (const placed of selectors) {
-    const problem = checkSelector(placed, command.cluster, clusters);
+    const problem = checkSelector(placed, command, clusters);
     if (problem !== undefined) return problem;
   }
   return undefined;
@@ -16,12 +16,12 @@ export function checkNodes(
 
 function checkSelector(
   placed: PlacedSelector,
-  commandCluster: string | undefined,
+  command: { readonly name: string; readonly cluster?: string },
   clusters: readonly KnownCluster[],
 ): CommandProblem | undefined {
   const { selector, offset, length } = placed;
   const slash = selector.indexOf("/");
-  const clusterName = slash === -1 ? commandCluster : selector.slice(0, slash);
+  const clusterName = slash === -1 ? command.cluster : selector.slice(0, slash);
   const candidates = clusterName === undefined ? clusters : clusters.filter(({ name }) => name === clusterName);
 
   if (candidates.length === 0) {
@@ -37,10 +37,17 @@ function checkSelector(
 
   const names = candidates.flatMap(({ nodes }) => nodes);
   const start = slash + 1;
-  const suggestion = suggest(selector.slice(start), names, ["all", "controlplane", "workers"]);
+  // The nearest name is a node that runs already, so `join` must not suggest it.
+  const suggestion =
+    command.name === "join"
+      ? { hint: newNodeHint }
+      : suggest(selector.slice(start), names, ["all", "controlplane", "workers"]);
   const at = { offset: offset + start, length: length - start };
   return { code: "node_unknown", message: "Unknown node", ...at, ...suggestion };
 }
+
+const newNodeHint =
+  "Commit the node's file first. If your settings list their nodes, also run `talos-chatops init` to add this one.";
 
 function suggest(text: string, known: readonly { readonly name: string }[], groups: readonly string[] = []) {
   const nearest = nearestName(text, [...known.map(({ name }) => name), ...groups]);

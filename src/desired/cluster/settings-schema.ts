@@ -53,7 +53,10 @@ const role = z.enum(["controlplane", "worker"]);
 const workers = z.array(matching(nodeSelector, "must be a worker's name, a glob such as gpu-*, or workers"));
 
 const node = z.strictObject({
-  address: optional(address, "Host name or IP address of the Talos API (default: from the node's patch)."),
+  address: optional(
+    address,
+    "Host name or IP address of the Talos API (default: from the node's patch, otherwise the node's name).",
+  ),
   role: optional(role, "The node's role (default: from {role} in its path, or machine.type)."),
   rebootMode: optional(z.enum(rebootModes), "Overrides operations.rebootMode for this node."),
   fileName: optional(name, "What {node} stands for in paths (default: the node's name)."),

@@ -1,6 +1,7 @@
 /** The settings' variables and definitions in, the values that one node's templates see out. */
 
 import { UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import { placeholder } from "../../talos/tree/placeholder.ts";
 import type { ConfigSources, Definition } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
@@ -59,7 +60,7 @@ async function read(file: string, revision: FileAccess): Promise<string> {
 
   throw new UserError(`Cannot read values from ${file}: there is no such file`, {
     code: "file_missing",
-    hint: "Check the path in the settings. It starts at the repository root.",
+    hint: `Check the path in the settings. It starts at the repository root. ${movedFileHint}`,
   });
 }
 

@@ -1,6 +1,9 @@
 /** Names the undefined variables behind a problem. Unless it is strict, a template takes them for nothing. */
+
 import type { FileProblem } from "../../shared/errors.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
+import { newVariableHint } from "../../shared/init-hints.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import type { Blank } from "../templates/jinja/index.ts";
 import type { RenderContext } from "./open-render-context.ts";
 
@@ -8,8 +11,12 @@ import type { RenderContext } from "./open-render-context.ts";
  * Returns a context that remembers what its templates leave blank, and functions that add this to their problems.
  *
  * `explainNotes` also warns of each blank that no error mentions: the config may be valid, but not what was meant.
+ * A variable that only some nodes have, such as IS_NVIDIA, is meant to be undefined in an `if` of the others.
  */
-export function watchBlanks(source: RenderContext) {
+export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nodes">) {
+  const isNodeFlag = ({ name, use }: Blank) =>
+    use !== "printed" && nodes.some(({ variables }) => Object.hasOwn(variables, name.replace(/^ENV\./, "")));
+
   const found = new Map<string, Blank>();
   const render: RenderContext["render"] = async (file, values) => {
     const rendered = await source.render(file, values);
@@ -22,9 +29,11 @@ export function watchBlanks(source: RenderContext) {
     [...found]
       .toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
       .map(([, blank]) => blank)
+      .filter((blank) => !isNodeFlag(blank))
       .filter(isFirstOfItsKind);
   return {
     context: { ...source, render },
+    hasPrintedBlank: () => blanks().some(({ use }) => use === "printed"),
     explainError: (error: UserError) => explainError(error, blanks()),
     explainNotes: (notes: readonly Note[]) => explainNotes(notes, blanks()),
   };
@@ -37,7 +46,7 @@ function isFirstOfItsKind(blank: Blank, _: number, all: readonly Blank[]): boole
 
 function explainError(error: UserError, blanks: readonly Blank[]): UserError {
   const { code, location } = error;
-  const [nearby] = blanks.filter((blank) => blank.location.file === location?.file);
+  const [nearby] = blanks.filter((blank) => blank.use !== "optional" && blank.location.file === location?.file);
   if (nearby === undefined) return error;
 
   if (blanks.some((blank) => isAt(blank, location))) {
@@ -46,7 +55,7 @@ function explainError(error: UserError, blanks: readonly Blank[]): UserError {
   }
 
   // An empty value can break the YAML of another line, and some errors have no line.
-  const hint = `${error.hint ?? ""} Also check ${formatLocation(nearby.location)}: ${nearby.name} is undefined.`;
+  const hint = `${error.hint ?? ""} Also check ${formatLocation(nearby.location)}: ${nearby.name} is undefined. ${newVariableHint}`;
   return new UserError(error.message, { code, hint: hint.trim(), location });
 }
 
@@ -95,5 +104,5 @@ function isAt(blank: Blank, location: SourceLocation | undefined): boolean {
 function hintFor(name: string): string {
   const variable = /^ENV\.(\w+)$/.exec(name)?.[1];
   const target = variable ? `${variable} to config.variables` : "it to config.definitions";
-  return `Add ${target} in the settings, or add \`| default('…')\` in the template.`;
+  return `Add ${target} in the settings, or add \`| default('…')\` in the template. ${newVariableHint}`;
 }

@@ -55,7 +55,8 @@ function pathMatcher(path: string, config: ConfigSources): (path: string) => Nod
   };
 }
 
-function pathPattern(path: string, config: ConfigSources): RegExp {
+/** Matches the files that a path with `{node}` and `{role}` stands for. Each placeholder is a named group. */
+export function pathPattern(path: string, config: Pick<ConfigSources, "roleNames">): RegExp {
   const roles = Object.values(config.roleNames).map(escapeRegExp).join("|");
   const groups = new Map([
     ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],

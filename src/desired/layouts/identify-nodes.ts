@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import { UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import type { Role } from "../../talos/role.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
@@ -69,7 +70,7 @@ async function identify(
   if (entry.role !== undefined && !hasOwnFile && source.allowsPlaceholders)
     return { name, role: entry.role, address: unknownAddress(name) };
 
-  const { context, explainError } = watchBlanks(source);
+  const { context, explainError, hasPrintedBlank } = watchBlanks(source, cluster);
   try {
     const layers = await readLayers(cluster, entry, context);
     const documents: ConfigNode[] = [];
@@ -88,7 +89,12 @@ async function identify(
       machineType(documents) ??
       (await sharedRole(cluster, entry, context)) ??
       missingRole(name, layers);
-    return { name, role, address: entry.address ?? readAddress(name, documents, shared, layers, context) };
+    if (entry.address !== undefined) return { name, role, address: entry.address };
+
+    // A node with DHCP is contacted by its name, as with talhelper. But a blank may be where its address should be.
+    const finding = findAddress(documents, shared);
+    const isNamed = finding.kind === "none" && !hasPrintedBlank() && !context.allowsPlaceholders;
+    return { name, role, address: isNamed ? name : readAddress(name, finding, layers, context) };
   } catch (error) {
     if (error instanceof UserError) return { name, error: explainError(error) };
     throw error;
@@ -122,7 +128,7 @@ async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderCon
   const reason = paths === "" ? "it has no patch of its own" : `there is no ${paths}`;
   throw new UserError(`Cannot determine the role and address of ${entry.name}: ${reason}`, {
     code: "file_missing",
-    hint: `Add the file, or set the role and address of ${entry.name} in the settings.`,
+    hint: `Add the file, or set the role and address of ${entry.name} in the settings. ${movedFileHint}`,
   });
 }
 
@@ -199,12 +205,10 @@ function missingRole(name: string, layers: readonly NodeLayer[]): never {
 
 function readAddress(
   name: string,
-  documents: readonly ConfigNode[],
-  shared: readonly ConfigNode[],
+  finding: ReturnType<typeof findAddress>,
   layers: readonly NodeLayer[],
   { allowsPlaceholders }: RenderContext,
 ): string {
-  const finding = findAddress(documents, shared);
   if (finding.kind === "found") return finding.address;
   if (isIpAddress(name)) return name;
   if (allowsPlaceholders) return unknownAddress(name);

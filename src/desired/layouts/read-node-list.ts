@@ -1,6 +1,7 @@
 import { Document, isNode } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import type { NodeEntry } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
@@ -45,7 +46,7 @@ async function readEntries<Item>(
   if (text === undefined)
     return new UserError(`Cannot find ${file}`, {
       code: "file_missing",
-      hint: `Check config.${layout} in the settings.`,
+      hint: `Check config.${layout} in the settings. ${movedFileHint}`,
     });
 
   const [document = new Document()] = documents;

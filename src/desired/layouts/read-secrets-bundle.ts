@@ -1,4 +1,5 @@
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import { pickBundleValues, type SecretsBundle } from "../../talos/generate/secrets-bundle.ts";
 import { buildScalar } from "../../talos/tree/build-map.ts";
 import { type ConfigNode, type ScalarNode, scalarAt } from "../../talos/tree/config-node.ts";
@@ -17,7 +18,7 @@ export async function readSecretsBundle(
   base: ReferenceBase,
   { allowsPlaceholders }: Pick<RenderContext, "allowsPlaceholders"> = {},
 ): Promise<SecretsBundle> {
-  const hint = "Commit the cluster's secrets bundle, encrypted with SOPS or with secret references as its values.";
+  const hint = `Commit the cluster's secrets bundle, encrypted with SOPS or with secret references as its values. ${movedFileHint}`;
   try {
     const [root] = await readWithReferences(file, base, hint);
     return parseSecretsBundle(root, file);

@@ -26,7 +26,7 @@ const filledInLater = /\$[{(A-Z_]|^<[\w:/#. -]+>$/;
 export async function renderNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
   if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, node.name));
 
-  const watch = watchBlanks(context);
+  const watch = watchBlanks(context, cluster);
   try {
     const desired = await buildNode(cluster, node, watch.context);
     return { ...desired, notes: watch.explainNotes(desired.notes) };

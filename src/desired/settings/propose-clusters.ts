@@ -1,13 +1,15 @@
 /** A repository without settings comes in. What each layout finds in it goes out. */
+
 import pMap from "p-map";
 import { ignoreUserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import { type Cluster, defaultSettingsPath } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { usableName } from "../cluster/settings-schema.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { discoverNodes } from "../layouts/discover-nodes.ts";
-import { identifyNodes } from "../layouts/identify-nodes.ts";
+import { type IdentifiedNode, identifyNodes } from "../layouts/identify-nodes.ts";
 import { formatSettings, type Proposal } from "../layouts/proposal.ts";
 import { layouts } from "../layouts/table.ts";
 import type { Texts } from "../recipes/trace.ts";
@@ -89,7 +91,7 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
   const nodes = proposal.nodes.map((node) => {
     const found = identified.find(({ name }) => name === usableName(node.name));
     if (found === undefined || "error" in found) return node;
-    const isOther = isIpAddress(node.address ?? "") && node.address !== found.address;
+    const isOther = node.address !== found.address && (isIpAddress(node.address ?? "") || found.address === found.name);
     return { ...node, role: undefined, address: isOther ? node.address : undefined };
   });
 
@@ -103,7 +105,15 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
   const hasSettings = nodes.some(
     ({ role, address, schematic, variables = {} }) => role || address || schematic || Object.keys(variables).length > 0,
   );
-  return { ...proposal, nodes: isDiscovered && !hasSettings ? [] : nodes };
+  const remarks = [...proposal.remarks, ...remarkOnNames(nodes, identified)];
+  return { ...proposal, remarks, nodes: isDiscovered && !hasSettings ? [] : nodes };
+}
+
+function remarkOnNames(nodes: Proposal["nodes"], identified: readonly IdentifiedNode[]): readonly string[] {
+  const isNamed = (name: string) => identified.some((node) => "address" in node && node.address === name);
+  const names = nodes.flatMap(({ name, address }) => (!address && isNamed(name) && !isIpAddress(name) ? name : []));
+  const remark = `Nodes without a static address are contacted by name: ${shortList(names, 5)}. If your DNS lacks these names, list all nodes under nodes, and set address.`;
+  return names.length === 0 ? [] : [remark];
 }
 
 /** Names the nodes whose files don't tell their role. With placeholders, no other setting can be missing. */

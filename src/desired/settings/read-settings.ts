@@ -3,6 +3,7 @@
 import { isPair, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import type {
   Cluster,
   ConfigSources,
@@ -63,6 +64,11 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
 
   if (raw.bot === undefined) return { path, clusters: withNeighbors(clusters) };
   return { path, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
+}
+
+/** Validates the text of a settings file. It applies no defaults, and needs none of the files that the settings name. */
+export function parseSettings(path: string, text: string): RawSettings {
+  return validate(parse(path, text));
 }
 
 function parse(path: string, text: string): SettingsDocument {
@@ -269,7 +275,8 @@ function checkConfigKeys(
 const settingsWithNodeList = ["secretsBundle", "variables", "todo"];
 const settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
 
-function isUsedBy(layout: Layout["setting"], key: string): boolean {
+/** Checks whether a layout reads a key of `config`. */
+export function isUsedBy(layout: Layout["setting"], key: string): boolean {
   if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
   if (key === "envFiles") return layout === "talhelper";
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
@@ -322,7 +329,8 @@ async function findNodes(
   }
 
   if (nodes.length === 0) {
-    throw settingsError(source, { path: place, message: `finds no node: no file matches ${patterns.join(" or ")}` });
+    const message = `finds no node: no file matches ${patterns.join(" or ")}`;
+    throw settingsError(source, { path: place, message, hint: movedFileHint });
   }
   return nodes;
 }

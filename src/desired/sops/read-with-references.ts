@@ -1,6 +1,7 @@
 /** Reads a YAML file without decrypting it. Each secret becomes a reference, which is resolved after merging. */
 
 import { UserError } from "../../shared/errors.ts";
+import { movedFileHint } from "../../shared/init-hints.ts";
 import { once } from "../../shared/memoize.ts";
 import { childField, documentFields } from "../../talos/fields/find-field.ts";
 import { type ConfigNode, type MapNode, mapScalars, withText } from "../../talos/tree/config-node.ts";
@@ -29,7 +30,7 @@ async function readAnew(file: string, base: ReferenceBase, hint?: string): Promi
 export async function readRequired(
   file: string,
   files: RepositoryFiles,
-  hint = "Add the file, or correct its path.",
+  hint = `Add the file, or correct its path. ${movedFileHint}`,
 ): Promise<string> {
   const text = await files.read(file);
   if (text !== undefined) return text;

@@ -20,7 +20,7 @@ export function compareRevisions(head: DesiredNode | undefined, base: DesiredNod
   if (head !== undefined && base !== undefined) return compareBoth(head, base);
 
   if (head !== undefined) {
-    const notes = [...withoutOldWarnings(head.notes, []), added];
+    const notes = [...withoutOldWarnings(head.notes, []), noteAdded(head)];
     return { ...describeWhole(head, compareConfigs(head.config, nothing), notes), presence: "added" };
   }
   if (base === undefined) throw new Error("no revision has the node");
@@ -55,7 +55,14 @@ function renamedFrom({ node }: DesiredNode): Note {
   return { code: "node_renamed", severity: "info", message: `Renamed from ${node.name}` };
 }
 
-const added: Note = { code: "node_added", severity: "info", message: "Added to the repository" };
+function noteAdded({ node }: DesiredNode): Note {
+  return { code: "node_added", severity: "info", message: "New node", hint: joinHint(node.name) };
+}
+
+/** Says how a node that is new in Git gets into the cluster. */
+export function joinHint(name: string): string {
+  return `When the default branch has the node, boot its machine from the Talos ISO, and run \`/talos join ${name}\`.`;
+}
 
 const removed: Note = {
   code: "node_removed",

@@ -79,6 +79,7 @@ const newsCodes = [
   "secrets_committed",
   "version_differs",
   "patches_moved",
+  "node_added",
   "node_moved",
   "address_changed",
   "base_invalid",
@@ -101,9 +102,12 @@ function headline(plan: SafePlan, counts: Counts): string {
   const count = (matches: (note: SafeNote) => boolean) => plan.nodes.filter(({ notes }) => notes.some(matches)).length;
   const unbootable = count(({ code, severity }) => code === "file_breaks_boot" && severity === "error");
   const notInEffect = count(({ code }) => code === "config_not_in_effect");
+  const isAdded = ({ code }: SafeNote) => code === "node_added";
+  const added = count(isAdded) + plan.notes.filter(isAdded).length;
 
   const parts = [
     subjectOf(plan),
+    added > 0 && plural(added, "new node"),
     ...(plan.mode === "offline" ? offlineParts(plan, counts) : liveParts(plan, counts)),
     unbootable > 0 && `${unbootable} can't boot`,
     notInEffect > 0 && `not in effect on ${plural(notInEffect, "node")}`,
@@ -142,7 +146,7 @@ function liveParts(plan: SafePlan, { nodes, unchanged }: Counts): readonly strin
 function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   const { uncompared = 0 } = plan;
   const changed = plan.nodes.filter((node) => node.kind === "changed");
-  const presences = (["added", "removed", "renamed"] as const).flatMap((presence) => {
+  const presences = (["removed", "renamed"] as const).flatMap((presence) => {
     const { length } = changed.filter((node) => node.presence === presence);
     return length === 0 ? [] : [`${plural(length, "node")} ${presence}`];
   });

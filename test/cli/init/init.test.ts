@@ -24,7 +24,7 @@ async function draftOf(directory: string): Promise<string> {
 }
 
 describe("talos-chatops init", () => {
-  test("writes settings, once", async () => {
+  test("writes settings", async () => {
     const directory = await temporaryFolder(simple);
     const first = await callCli(["init"], { directory });
     expect(first).toMatchObject({ code: 0, stdout: `wrote ${path}\n` });
@@ -32,14 +32,6 @@ describe("talos-chatops init", () => {
     expect(text).toContain("base: talos/machineconfig.yaml.j2");
     expect(text).not.toContain("m1");
     expect(first.stderr).toContain("set AKEYLESS_ACCESS_ID and AKEYLESS_ACCESS_KEY");
-
-    const again = await callCli(["init", "--json"], { directory });
-    expect(again.code).toBe(1);
-    expect(JSON.parse(again.stdout).error).toMatchObject({
-      code: "input_invalid",
-      hint: expect.stringMatching(/--force/),
-    });
-    expect(await callCli(["init", "--force"], { directory })).toMatchObject({ code: 0 });
   });
 
   test("writes nothing with --dry-run", async () => {
@@ -63,7 +55,7 @@ describe("talos-chatops init", () => {
       "talos/nodes/m2.yaml.j2": "machine: { type: worker }\n",
     });
     const { stderr } = await callCli(["init"], { directory });
-    expect(stderr).toMatch(/failed +m1.*variables.SITE.*failed +m2.*address.*todo: .*networking.yaml.*isn't complete/s);
+    expect(stderr).toMatch(/failed +m1.*failed +m2.*variables.SITE.*todo: .*networking.yaml.*isn't complete/s);
     expect(stderr.match(/^clusters:/gm)).toHaveLength(1);
     expect(await callCli(["validate"], { directory })).toMatchObject({
       code: 1,

@@ -133,7 +133,7 @@ describe("init without configs", () => {
 
     const talosconfig = join(await temporaryFolder(), "talosconfig");
     await writeFile(talosconfig, (await startCluster()).talosconfig);
-    const { stdout } = await callCli(["init", "--force", "--json", "--talosconfig", talosconfig], { directory });
+    const { stdout } = await callCli(["init", "--json", "--talosconfig", talosconfig], { directory });
 
     expect(JSON.parse(stdout).complete).toBe(true);
     expect(await readdir(join(directory, "talos"))).toEqual(["versions.yaml"]);

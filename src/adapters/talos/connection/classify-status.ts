@@ -112,7 +112,7 @@ const unavailable: readonly Unavailable[] = [
     pattern: /no such host|name resolver|produced zero addresses|server misbehaving/i,
     kind: "unreachable",
     message: "has a name that cannot be resolved",
-    hint: "Use an address that the control plane nodes can resolve.",
+    hint: "Under nodes in the settings, give it an address that the control plane nodes can resolve.",
   },
   {
     pattern: /no route to host|i\/o timeout|host is down|network is unreachable|connection timed out/i,

@@ -1,4 +1,5 @@
 import { type Note, UserError } from "../../../shared/errors.ts";
+import { movedFileHint } from "../../../shared/init-hints.ts";
 import { once } from "../../../shared/memoize.ts";
 import { type MachineConfig, parseMachineConfig } from "../../../talos/tree/machine-config.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
@@ -14,7 +15,7 @@ export function readWrittenLayers(cluster: Cluster, node: Node, context: RenderC
     if (cluster.config.base.includes("{node}") && (await context.files.read(file, context)) === undefined) {
       throw new UserError(`Cannot find the node's config ${cluster.config.base}`, {
         code: "file_missing",
-        hint: "Correct config.base in the settings. If a tool generates the file, run that first.",
+        hint: `If a tool generates the file, run that tool first. ${movedFileHint}`,
       });
     }
 

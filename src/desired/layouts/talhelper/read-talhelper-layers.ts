@@ -2,6 +2,7 @@
 
 import { blobId } from "../../../shared/blob-id.ts";
 import { type Note, UserError } from "../../../shared/errors.ts";
+import { newVariableHint } from "../../../shared/init-hints.ts";
 import { once } from "../../../shared/memoize.ts";
 import { hasFeature } from "../../../talos/releases.ts";
 import { type ConfigNode, scalarAt } from "../../../talos/tree/config-node.ts";
@@ -71,7 +72,7 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
     throw refusal(
       place,
       `No env file sets ${name}`,
-      "Set it in talenv.yaml or talenv.sops.yaml. To read it from the environment, list it under secrets.environment.",
+      `Set it in talenv.yaml or talenv.sops.yaml. To read it from the environment, list it under secrets.environment. ${newVariableHint}`,
     );
   };
   return { variables, referTo };

@@ -1,5 +1,6 @@
 import type { Product } from "../../../shared/errors.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { movedFileHint } from "../../../shared/init-hints.ts";
 import { once } from "../../../shared/memoize.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import type { VersionSource, VersionSources } from "../../cluster/cluster.ts";
@@ -54,7 +55,7 @@ async function readVersion(
 
   const text = await files.read(file, { signal });
   if (text === undefined)
-    throw fail(`there is no ${file}`, `Commit the file, or change ${setting}.file in the settings.`);
+    throw fail(`there is no ${file}`, `Commit the file, or change ${setting}.file in the settings. ${movedFileHint}`);
 
   const values = listValues(file, text);
   const [found, ...others] = findByKey(values, key);

@@ -1,5 +1,7 @@
 /** A Go template and its data come in. Text goes out, with the template line of each line. A missing key is an error. */
+
 import { type SourceLocation, UserError } from "../../../shared/errors.ts";
+import { newVariableHint } from "../../../shared/init-hints.ts";
 import { callFunction, functions, type TemplateFunction } from "./functions.ts";
 import {
   type Block,
@@ -63,7 +65,7 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
 function readVariable(name: string, environment: GoTemplateOptions["environment"]): GoValue {
   const value = environment.get(name);
   if (value !== undefined) return value;
-  const hint = "Set it under config.variables. If it is a secret, list it under secrets.environment.";
+  const hint = `Set it under config.variables. If it is a secret, list it under secrets.environment. ${newVariableHint}`;
   throw new GoTemplateError(`the settings don't have the variable ${name}`, hint);
 }
 

@@ -1,3 +1,4 @@
+import { newVariableHint } from "../../../shared/init-hints.ts";
 import type { Meter } from "./limits.ts";
 import type { CapturedOrigins } from "./output.ts";
 import { type AutoEscape, display } from "./print.ts";
@@ -14,7 +15,7 @@ export interface CallContext {
   readonly captured: CapturedOrigins;
 }
 
-export const undefinedHint = "Set the variable, or add `| default('…')`.";
+export const undefinedHint = `Set the variable, or add \`| default('…')\`. ${newVariableHint}`;
 
 /** Hands out the arguments of one call, and makes the conversions that depend on strict mode and limits. */
 export class Arguments {

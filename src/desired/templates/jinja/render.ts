@@ -1,5 +1,7 @@
 /** A template and its variables in; the text and the origin of each line out. */
+
 import { posix } from "node:path";
+import { movedFileHint } from "../../../shared/init-hints.ts";
 import { executeTemplate, type Template } from "./execute.ts";
 import { createTimeLimit, defaultTemplateLimits, type Limits } from "./limits.ts";
 import type { RenderedText } from "./output.ts";
@@ -73,7 +75,7 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
   if (template === undefined) {
     throw new TemplateError(
       "there is no such file",
-      "Check the path. It starts at the repository root.",
+      `Check the path. It starts at the repository root. ${movedFileHint}`,
       "file_missing",
     );
   }

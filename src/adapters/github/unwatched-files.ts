@@ -1,0 +1,43 @@
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { layerPath, listPatches } from "../../desired/cluster/node-sources.ts";
+import { valueFiles } from "../../desired/config/node-variables.ts";
+import type { Note } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { isOurs, type Workflow } from "./read-workflow.ts";
+
+/** Warns of the files in the settings that one of our workflows leaves out of its `paths`. */
+export function noteUnwatchedFiles(workflows: readonly Workflow[], clusters: readonly Cluster[]): readonly Note[] {
+  const filters = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ pathFilters }) => pathFilters);
+  const files = new Set(clusters.flatMap(listNamedFiles));
+  const unwatched = [...files].filter((file) => !filters.every((filter) => matchesFilter(file, filter)));
+  if (unwatched.length === 0) return [];
+
+  const message = `The workflows' paths don't cover ${shortList(unwatched, 3)}, so a change there starts no diff and no sync`;
+  const hint = "Push the settings to the default branch, and run `talos-chatops setup`.";
+  return [{ code: "paths_outdated", severity: "warning", message, hint }];
+}
+
+/** For a path with placeholders, the first node stands for all. */
+function listNamedFiles(cluster: Cluster): readonly string[] {
+  const { base, schematic, versions, roleNames } = cluster.config;
+  const { name = "", fileName = name, role = "controlplane" } = cluster.nodes[0] ?? {};
+  const patches = listPatches(cluster).flatMap(({ path, optional }) => (optional ? [] : path));
+
+  const paths = [base, ...patches, schematic, versions?.kubernetes?.file, ...valueFiles(cluster.config)];
+  return paths.flatMap((path) => (path === undefined ? [] : layerPath(path, { name: fileName, role }, roleNames)));
+}
+
+/** The last pattern that matches decides. https://docs.github.com/actions/reference/workflow-syntax-for-github-actions */
+function matchesFilter(file: string, patterns: readonly string[]): boolean {
+  const last = patterns.findLast((pattern) => toRegExp(pattern.replace(/^!/, "")).test(file));
+  return last !== undefined && !last.startsWith("!");
+}
+
+const wildcards: Readonly<Record<string, string>> = { "**/": "(.*/)?", "**": ".*", "*": "[^/]*" };
+
+/** Unlike in a shell's glob, `**.yaml` crosses folders, and `?` and `+` repeat the character before them. */
+function toRegExp(pattern: string): RegExp {
+  const tokens = /\*\*\/?|\*|(?:\w|\[(?:a-z|A-Z|0-9|\w)+\])[?+]?|./g;
+  const translate = (token: string) => wildcards[token] ?? token.replace(/^\W$/, "\\$&");
+  return new RegExp(`^${pattern.replace(tokens, translate)}$`);
+}

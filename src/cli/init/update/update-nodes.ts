@@ -1,0 +1,54 @@
+import type { NodeEntry } from "../../../desired/cluster/cluster.ts";
+import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
+import type { FindFiles } from "./follow-move.ts";
+
+type RawNodes = NonNullable<RawCluster["nodes"]>;
+type RawNode = RawNodes[string];
+
+/**
+ * Adds what the recipe says about single nodes, such as a schematic of their own. Returns nothing if no list is needed.
+ *
+ * @param own the cluster with its updated `config`
+ */
+export function updateNodes(own: RawCluster, detected: RawNodes, find: FindFiles): RawNodes | undefined {
+  const update = (node: RawNode, found: RawNode | undefined): RawNode => {
+    const { schematic: ownSchematic, patches, ...rest } = node ?? {};
+    const schematic = ownSchematic && find(ownSchematic).length > 0 ? ownSchematic : found?.schematic;
+    const added = Object.entries(found?.variables ?? {}).filter(([name]) => !hasVariable(own, name));
+    const updated = {
+      ...rest,
+      ...(schematic && { schematic }),
+      ...(patches && own.config?.base && { patches }),
+      ...(added.length > 0 && { variables: { ...rest.variables, ...Object.fromEntries(added) } }),
+    };
+    return Object.keys(updated).length === 0 && node === null ? null : updated;
+  };
+
+  if (own.nodes === undefined) {
+    const needsList = Object.values(detected).some((found) => found?.role || update(null, found));
+    return needsList ? detected : undefined;
+  }
+  return Object.fromEntries(
+    Object.entries(own.nodes).map(([name, node]) => [name, update(node, detected[node?.fileName ?? name])]),
+  );
+}
+
+/** Checks whether the settings give a variable to all nodes, or to some. */
+export function hasVariable({ config, nodes = {} }: RawCluster, name: string): boolean {
+  return [config, ...Object.values(nodes)].some((settings) => settings?.variables?.[name] !== undefined);
+}
+
+/** Returns the entries for the nodes that have a file, and that none of the clusters lists. */
+export function listNewNodes(
+  discovered: readonly NodeEntry[],
+  detected: RawNodes,
+  clusters: readonly RawCluster[],
+): RawNodes {
+  const listed = clusters.flatMap(({ nodes = {} }) =>
+    Object.entries(nodes).map(([name, node]) => node?.fileName ?? name),
+  );
+  const entries = discovered
+    .filter(({ name, fileName = name }) => !listed.includes(fileName))
+    .map(({ name, fileName = name }) => [name, detected[name] ?? (fileName === name ? {} : { fileName })]);
+  return Object.fromEntries(entries);
+}

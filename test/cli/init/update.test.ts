@@ -1,0 +1,167 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { callCli } from "../../support/call-cli.ts";
+import { temporaryFolder } from "../../support/temporary-folder.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+const path = ".github/talos-chatops.yaml";
+
+const settings = `# My cluster
+clusters:
+  home:
+    onMerge: sync   # since March
+    config:
+      base: talos/machineconfig.yaml.j2
+      patches:
+        # Not in any recipe.
+        - talos/extra/ntp.yaml
+        - "talos/nodes/{node}.yaml.j2" # last
+      variables:
+        SITE: "{{ files['talos/site.json'].name }}"
+
+    approvals: {change: none, destroy: cli}
+    windows: [{ days: [sun], from: "02:00", to: "05:00", timezone: UTC }]
+`;
+
+const base = "cluster: { clusterName: lab }\nmachine: { nodeLabels: { site: {{ ENV.SITE }} } }\n";
+const node = "machine: { type: controlplane }\n";
+const talconfig = (name: string) =>
+  `clusterName: ${name}\nendpoint: https://192.0.2.10:6443\nnodes: [{ hostname: m1, ipAddress: 192.0.2.1, controlPlane: true }]\n`;
+
+const filesIn = (folder: string, nodes = "nodes"): Files => ({
+  [`${folder}/machineconfig.yaml.j2`]: base,
+  [`${folder}/extra/ntp.yaml`]: "machine: { time: { servers: [ntp.lan] } }\n",
+  [`${folder}/site.json`]: '{ "name": "attic" }',
+  [`${folder}/${nodes}/m1.yaml.j2`]: node,
+});
+
+async function run(files: Files, args = ["init"]) {
+  const directory = await temporaryFolder({ [path]: settings, ...files });
+  const { code, stdout, stderr } = await callCli(args, { directory });
+  const text = await readFile(join(directory, path), "utf8");
+  return { code, output: stdout + stderr, text, home: parse(text).clusters.home };
+}
+
+describe("init on existing settings", () => {
+  test("changes nothing while they fit", async () => {
+    expect(await run(filesIn("talos"))).toMatchObject({ code: 0, text: settings });
+  });
+
+  test.each([
+    ["as written", settings],
+    ["with four spaces", settings.replace(/^ +/gm, "$&$&")],
+    ["with CRLF", settings.replaceAll("\n", "\r\n")],
+  ])("changes only the paths after a move, %s", async (_, old) => {
+    const { text, output } = await run({ ...filesIn("infra/talos"), [path]: old });
+
+    expect(text).toBe(old.replaceAll("talos/", "infra/talos/"));
+    expect(output).toMatch(/^- +base: talos.*^\+ +base: infra/ms);
+  });
+
+  test("only shows the diff with --dry-run", async () => {
+    const { text, output } = await run(filesIn("infra"), ["init", "--dry-run"]);
+    expect({ text, output }).toEqual({ text: settings, output: expect.stringMatching(/^\+ +base: infra/m) });
+  });
+
+  test("keeps the owner's patch in its place when the nodes' files move", async () => {
+    const { home } = await run(filesIn("talos", "nodes/controlplane"));
+
+    expect(home.config.patches).toEqual(["talos/extra/ntp.yaml", "talos/nodes/{role}/{node}.yaml.j2"]);
+    expect(home.config.todo).toBeUndefined();
+  });
+
+  test("adds a new variable, and asks only for one that has no default", async () => {
+    const uses = "{% if ENV.IS_CONTROLPLANE %}# {{ ENV.RACK }} {{ ENV.ROOM | default('a') }}{% endif %}\n";
+    const { home, text } = await run({ ...filesIn("talos"), "talos/machineconfig.yaml.j2": base + uses });
+
+    expect(Object.keys(home.config.variables).sort()).toEqual(["IS_CONTROLPLANE", "RACK", "SITE"]);
+    expect(text).toMatch(/RACK: +# TODO/);
+  });
+
+  test("keeps the owner's value until --force", async () => {
+    const files = {
+      ...filesIn("talos"),
+      "talos/nodes/m1.yaml.j2": `${node}# {{ ENV.HOSTNAME }}\n`,
+      [path]: settings.replace("SITE:", "HOSTNAME: mine\n        SITE:"),
+    };
+
+    expect(await run(files)).toMatchObject({ text: files[path], output: expect.stringContaining("--force") });
+    expect((await run(files, ["init", "--force"])).text).toBe(files[path].replace("mine", '"{{ node.name }}"'));
+  });
+
+  test("follows a change of tool, and keeps the rest and every comment", async () => {
+    const { home, text } = await run({ "talos/talconfig.yaml": talconfig("lab") });
+
+    expect(home).toEqual({ ...parse(settings).clusters.home, config: { talhelper: "talos/talconfig.yaml" } });
+    expect(text.match(/#.*/g)).toEqual(settings.match(/#.*/g));
+  });
+
+  test("adds a new node to a list, and keeps the addresses", async () => {
+    const listed = `${settings}    nodes:\n      m1: { address: 192.0.2.1 }\n`;
+    const { text } = await run({ ...filesIn("talos"), "talos/nodes/m2.yaml.j2": node, [path]: listed });
+
+    expect(text).toBe(`${listed}      m2: {}\n`);
+  });
+
+  test("never gives a cluster the files of another", async () => {
+    const two =
+      "clusters:\n  home: { config: { talhelper: a/talconfig.yaml } }\n  lab: { config: { talhelper: b/talconfig.yaml } }\n";
+
+    expect(await run({ [path]: two, "b/talconfig.yaml": talconfig("lab") })).toMatchObject({ code: 1, text: two });
+    const moved = await run({
+      [path]: two,
+      "c/talconfig.yaml": talconfig("lab"),
+      "d/talconfig.yaml": talconfig("home"),
+    });
+    expect(moved.text).toBe(two.replace("a/", "d/").replace("b/", "c/"));
+  });
+
+  test("keeps the version key that the owner has named, and follows its file", async () => {
+    const versions = `clusters:
+  home:
+    versions: { talos: { file: tofu/nodes.tfvars, key: upgrade_to } }
+    nodes: { m1: { role: controlplane, address: 192.0.2.1 } }
+`;
+    const { text } = await run({ [path]: versions, "infra/nodes.tfvars": 'upgrade_to = "v1.13.8"\n' });
+
+    expect(text).toBe(versions.replace("tofu/", "infra/"));
+  });
+
+  test.each([
+    ['["talos/**"]', true],
+    ['["infra/**", "!**/nodes/*"]', true],
+    ['["infra/**"]', false],
+    ['["**.j2", "**/*.ya?ml", "*/site.jso[a-z]"]', false],
+  ])("compares the new folder with a workflow's paths %s", async (paths, warns) => {
+    const workflow = `on: { push: { paths: ${paths} } }\njobs: { diff: { steps: [{ uses: o/talos-chatops@v0 }] } }\n`;
+    const { output } = await run({ ...filesIn("infra"), ".github/workflows/talos.yaml": workflow }, ["init", "--json"]);
+
+    expect(output.includes("paths_outdated")).toBe(warns);
+  });
+});
+
+describe("an error names init", () => {
+  test.each(Object.keys(filesIn("talos")))("if %s has moved", async (moved) => {
+    const { [moved]: _, ...files } = filesIn("talos");
+    expect(await run(files, ["validate"])).toMatchObject({ code: 1, output: expect.stringContaining("chatops init") });
+  });
+
+  test("if join gets a node that the settings don't list", async () => {
+    const files = { ...filesIn("talos"), "talos/nodes/m2.yaml.j2": node, [path]: `${settings}    nodes: { m1: }\n` };
+    const { output } = await run(files, ["join", "m2", "--dry-run", "--trust-branch"]);
+
+    expect(output).toContain("chatops init");
+    expect(output).not.toContain("m1");
+  });
+});
+
+test("a first init doesn't list nodes with DHCP, so that a new file is a new node", async () => {
+  const directory = await temporaryFolder(filesIn("talos"));
+  const { stdout } = await callCli(["init", "--dry-run"], { directory });
+
+  expect(parse(stdout).clusters.main.nodes).toBeUndefined();
+  expect(stdout).toContain("by name: m1");
+});
