@@ -77,7 +77,9 @@ export function collectNotes(plan: SafePlan): readonly SharedNote[] {
     ...[...plan.notes, ...(plan.files ?? []).flatMap(({ notes }) => notes)].map((note) => ({ note, nodes: [] })),
     ...plan.nodes.flatMap(({ name, notes }) => notes.map((note) => ({ note, nodes: [name] }))),
   ];
-  const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, note.hint]));
+  // An invalid node's grant offers no consent, but is the same grant.
+  const hintOf = ({ code, hint }: SafeNote) => (code === "grants_access" ? "" : hint);
+  const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, hintOf(note)]));
 
   const shared = [...alike.values()].flatMap((entries) => {
     const nodes = [...new Set(entries.flatMap((entry) => entry.nodes))];

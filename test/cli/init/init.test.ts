@@ -85,9 +85,9 @@ describe("talos-chatops init", () => {
       "talos/nodes/media1.yaml": hostname("media1"),
     });
 
+    const text = await draftOf(directory);
     await callCli(["init"], { directory });
 
-    const text = await draftOf(directory);
     expect(parse(text).clusters.meadow.nodes).toEqual({ cp1: {}, media1: {} });
 
     await writeFile(join(directory, path), text.replaceAll("{}", "{ role: controlplane, address: 127.0.0.1 }"));

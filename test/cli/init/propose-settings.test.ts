@@ -135,7 +135,7 @@ build host:
   test("with a patch among the nodes that only one of them uses", async () => {
     const recipe = justfile('p=""; [ {{ node }} = elm ] && p="-p @talos/nodes/gpu.yaml"', `${template} | ${apply} $p`);
     const cluster = await clusterOf({ ...base("a"), ...nodes, ...recipe, "talos/nodes/gpu.yaml": layer("gpu") });
-    expect(Object.keys(cluster.nodes)).toEqual(["ash", "elm"]);
+    expect(cluster.config.patches).toContain("talos/nodes/gpu.yaml?");
     expect(cluster.config.todo).toEqual([expect.stringMatching(/^ash is built from/)]);
   });
 
