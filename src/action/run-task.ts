@@ -59,8 +59,6 @@ async function runJob(task: ActiveTask, runner: Runner, job: Job, cancel: Cancel
   const { inputs, publisher, repository } = job;
   try {
     if (task.kind === "pull-request" && mayBeStranger(runner.context.payload)) await requireCallsToSpare(repository);
-    // A command gets this refusal as its reply.
-    if (task.kind !== "command" && task.kind !== "request") requireCurrentWorkflow(repository.run);
     await routeTask(task, runner, job, cancel);
   } catch (error) {
     if (!cancel.signal.aborted) await tellOfError(error, task, job).catch(ignoreUserError);
@@ -164,6 +162,7 @@ async function runPhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<
 }
 
 async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> {
+  requireCurrentWorkflow(job.repository.run);
   if (job.inputs.phase === "operate") {
     const { syncMerges } = await import("./operate-phase/sync-merges.ts");
     return syncMerges(job, cancel);

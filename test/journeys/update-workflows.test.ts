@@ -1,13 +1,40 @@
 /** Renovate moves the pin to an action that needs newer workflows. The owner follows the hint. */
+
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { workflowVersion } from "../../src/shared/workflow-version.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { dashboardsOf } from "../support/dashboard.ts";
 import { calls, openPull } from "../support/drive-action.ts";
-import { startFirstDay } from "../support/first-day-scene.ts";
+import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 
 const commands = ".github/workflows/talos-chatops.yaml";
+const schedule = ".github/workflows/talos-schedule.yaml";
 
-test("an outdated workflow starts nothing, and setup updates it without losing the owner's edits", async () => {
+const backup = ({ from }: FirstDay) => scheduleEvent(from, "43 2 * * *");
+
+test("the previous workflows still work, and the dashboard asks for setup", async () => {
+  const day = await startFirstDay();
+  await day.setup("--reviewers none --on-merge plan --yes", storeEnvironment);
+  const [pin = ""] = /\S+\/talos-chatops@\w+/.exec(day.merge()[commands] ?? "") ?? [];
+
+  const previous = (path: string) =>
+    readFileSync(path.replace(".github/workflows", "test/fixtures/previous-workflows"), "utf8")
+      .replace(/\S+\/talos-chatops@\w+/g, pin)
+      .replace('"talos/**"', '"before-a-move/**"');
+  expect(previous(commands)).toContain(`VERSION: ${workflowVersion - 1}`);
+  day.world.push(day.repository, "main", { [commands]: previous(commands), [schedule]: previous(schedule) });
+
+  expect(await day.trigger(backup(day))).toEqual(["snapshot done talos-chatops"]);
+  expect(await day.say(openPull(day), "/talos upgrade talos-m02")).toContain("operate done talos-chatops");
+  await day.trigger(scheduleEvent(day.from, "17 5 * * *"));
+
+  const comments = dashboardsOf(day).flatMap((dashboard) => dashboard.comments.map(({ body }) => body));
+  expect(comments).toContainEqual(expect.stringMatching(/@alice.*older.*`paths`.* setup --action/s));
+});
+
+test("a much older workflow takes backups but changes no node, and setup updates it without losing the owner's edits", async () => {
   const day = await startFirstDay();
   const { world, repository, from } = day;
   await day.setup("--reviewers none --on-merge sync --yes", storeEnvironment);
@@ -21,20 +48,16 @@ test("an outdated workflow starts nothing, and setup updates it without losing t
       .replace(/( +)AKEYLESS_ACCESS_ID:/, "$1MY_TOKEN: mine\n$&");
   const before = repository.branches.get("main") ?? "";
   world.push(repository, "main", Object.fromEntries(workflows.map(([path, text]) => [path, edit(text)])));
-  const callsBefore = calls(day);
 
   const issue = openPull(day);
-  expect(await day.check(issue)).toEqual(["diff failed", "admit failed"]);
   expect(await day.trigger(pushEvent(from, { branch: "main", before }))).toEqual([
     "plan failed talos-chatops",
-    "diff failed",
+    "diff done",
   ]);
-  expect(await day.trigger(scheduleEvent(from, "43 2 * * *"))).toEqual([
-    "snapshot failed talos-chatops",
-    "report failed",
-  ]);
-  expect(day.finished.at(-1)?.step?.summary).toContain("workflow_outdated");
+  expect(day.finished.at(-2)?.step?.summary).toContain("workflow_outdated");
+  expect(await day.trigger(backup(day))).toEqual(["snapshot done talos-chatops"]);
 
+  const callsBefore = calls(day);
   expect(await day.say(issue, "/talos upgrade talos-m02")).not.toContainEqual(expect.stringContaining("operate"));
   const [, hinted = ""] =
     /`npx \S+ github:tools\/talos-chatops#\w+ setup (.*?)`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];

@@ -47,12 +47,12 @@ async function startWaiting() {
 test.runIf(runsAllCases)("a schedule that no longer fits is told once, and setup repairs it", async () => {
   const day = await addWindow();
   await checkDrift(day);
-  expect(commentsWith(day, "no longer fits")).toEqual([expect.stringMatching(/@alice.* setup\n/s)]);
+  expect(commentsWith(day, "need an update")).toEqual([expect.stringMatching(/@alice.* setup /s)]);
 
   await day.setup("--yes", storeEnvironment);
   day.merge();
   await checkDrift(day);
-  expect(commentsWith(day, "fits again")).toHaveLength(1);
+  expect(commentsWith(day, "are up to date")).toHaveLength(1);
 });
 
 test("the run that waits starts the sync when the window opens", async () => {

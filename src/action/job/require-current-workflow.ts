@@ -4,7 +4,10 @@ import type { CurrentRun } from "./repository.ts";
 import { terminalCommand } from "./terminal-command.ts";
 
 /**
- * Refuses a workflow that `setup` wrote for another version of the action. Its jobs could fail halfway through a change.
+ * Refuses to change nodes from a workflow that this action wasn't tested with, because its jobs could fail halfway.
+ *
+ * Many owners automerge updates of actions, so the previous version of the workflows passes too.
+ * Backups, reads and `abort` don't ask: they try with any version.
  *
  * @throws UserError `workflow_outdated`
  */
@@ -13,12 +16,16 @@ export function requireCurrentWorkflow({
   workflowVersion: found,
   action,
 }: CurrentRun): void {
-  if (found === undefined || Number(found) === workflowVersion) return;
+  if (found === undefined || [workflowVersion, workflowVersion - 1].includes(Number(found))) return;
 
   const age = Number(found) > workflowVersion ? "an older" : "a newer";
-  const command = terminalCommand({ action }, action ? `setup --action ${action}` : "setup");
   throw new UserError(`Nothing was started: this version of talos-chatops needs ${age} version of ${workflow}`, {
     code: "workflow_outdated",
-    hint: `Run \`${command}\` in a clone of this repository, and merge its pull request. It keeps your runners, paths and secrets.`,
+    hint: `Run \`${setupCommand({ action })}\` in a clone of this repository, and merge its pull request. It keeps your runners, paths and secrets.`,
   });
+}
+
+/** Returns the command that writes the workflows for this version of the action. */
+export function setupCommand({ action }: Pick<CurrentRun, "action">): string {
+  return terminalCommand({ action }, action ? `setup --action ${action}` : "setup");
 }

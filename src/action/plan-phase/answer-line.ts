@@ -38,7 +38,6 @@ export async function answerLine(
   }
 
   try {
-    requireCurrentWorkflow(context.repository.run);
     requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());
 
@@ -104,10 +103,12 @@ async function route(command: Command, number: number, context: CommandContext, 
     case "unlock":
     case "continue":
     case "abort": {
+      if (command.name === "continue") requireCurrentWorkflow(context.repository.run);
       const { answerLockCommand } = await import("./lock-commands.ts");
       return answerLockCommand({ command, number }, context, connector, publisher);
     }
     default: {
+      if (command.name !== "etcd snapshot") requireCurrentWorkflow(context.repository.run);
       const { proposeOperation } = await import("./propose-operation.ts");
       return proposeOperation({ command, number }, context, connector, publisher);
     }

@@ -23,11 +23,7 @@ export interface FilesPlan {
 const pullRequests = {
   setup: {
     title: "Set up talos-chatops",
-    body: `Written by \`talos-chatops setup\`. Check that the settings list every patch that your nodes use.
-
-After you merge this, each pull request that changes a machine config gets a comment with the diff.
-
-If the settings have \`onMerge: sync\` and \`approvals: { change: none }\`, anyone who can write to the default branch controls the nodes, bots included.`,
+    body: "Written by `talos-chatops setup`. Check that the settings list every patch that your nodes use.",
     manual: "See docs/guides/action.md.",
   },
   uninstall: {
@@ -44,15 +40,20 @@ After you merge this, run \`talos-chatops uninstall\` again. It removes what had
  *
  * An open pull request of the command is replaced or closed, because any writer may have pushed to it.
  * @param complete fills in what only the earlier steps can know, before a text goes into the pull request
+ * @param effects says in the pull request what merging it turns on
  */
 export async function planFiles(
   call: CommandCall,
   state: SetupState,
   desired: ReadonlyMap<string, string | undefined>,
-  complete: (text: string) => string = (text) => text,
+  {
+    complete = (text) => text,
+    effects,
+  }: { readonly complete?: (text: string) => string; readonly effects?: string } = {},
 ): Promise<FilesPlan> {
   const { command, remote, local, defaultBranch } = state;
-  const { title, body, manual } = pullRequests[command];
+  const { title, body: lead, manual } = pullRequests[command];
+  const body = effects === undefined ? lead : `${lead}\n\n${effects}`;
   const all = await Promise.all(
     [...desired].map(async ([path, text]) => ({ path, text, old: await state.files.read(path, call) })),
   );

@@ -1,10 +1,12 @@
 /** Your answers in, the steps out, in an order that is safe to interrupt. */
+
 import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
 import { withSettings } from "../../desired/settings/propose-clusters.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import type { Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { chooseRunner, hasRunner } from "./choose.ts";
+import { describeMerge } from "./describe-merge.ts";
 import { type EditedSettings, editSettings } from "./edit-settings.ts";
 import { type ActionSource, findAction } from "./find-action.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
@@ -94,7 +96,8 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   const owners = [...(access?.files ?? []), ...unneeded.files];
   const files = new Map([[defaultSettingsPath, text], ...newFiles, ...owners, ...workflows]);
   const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
-  const proposed = await planFiles(call, state, files, edited?.bot?.complete);
+  const effects = describeMerge(access ? settings.clusters : [], state.defaultBranch);
+  const proposed = await planFiles(call, state, files, { complete: edited?.bot?.complete, effects });
   const steps = [
     ...(access?.steps ?? []),
     // No workflow may exist before its protection, and no protection may go before the pull request exists.

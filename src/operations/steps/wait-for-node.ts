@@ -53,7 +53,7 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
   if (isLoss(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
   throw new UnhealthyNodeError(
-    `${node.name} is not back after ${durationText(seconds * 1000)} without progress: ${symptoms[0]?.text}`,
+    `${node.name} is not back after ${durationText(seconds * 1000)} of waiting. Last seen: ${symptoms[0]?.text}`,
     {
       code: "node_timeout",
       hint: symptoms.some(isMissingAnswer)

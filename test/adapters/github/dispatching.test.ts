@@ -45,8 +45,10 @@ describe("dispatchWorkflow()", () => {
   it.each([500, 502])("doesn't retry after %i, because the run may have started", async (status) => {
     const { api, github } = startSingleCalls();
     api.post(path, detailed).reply(status);
+    // A retry would get this answer, and succeed.
+    api.post(path, detailed).reply(200, details);
     await expect(dispatchWorkflow(github, dispatch, calm)).rejects.toMatchObject({ code: "github_failed" });
-    expect(api.isDone()).toBe(true);
+    expect(await dispatchWorkflow(github, dispatch, calm)).toMatchObject({ runId: 88 });
   });
 });
 
