@@ -1,5 +1,5 @@
 import type { NodeEntry } from "../desired/cluster/cluster.ts";
-import { discoverNodes } from "../desired/layouts/discover-nodes.ts";
+import { discoverNodes, fileNameOf, keepNewNodes } from "../desired/layouts/discover-nodes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { joinHint } from "../diff/offline/compare-revisions.ts";
 import type { Note } from "../shared/errors.ts";
@@ -22,11 +22,7 @@ export async function noteNewNodes(
     diffs.some((diff) => diff.kind === "unreachable" && diff.node.name === name);
   const { nodes } = cluster.findsNodes ? cluster : await discoverNodes(cluster.config, files, options);
   const withoutDiff = nodes.filter((node) => !isListed(node) || isSilent(node));
-  if (withoutDiff.length === 0) return [];
-
-  // A base without nodes has its files in another place.
-  const before = (await discoverNodes(cluster.config, base, options)).nodes.map(fileNameOf);
-  const added = before.length === 0 ? [] : withoutDiff.filter((node) => !before.includes(fileNameOf(node)));
+  const added = await keepNewNodes(withoutDiff, cluster.config, base, options);
   return added.map((node) => ({
     code: "node_added",
     severity: "info",
@@ -36,5 +32,3 @@ export async function noteNewNodes(
 }
 
 const listHint = "Your settings list their nodes, so run `talos-chatops init` to add this one.";
-
-const fileNameOf = ({ name, fileName = name }: NodeEntry) => fileName;

@@ -3,6 +3,7 @@ import pMap from "p-map";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { noteUnwatchedFiles } from "../../adapters/github/unwatched-files.ts";
 import { readRepositoryName } from "../../adapters/workspace/git.ts";
+import { readRemoval } from "../../adapters/workspace/read-removal.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -90,7 +91,10 @@ async function findSettings(
     return proposeSettings(context, readLive, { workTree, repositoryName: await readRepositoryName(root) });
 
   const survey = await surveyRepository(context, readLive, workTree);
-  return updateSettings({ path, text: old }, survey, { force: call.options.flag("force") });
+  return updateSettings({ path, text: old }, survey, {
+    force: call.options.flag("force"),
+    readRemoval: (missing) => readRemoval(root, missing.replace(/\{\w+\}/g, "*").replace("?", "")),
+  });
 }
 
 /** Open questions would hide what else is missing. */

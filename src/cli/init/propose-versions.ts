@@ -77,7 +77,8 @@ function chooseSource(product: Product, { mentions: all, live, newFile, kept }: 
   const mentions = all.filter((mention) => mention.product === product);
   const running = live?.versions[product];
 
-  const only = findOnlyKey(mentions);
+  // Existing settings have passed over the other keys.
+  const only = kept === undefined ? findOnlyKey(mentions) : undefined;
   if (only?.source !== undefined) return { source: only.source, todo: doubtSource(only, mentions, running) };
 
   const key = `${product.toLowerCase()}Version`;

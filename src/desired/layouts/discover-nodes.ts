@@ -1,4 +1,4 @@
-import type { Cluster, ConfigSources } from "../cluster/cluster.ts";
+import type { Cluster, ConfigSources, NodeEntry } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { DiscoveredNodes } from "./layout.ts";
 import { layoutOf } from "./table.ts";
@@ -22,3 +22,17 @@ export async function clusterAt(
   const { nodes } = await discoverNodes(cluster.config, files, options);
   return { ...cluster, nodes };
 }
+
+/** Keeps the nodes that the files of `base` don't name. If they name none, they were in another place, and no node is new. */
+export async function keepNewNodes(
+  nodes: readonly NodeEntry[],
+  config: ConfigSources,
+  base: RepositoryFiles,
+  options: { readonly signal?: AbortSignal },
+): Promise<readonly NodeEntry[]> {
+  const before = nodes.length === 0 ? [] : (await discoverNodes(config, base, options)).nodes.map(fileNameOf);
+  return before.length === 0 ? [] : nodes.filter((node) => !before.includes(fileNameOf(node)));
+}
+
+/** Returns the name that a node has in the repository's files. */
+export const fileNameOf = ({ name, fileName = name }: NodeEntry): string => fileName;

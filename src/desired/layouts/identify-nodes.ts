@@ -128,7 +128,7 @@ async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderCon
   const reason = paths === "" ? "it has no patch of its own" : `there is no ${paths}`;
   throw new UserError(`Cannot determine the role and address of ${entry.name}: ${reason}`, {
     code: "file_missing",
-    hint: `Add the file, or set the role and address of ${entry.name} in the settings. ${movedFileHint}`,
+    hint: `Add the file, or set the role and address of ${entry.name} in the settings. If the node is renamed or gone, edit its entry there. ${movedFileHint}`,
   });
 }
 

@@ -9,7 +9,7 @@ import {
   type DesiredResult,
   desireNodes,
 } from "../../desired/layouts/desire-nodes.ts";
-import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { clusterAt, discoverNodes, fileNameOf, keepNewNodes } from "../../desired/layouts/discover-nodes.ts";
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
@@ -41,7 +41,7 @@ export async function compareWithBase(
   redactor: Redactor,
 ): Promise<BaseComparison> {
   const { signal } = head.context;
-  const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
+  const baseCluster = request.baseCluster ?? (await withoutNewNodes(request, { signal }));
   ports.allowNodes?.(baseCluster.detected?.isBorrowed ? 0 : baseCluster.nodes.length);
   const base = await openOffline(baseCluster, withCiphertextOf(request.files, request.base), ports, signal);
 
@@ -80,6 +80,20 @@ export async function compareWithBase(
     uncompared: uncompared.length,
     placeholders: listPlaceholders(now),
   };
+}
+
+/** Returns the base's cluster. Settings of the head may already list a node whose file only the head has. */
+async function withoutNewNodes(
+  { cluster, files, base }: PlanRequest & { readonly base: RepositoryFiles },
+  options: { readonly signal: AbortSignal },
+) {
+  if (cluster.findsNodes || cluster.detected) return clusterAt(cluster, base, options);
+
+  // An optional patch can be new for an old node.
+  const config = { ...cluster.config, patches: cluster.config.patches.filter(({ optional }) => !optional) };
+  const { nodes } = await discoverNodes(config, files, options);
+  const added = (await keepNewNodes(nodes, config, base, options)).map(fileNameOf);
+  return { ...cluster, nodes: cluster.nodes.filter((node) => !added.includes(fileNameOf(node))) };
 }
 
 /** Returns a view of the base in which a file that was only re-encrypted equals the head's. */

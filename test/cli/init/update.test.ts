@@ -1,3 +1,4 @@
+import { execSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -38,8 +39,12 @@ const filesIn = (folder: string, nodes = "nodes"): Files => ({
   [`${folder}/${nodes}/m1.yaml.j2`]: node,
 });
 
-async function run(files: Files, args = ["init"]) {
+const commit = "git add --all && git -c user.name=a -c user.email=a@example.com commit --quiet --no-gpg-sign -m a";
+
+/** @param change a shell command that runs after a first commit */
+async function run(files: Files, args = ["init"], change?: string) {
   const directory = await temporaryFolder({ [path]: settings, ...files });
+  if (change) execSync(`git init --quiet && ${commit} && ${change}`, { cwd: directory });
   const { code, stdout, stderr } = await callCli(args, { directory });
   const text = await readFile(join(directory, path), "utf8");
   return { code, output: stdout + stderr, text, home: parse(text).clusters.home };
@@ -140,6 +145,81 @@ describe("init on existing settings", () => {
     const { output } = await run({ ...filesIn("infra"), ".github/workflows/talos.yaml": workflow }, ["init", "--json"]);
 
     expect(output.includes("paths_outdated")).toBe(warns);
+  });
+});
+
+describe("init with Git's history", () => {
+  const old = `${settings.replace("      variables:", "        - talos/disks/{node}.yaml?\n$&")}    nodes: { m1: { schematic: talos/gpu.yaml } }\n`;
+  const files = {
+    ...filesIn("talos"),
+    "talos/gpu.yaml": "customization: {}\n",
+    "talos/disks/m1.yaml": "machine: {}\n",
+    [path]: old,
+  };
+
+  test.each([
+    ["talos/extra/ntp.yaml", "time.yaml", "true"],
+    ["talos/site.json", "values.json", commit],
+    ["talos/gpu.yaml", "talos/extra/image.yaml", commit],
+    ["talos/disks", "talos/storage", "true"],
+    ["talos/nodes", "hosts", commit],
+  ])("follows %s to %s", async (from, to, then) => {
+    expect((await run(files, ["init"], `git mv ${from} ${to} && ${then}`)).text).toBe(old.replace(from, to));
+  });
+
+  test("warns of a deleted patch", async () => {
+    const { text, output } = await run(files, ["init", "--json"], "git rm --quiet talos/extra/ntp.yaml");
+
+    expect(text).not.toContain("ntp.yaml");
+    expect(output).toContain("path_dropped");
+  });
+
+  test.each(["mv talos production", "git rm --quiet -r talos"])(
+    "doesn't adopt another cluster after %s",
+    async (change) => {
+      expect(await run({ ...files, ...filesIn("staging") }, ["init"], change)).toMatchObject({ code: 1, text: old });
+    },
+  );
+
+  test("doesn't adopt another cluster's version when tuppr's file is deleted", async () => {
+    const tuppr =
+      "apiVersion: tuppr.home-operations.com/v1alpha1\nkind: TalosUpgrade\nspec:\n  talos:\n    version: v1.13.8\n";
+    const versions = `clusters:
+  home:
+    versions: { talos: { file: apps/upgrade.yaml, key: spec.talos.version } }
+    nodes: { m1: { role: controlplane, address: 192.0.2.1 } }
+`;
+    const { home } = await run(
+      { [path]: versions, "apps/upgrade.yaml": tuppr, "lab/upgrade.yaml": tuppr },
+      ["init"],
+      "git rm --quiet -r apps",
+    );
+
+    expect(home.versions).toEqual({ talos: { file: "talos/versions.yaml", key: "talosVersion" } });
+    expect(home.config.todo).toHaveLength(1);
+  });
+
+  test("keeps generate, although its patches look like a base", async () => {
+    const options = "clusterName: a, endpoint: b, talosVersion: v1.13, kubernetesVersion: v1.35.0, installImage: c";
+    const generated = settings.replace(/base: .*/, `generate: { secretsBundle: talos/secrets.yaml, ${options} }`);
+    const { text } = await run(
+      { ...filesIn("talos"), "talos/secrets.yaml": "a: b\n", [path]: generated },
+      ["init", "--force"],
+      "git mv talos infra",
+    );
+
+    expect(text).toBe(generated.replaceAll("talos/", "infra/"));
+  });
+
+  test("an offline diff calls a node new that init has just listed", async () => {
+    const listed = { ...filesIn("talos"), [path]: `${settings}    nodes: { m1: {}, m2: {} }\n` };
+    const { output } = await run(
+      listed,
+      ["diff", "--base", "HEAD"],
+      "cp talos/nodes/m1.yaml.j2 talos/nodes/m2.yaml.j2",
+    );
+
+    expect(output).toMatch(/1 new node.*join\s+m2/s);
   });
 });
 

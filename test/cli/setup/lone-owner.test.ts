@@ -50,6 +50,7 @@ test("setup writes no permissions, and says who controls the nodes", async () =>
 
   expect(rulesIn(merge())).toBeUndefined();
   expect(output.replace(/\s+/g, " ")).toContain("controls the nodes, bots included");
+  expect(pullRequest?.body).toContain("reboot unattended at any time");
   expect(pullRequest?.body).toContain("controls the nodes, bots included");
 });
 

@@ -106,7 +106,7 @@ const unavailable: readonly Unavailable[] = [
     pattern: /x509|certificate/i,
     kind: "maintenance",
     message: "has a certificate from an unknown CA",
-    hint: "Check whether it is in maintenance mode or belongs to another cluster.",
+    hint: "Check whether it is in maintenance mode or belongs to another cluster. If it is a new node, add it with `join`.",
   },
   {
     pattern: /no such host|name resolver|produced zero addresses|server misbehaving/i,

@@ -3,13 +3,17 @@
 import { posix } from "node:path";
 import { valueFiles } from "../../../desired/config/node-variables.ts";
 import { isUsedBy } from "../../../desired/settings/read-settings.ts";
-import { createFinder, type FindFiles, type RawConfig } from "./follow-move.ts";
+import { createFinder, type FindFiles, type RawConfig } from "./follow-moves.ts";
 
 type Layer = NonNullable<RawConfig["patches"]>[number];
 
 export interface ConfigMerge {
   readonly own: RawConfig;
   readonly detected: RawConfig;
+  /** The patches that the owner gives to single nodes. */
+  readonly nodePatches: readonly Layer[];
+  /** No recipe stands behind `detected`, only the names of files. */
+  readonly isGuess: boolean;
   /** All files of the repository. */
   readonly paths: readonly string[];
   /** Takes what was detected even where the owner's setting still fits. */
@@ -49,38 +53,50 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
 const isEmpty = (value: unknown) => value instanceof Object && Object.keys(value).length === 0;
 
 /**
- * Takes the detected base and patches if a file is gone or new, and keeps the patches that only the owner has.
+ * Takes the detected base and patches if a file is gone, or if the recipe has a new one.
  *
  * A base that still exists, and that the recipe doesn't use, is the owner's choice. Its patches stay too.
  */
-function updateLayers({ own, detected, paths, force }: ConfigMerge) {
-  const ownLayers = listLayers(own, createFinder(paths, own));
-  const detectedLayers = listLayers(detected, createFinder(paths, detected));
+function updateLayers({ own, detected, nodePatches, isGuess, paths, force }: ConfigMerge) {
+  const find = createFinder(paths, own);
+  const ownLayers = listLayers(own, find);
+  const isKnown = (found: FoundLayer, layers = ownLayers) => layers.some((layer) => isSameLayer(layer, found));
+  const ofNodes = listLayers({ ...own, patches: [...nodePatches] }, find);
+  const detectedLayers = listLayers(detected, createFinder(paths, detected)).filter(
+    (found, index) => index === 0 || isKnown(found) || !isKnown(found, ofNodes),
+  );
 
   const ownFiles = ownLayers.flatMap(({ files }) => files);
-  const isNew = ({ files }: FoundLayer) => files.some((file) => !ownFiles.includes(file));
+  const isNew = ({ files }: FoundLayer) => !isGuess && files.some((file) => !ownFiles.includes(file));
   const isDetected = (layer: FoundLayer) => detectedLayers.some((found) => isSameLayer(layer, found));
-  const isExtra = (layer: FoundLayer) => !isGone(layer) && !isDetected(layer);
+  const extras = ownLayers.filter((layer) => !isGone(layer) && !isDetected(layer));
 
-  const [ownBase, ...ownPatches] = ownLayers;
+  const [ownBase] = ownLayers;
   const fits = !ownLayers.some(isGone) && !detectedLayers.some(isNew);
-  if (!force && ownBase !== undefined && (fits || isExtra(ownBase))) return {};
+  if (!force && ownBase !== undefined && (fits || extras.includes(ownBase))) return {};
 
-  // A later patch wins, so each of the owner's stays before the layer that followed it.
-  const patches = detectedLayers.slice(1);
-  for (const [index, extra] of ownPatches.entries()) {
-    if (!isExtra(extra)) continue;
-    const next = patches.findIndex((found) => ownPatches.slice(index + 1).some((later) => isSameLayer(later, found)));
-    patches.splice(next < 0 ? patches.length : next, 0, extra);
+  const patches = mergePatches(
+    ownLayers,
+    detectedLayers.slice(1),
+    extras.filter((layer) => layer !== ownBase),
+  );
+  const isOnlyMoved = detectedLayers.every((found) => isKnown(found)) && ownLayers.filter(isGone).every(isDetected);
+  const isAnswered = (question: string) => extras.some(({ files }) => files.some((file) => question.includes(file)));
+  const todo = isOnlyMoved ? own.todo : detected.todo?.filter((question) => !isAnswered(question));
+  return { base: detected.base, patches, roleNames: detected.roleNames, todo };
+}
+
+/** A later patch wins, so the owner's order stays. A new patch goes after the one that precedes it in the recipe. */
+function mergePatches(own: readonly FoundLayer[], detected: readonly FoundLayer[], extras: readonly FoundLayer[]) {
+  const kept = own.flatMap((layer) =>
+    extras.includes(layer) ? layer : detected.filter((found) => isSameLayer(layer, found)),
+  );
+  const merged = [...new Set(kept)];
+  for (const [index, found] of detected.entries()) {
+    const previous = detected[index - 1];
+    if (!merged.includes(found)) merged.splice(previous ? merged.indexOf(previous) + 1 : 0, 0, found);
   }
-
-  const isOnlyMoved =
-    detectedLayers.every((found) => ownLayers.some((layer) => isSameLayer(layer, found))) &&
-    ownLayers.filter(isGone).every(isDetected);
-  const extraFiles = ownPatches.filter(isExtra).flatMap(({ files }) => files);
-  const questions = detected.todo?.filter((question) => !extraFiles.some((file) => question.includes(file)));
-  const todo = isOnlyMoved ? own.todo : questions;
-  return { base: detected.base, patches: patches.map(({ layer }) => layer), roleNames: detected.roleNames, todo };
+  return merged.map(({ layer }) => layer);
 }
 
 interface FoundLayer {

@@ -1,6 +1,6 @@
 import type { NodeEntry } from "../../../desired/cluster/cluster.ts";
 import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
-import type { FindFiles } from "./follow-move.ts";
+import type { FindFiles } from "./follow-moves.ts";
 
 type RawNodes = NonNullable<RawCluster["nodes"]>;
 type RawNode = RawNodes[string];

@@ -9,13 +9,14 @@ import type { RenderContext } from "../../../desired/config/open-render-context.
 import { desireNodes } from "../../../desired/layouts/desire-nodes.ts";
 import { discoverNodes } from "../../../desired/layouts/discover-nodes.ts";
 import { identifyNodes } from "../../../desired/layouts/identify-nodes.ts";
-import { formatSettings, type Proposal } from "../../../desired/layouts/proposal.ts";
+import { formatSettings } from "../../../desired/layouts/proposal.ts";
 import { proposeClusters, readProposed } from "../../../desired/settings/propose-clusters.ts";
 import { parseSettings } from "../../../desired/settings/read-settings.ts";
 import { ignoreUserError, type Note, UserError } from "../../../shared/errors.ts";
 import type { ProposedSettings, Survey } from "../propose-settings.ts";
 import { editYaml } from "./edit-yaml.ts";
-import { createFinder, findNamesake, followMove, sourceOf } from "./follow-move.ts";
+import { type Detected, findMatch } from "./find-match.ts";
+import { createFinder, followMoves, listMissing, type ReadRemoval, sourceOf } from "./follow-moves.ts";
 import { updateConfig } from "./update-config.ts";
 import { hasVariable, listNewNodes, updateNodes } from "./update-nodes.ts";
 import { updateVersions } from "./update-versions.ts";
@@ -25,18 +26,13 @@ export interface UpdatedSettings extends ProposedSettings {
   readonly notes: readonly Note[];
 }
 
-interface Detected {
-  readonly proposal: Proposal;
-  /** As a first `init` would write it. */
-  readonly settings: RawCluster;
-}
-
 interface Update {
   readonly clusters: readonly RawCluster[];
   readonly detected: readonly Detected[];
   readonly paths: readonly string[];
   readonly context: RenderContext;
   readonly force: boolean;
+  readonly readRemoval: ReadRemoval;
 }
 
 /**
@@ -49,7 +45,7 @@ interface Update {
 export async function updateSettings(
   { path, text }: { readonly path: string; readonly text: string },
   survey: Survey,
-  { force }: { readonly force: boolean },
+  { force, readRemoval }: Pick<Update, "force" | "readRemoval">,
 ): Promise<UpdatedSettings> {
   const { texts, context } = survey;
   const raw = parseSettings(path, text);
@@ -57,10 +53,11 @@ export async function updateSettings(
     (proposal): Detected => ({ proposal, settings: parse(formatSettings([proposal])).clusters[proposal.name] }),
   );
   const paths = [...survey.paths, ...(await findUntracked(text, survey))];
-  const update = { clusters: Object.values(raw.clusters), detected, paths, context, force };
+  const followed = await followMoves(raw.clusters, paths, readRemoval);
+  const update = { clusters: Object.values(followed), detected, paths, context, force, readRemoval };
 
-  const results = await pMap(Object.entries(raw.clusters), async ([name, own]) => {
-    const updating = sourceOf(own) ? updateCluster(name, own, update) : updateVersions(name, raw.clusters, survey);
+  const results = await pMap(Object.entries(followed), async ([name, own]) => {
+    const updating = sourceOf(own) ? updateCluster(name, own, update) : updateVersions(name, followed, survey);
     return { name, notes: [], newFile: undefined, ...(await updating) };
   });
 
@@ -89,38 +86,19 @@ function refuseAliases(file: string): never {
 
 async function updateCluster(name: string, own: RawCluster, update: Update) {
   const { paths, force } = update;
-  const find = createFinder(paths, own.config);
-  const isGone = find(sourceOf(own)).length === 0;
-  const match = findMatch(name, own, update);
+  const isGone = createFinder(paths, own.config)(sourceOf(own)).length === 0;
+  const match = await findMatch(name, own, { ...update, isGone });
+  if (isGone && match === undefined) throw filesLost(name, own, update);
 
-  const followed = isGone ? followMove(own, findNewSource(name, own, match, update), find) : own;
   // An owner who keeps the old tool's files may still use them.
   const isTaken = match !== undefined && (isGone || force || isSameTool(own, match.settings));
-  const merged = isTaken ? mergeCluster(followed, match.settings, update) : followed;
+  const merged = isTaken ? mergeCluster(own, match, update) : own;
 
-  const forced = match && mergeCluster(followed, match.settings, { ...update, force: true });
+  const forced = match && mergeCluster(own, match, { ...update, force: true });
   return {
     cluster: await addMissing(merged, isTaken ? match : undefined, update),
-    notes: forced ? noteDifferences(name, merged, forced) : [],
+    notes: [...noteDropped(own, merged, paths), ...(forced ? noteDifferences(name, merged, forced) : [])],
   };
-}
-
-/**
- * Finds the detected cluster that the settings mean: the one with the same source, else with the same name.
- *
- * Otherwise one cluster must be left on each side, so that a deleted `staging` can't get the files of `production`.
- */
-function findMatch(name: string, own: RawCluster, { clusters, detected }: Update): Detected | undefined {
-  const withSourceOf = (cluster: RawCluster) =>
-    detected.find(({ settings }) => sourceOf(settings) === sourceOf(cluster));
-  const free = detected.filter((found) => !clusters.some((cluster) => withSourceOf(cluster) === found));
-  const unmatched = clusters.filter((cluster) => withSourceOf(cluster) === undefined);
-  const certain = free.filter(
-    ({ proposal }) => free.filter((other) => other.proposal.folder === proposal.folder).length === 1,
-  );
-
-  const onlyOne = free.length === 1 && unmatched.length === 1 ? free[0] : undefined;
-  return withSourceOf(own) ?? certain.find(({ proposal }) => proposal.name === name) ?? onlyOne;
 }
 
 function isSameTool(own: RawCluster, detected: RawCluster): boolean {
@@ -129,22 +107,29 @@ function isSameTool(own: RawCluster, detected: RawCluster): boolean {
   );
 }
 
-/** Nothing detects `generate`, or a layout without a recipe and usual names. Their file's name leads to the new folder. */
-function findNewSource(name: string, own: RawCluster, match: Detected | undefined, update: Update): string {
-  const unclaimed = update.paths.filter((path) => !update.clusters.some((cluster) => sourceOf(cluster) === path));
-  const namesake = update.clusters.length === 1 ? findNamesake(sourceOf(own), unclaimed) : undefined;
-  const source = match ? sourceOf(match.settings) : namesake;
-  if (source !== undefined) return source;
-
-  const found = update.detected.map(({ settings }) => sourceOf(settings)).join(", ") || "no configs";
-  throw new UserError(`Cannot tell where the files of ${name} are: ${sourceOf(own)} is gone, and Git has ${found}`, {
+function filesLost(name: string, own: RawCluster, { detected }: Update): UserError {
+  const found = detected.map(({ settings }) => sourceOf(settings)).join(", ") || "no configs";
+  return new UserError(`Cannot tell where the files of ${name} are: ${sourceOf(own)} is gone, and Git has ${found}`, {
     code: "layout_unknown",
     hint: "If Git doesn't track the new files yet, run git add. Otherwise, correct this one path in the settings, and run init again.",
   });
 }
 
-function mergeCluster(own: RawCluster, detected: RawCluster, { paths, force }: Update): RawCluster {
-  const config = updateConfig({ own: own.config ?? {}, detected: detected.config ?? {}, paths, force });
+function mergeCluster(
+  own: RawCluster,
+  { settings: detected, proposal }: Detected,
+  { paths, force }: Update,
+): RawCluster {
+  const nodePatches = Object.values(own.nodes ?? {}).flatMap((node) => node?.patches ?? []);
+  const isGuess = proposal.offline?.isGuess === true;
+  const config = updateConfig({
+    own: own.config ?? {},
+    detected: detected.config ?? {},
+    nodePatches,
+    isGuess,
+    paths,
+    force,
+  });
   const nodes = updateNodes({ ...own, config }, detected.nodes ?? {}, createFinder(paths, config));
 
   // talhelper and topf take a new variable from the environment. One that has a value in the settings needs no entry.
@@ -187,6 +172,14 @@ async function findUndefinedNames(cluster: Cluster, source: RenderContext): Prom
   const context = { ...source, allowsPlaceholders: true };
   await desireNodes(cluster, await identifyNodes(cluster, context), { ...context, render }, { concurrency: 8 });
   return names;
+}
+
+function noteDropped(own: RawCluster, merged: RawCluster, paths: readonly string[]): readonly Note[] {
+  const stillMissing = listMissing(merged, paths);
+  const dropped = listMissing(own, paths).filter((path) => !stillMissing.includes(path));
+  const message = `The settings no longer name ${dropped.join(", ")}, because Git has no such files`;
+  const hint = "Before you push, check with `talos-chatops diff` that the nodes lose nothing.";
+  return dropped.length === 0 ? [] : [{ code: "path_dropped", severity: "warning", message, hint }];
 }
 
 function noteDifferences(name: string, { config: kept }: RawCluster, { config: forced }: RawCluster) {

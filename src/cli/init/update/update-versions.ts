@@ -1,24 +1,20 @@
 import type { VersionSource } from "../../../desired/cluster/cluster.ts";
 import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
-import { readVersions } from "../../../desired/layouts/versions/read-versions.ts";
-import { ignoreUserError } from "../../../shared/errors.ts";
 import { proposeVersionsFor, type Survey } from "../propose-settings.ts";
-import { findNamesake } from "./follow-move.ts";
+import { isWrittenByInit } from "../versions-file.ts";
 
 /**
- * Updates a cluster that has only versions. A key that can be read stays, also after its file has moved.
+ * Updates a cluster that has only versions. The owner's keys stay.
  *
- * If its file is gone, such as tuppr's, or `init` had no talosconfig the first time, the rules of a first `init` apply.
+ * If a key's file is gone, such as tuppr's, or still has our TODO, our own file gets the version that the nodes run.
  */
 export async function updateVersions(name: string, clusters: Readonly<Record<string, RawCluster>>, survey: Survey) {
   const own = clusters[name] ?? {};
-  const others = JSON.stringify({ ...clusters, [name]: undefined });
-  const unclaimed = survey.paths.filter((path) => !others.includes(JSON.stringify(path)));
 
   const kept: Partial<Record<"talos" | "kubernetes", VersionSource | "unset">> = {};
   for (const product of ["talos", "kubernetes"] as const) {
     const source = own.versions?.[product];
-    kept[product] = source === undefined ? "unset" : await followSource(source, unclaimed, survey);
+    kept[product] = source === undefined ? "unset" : await keepSource(source, survey);
   }
 
   const nodes = Object.entries(own.nodes ?? {}).flatMap(([node, entry]) =>
@@ -44,10 +40,8 @@ export async function updateVersions(name: string, clusters: Readonly<Record<str
 
 const orNothing = (settings: object) => (Object.keys(settings).length > 0 ? settings : undefined);
 
-async function followSource(source: VersionSource, candidates: readonly string[], { workTree, context }: Survey) {
+async function keepSource(source: VersionSource, { workTree, context }: Survey) {
   const text = await workTree.read(source.file, context);
-  if (text !== undefined) return text.includes(`${source.key}: TODO`) ? undefined : source;
-
-  const moved = { ...source, file: findNamesake(source.file, candidates) ?? source.file };
-  return (await readVersions({ talos: moved }, context).catch(ignoreUserError)) && moved;
+  const isOpen = text === undefined || (isWrittenByInit(text) && text.includes(`${source.key}: TODO`));
+  return isOpen ? undefined : source;
 }

@@ -1,0 +1,42 @@
+import { UserError } from "../../shared/errors.ts";
+import { isInRepository, runGit } from "./git.ts";
+
+/** What Git's index has gained since the last commit that had some files. */
+export interface Removal {
+  /** New paths, by old path. */
+  readonly renames: ReadonlyMap<string, string>;
+  /** All paths that the commit lacked, renamed ones too. */
+  readonly added: readonly string[];
+}
+
+/**
+ * Asks Git what became of the files that match a glob, and that the working tree lacks.
+ *
+ * @returns undefined if no commit had them, or outside a repository
+ * @throws UserError `layout_unknown` if their removal isn't staged, because Git then knows no new place
+ */
+export async function readRemoval(root: string, glob: string): Promise<Removal | undefined> {
+  if (!isInRepository(root)) return undefined;
+  const git = async (...args: string[]) => (await runGit(root, [...args, "--", `:(glob)${glob}`]))?.trim();
+
+  if (await git("ls-files", "--deleted")) {
+    throw new UserError(`Cannot tell where ${glob} is now: you haven't staged its move`, {
+      code: "layout_unknown",
+      hint: "Run git add for the old path and the new one. Then run init again.",
+    });
+  }
+
+  const isInHead = await git("diff", "--cached", "--name-only", "--diff-filter=D");
+  const revision = isInHead ? "HEAD" : await git("log", "-1", "--diff-filter=D", "--no-show-signature", "--format=%H^");
+  const listed =
+    revision && (await runGit(root, ["diff", "--cached", "--relative", "--name-status", "-zM", revision, "--"]));
+  if (!listed) return undefined;
+
+  const changes = [...listed.matchAll(/(?:R\d+\0(?<from>[^\0]+)|(?<status>\w+))\0(?<path>[^\0]+)\0/g)].map(
+    ({ groups = {} }) => groups,
+  );
+  return {
+    renames: new Map(changes.flatMap(({ from, path = "" }) => (from ? [[from, path]] : []))),
+    added: changes.flatMap(({ from, status, path = "" }) => (from || status === "A" ? path : [])),
+  };
+}

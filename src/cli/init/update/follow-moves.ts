@@ -1,0 +1,123 @@
+/** Paths in the settings: which files they stand for, and where those files are after a move. */
+
+import type { Removal } from "../../../adapters/workspace/read-removal.ts";
+import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
+import { roleWords } from "../../../desired/layouts/base-and-patches/find-builds.ts";
+import { pathPattern } from "../../../desired/layouts/find-node-files.ts";
+
+export type RawConfig = NonNullable<RawCluster["config"]>;
+
+/** Lists the files that a path of the settings stands for. It may have placeholders, or end in `?`. */
+export type FindFiles = (path: string) => readonly string[];
+
+/** Creates the lookup for one cluster, whose settings say what `{role}` stands for. */
+export function createFinder(paths: readonly string[], config: RawCluster["config"]): FindFiles {
+  const roleNames = { controlplane: "controlplane", worker: "worker", ...config?.roleNames };
+  return (path) => {
+    const pattern = pathPattern(path.replace(/\?$/, ""), { roleNames });
+    return paths.filter((file) => pattern.test(file));
+  };
+}
+
+/** Returns the file that a cluster's configs start from, or an empty text for versions only. */
+export function sourceOf({ config }: RawCluster): string {
+  return config?.base ?? config?.topf ?? config?.talhelper ?? config?.generate?.secretsBundle ?? "";
+}
+
+/** Tells what became of the files of a missing path. Undefined means that no history has them. */
+export type ReadRemoval = (path: string) => Promise<Removal | undefined>;
+
+/** Lists the paths in a cluster's settings that find no file. */
+export function listMissing(cluster: RawCluster, paths: readonly string[]): readonly string[] {
+  const find = createFinder(paths, cluster.config);
+  return listPaths(cluster).filter((path) => find(path).length === 0);
+}
+
+/**
+ * Gives each path whose files have moved their new place. Other paths stay as they are.
+ *
+ * Git's renames decide. Otherwise it is the only new file of that name. A file that existed next to the old one is no
+ * candidate: if you delete production/upgrade.yaml, the nodes must not follow test/upgrade.yaml.
+ */
+export async function followMoves(
+  clusters: Readonly<Record<string, RawCluster>>,
+  paths: readonly string[],
+  readRemoval: ReadRemoval,
+): Promise<Readonly<Record<string, RawCluster>>> {
+  const all = Object.values(clusters);
+  const claimed = new Set(all.flatMap((cluster) => listPaths(cluster).flatMap(createFinder(paths, cluster.config))));
+
+  const moves = new Map<string, string | undefined>();
+  for (const cluster of all) {
+    for (const path of listMissing(cluster, paths)) {
+      const { renames = new Map<string, string>(), added = path.endsWith("?") ? [] : paths } =
+        (await readRemoval(path)) ?? {};
+      const renamed = createFinder([...renames.keys()], cluster.config)(path).flatMap((old) => renames.get(old) ?? []);
+      const unclaimed = added.filter((file) => !claimed.has(file));
+      moves.set(
+        path,
+        renamed.length > 0 ? followRename(path, renamed, cluster) : findNamesake(path, unclaimed, cluster),
+      );
+    }
+  }
+
+  const isCertain = (path: string) => [...moves.values()].filter((place) => place === moves.get(path)).length === 1;
+  const follow = (path: string) => (isCertain(path) ? (moves.get(path) ?? path) : path);
+  return Object.fromEntries(Object.entries(clusters).map(([name, cluster]) => [name, mapPaths(cluster, follow)]));
+}
+
+/** A folder that is named after a role needs `{role}` in the path, which only the detection of the layout writes. */
+function followRename(path: string, renamed: readonly string[], cluster: RawCluster): string | undefined {
+  if (!path.includes("{")) return path.replace(/^[^?]+/, () => renamed.join());
+
+  const moved = findEnding(path.replace(/^[^{]*\//, ""), renamed, cluster);
+  const namesRole = (text: string) => Object.values(roleWords).some((word) => text.search(word) >= 0);
+  return moved && namesRole(moved) && !namesRole(path) ? undefined : moved;
+}
+
+/** `{node}.yaml` alone would match any file, so its folder has to keep its name. */
+function findNamesake(path: string, candidates: readonly string[], cluster: RawCluster): string | undefined {
+  const [ending] = /[^/{]+\/[^/]*\{.*|(?<=^|\/)[^/{]+$/.exec(path) ?? [];
+  return ending && findEnding(ending, candidates, cluster);
+}
+
+/** Finds the only folder in which the end of a path matches files, and returns the whole path there. */
+function findEnding(ending: string, files: readonly string[], { config }: RawCluster): string | undefined {
+  const depth = ending.split("/").length;
+  const found = files.flatMap((file) => {
+    const path = [...file.split("/").slice(0, -depth), ending].join("/");
+    return createFinder([file], config)(path).map(() => path);
+  });
+  return new Set(found).size === 1 ? found[0] : undefined;
+}
+
+/** A path is a whole value, or is quoted in an expression: {{ files['talos/versions.yaml'].talos }} */
+const pathInValue =
+  /^(?!\/)[\w./{}-]*\.(ya?ml|json|toml|j2|jinja2?|env|envrc|ini|hcl|tf|tfvars)\??$|(?<=\bfiles\[\s*["'])[^"']+/g;
+
+function mapPaths(cluster: RawCluster, map: (path: string) => string): RawCluster {
+  const { config, versions, nodes, jobs, bootstrap } = cluster;
+  const mapValue = (value: unknown, isTemplateValue: boolean): unknown => {
+    // A variable such as KUBECONFIG: admin.yaml goes into the config, and names no file of the repository.
+    if (typeof value === "string")
+      return value.replace(pathInValue, (path) => (isTemplateValue && path === value ? path : map(path)));
+    if (Array.isArray(value)) return value.map((item) => mapValue(item, isTemplateValue));
+    if (!(value instanceof Object)) return value;
+
+    const entries = Object.entries(value).map(([key, item]) => [
+      key,
+      mapValue(item, isTemplateValue || /^(variables|definitions)$/.test(key)),
+    ]);
+    return Object.fromEntries(entries);
+  };
+  return Object.assign({}, cluster, mapValue({ config, versions, nodes, jobs, bootstrap }, false));
+}
+
+function listPaths(cluster: RawCluster): readonly string[] {
+  const found = new Set<string>();
+  mapPaths(cluster, (path) => {
+    found.add(path);
+    return path;
+  });
+  return [...found];
+}
