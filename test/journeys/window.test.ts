@@ -52,7 +52,7 @@ test.runIf(runsAllCases)("a schedule that no longer fits is told once, and setup
   await day.setup("--yes", storeEnvironment);
   day.merge();
   await checkDrift(day);
-  expect(commentsWith(day, "are up to date")).toHaveLength(1);
+  expect(commentsWith(day, "up to date")).toHaveLength(1);
 });
 
 test("the run that waits starts the sync when the window opens", async () => {

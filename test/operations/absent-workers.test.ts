@@ -83,6 +83,16 @@ describe("a worker in maintenance mode", () => {
   });
 });
 
+it.each([true, false])("a sync offers join for a silent worker, unless Kubernetes knows it: %s", async (registered) => {
+  const scene = await operateScene({ nodes, ...newConfig });
+  scene.world.unreachable.add("w2");
+  scene.world.at("w2").registered = registered;
+
+  const result = await scene.operate("sync");
+
+  expect(JSON.stringify(result?.progress.findings).includes("join w2")).toBe(!registered);
+});
+
 describe("operations.mayBeOff", () => {
   it("doesn't excuse a worker that Kubernetes shows as Ready", async () => {
     const scene = await operateScene({ nodes, ...newConfig, settings: mayBeOff });

@@ -36,7 +36,7 @@ async function startSetUp() {
   for (const login of ["ann", "bob"]) world.setRole(repository, login, "write");
   await protectDefaultBranch(connect({ administration: "write" }), calm);
   const settings = (appId: number) =>
-    `clusters:\n  main:\n    environment: talos-main\n    config: { base: base.yaml }\n    nodes: { m01: { address: 10.0.0.1, role: controlplane } }\nbot: { appId: ${appId} }\n`;
+    `clusters:\n  main:\n    environment: talos-main\n    config: { base: talos/base.yaml }\n    nodes: { m01: { address: 10.0.0.1, role: controlplane } }\nbot: { appId: ${appId} }\n`;
   const push = (files: Record<string, string | null>) => world.push(repository, "main", files);
   push({
     ".github/talos-chatops.yaml": settings(app.id),

@@ -115,9 +115,9 @@ describe("identifyNodes()", () => {
     expect(await identify({ "nodes/m1.yaml.j2": patch })).toMatchObject([{ role }]);
   });
 
-  test("uses the name as the address if it is an IP address", async () => {
-    expect(await identify({ "nodes/192.0.2.7.yaml.j2": "machine: { type: worker }\n" })).toEqual([
-      { name: "192.0.2.7", role: "worker", address: "192.0.2.7" },
+  test.each(["192.0.2.7", "m1"])("contacts %s by its name, because it has no static address", async (name) => {
+    expect(await identify({ [`nodes/${name}.yaml.j2`]: "machine: { type: worker }\n" })).toEqual([
+      { name, role: "worker", address: name },
     ]);
   });
 
@@ -128,8 +128,8 @@ describe("identifyNodes()", () => {
       error: { code: "settings_invalid", hint: expect.stringMatching(/role: controlplane/) },
     },
     {
-      name: "no address",
-      patch: "machine: { type: worker }\n",
+      name: "an undefined variable for its address",
+      patch: "machine: { type: worker, network: { interfaces: [{ interface: e, addresses: [{{ ENV.IP }}] }] } }\n",
       error: { code: "settings_invalid", hint: expect.stringMatching(/address or hostname of m1/) },
     },
     {

@@ -188,9 +188,8 @@ function wayOn(worker: ObservedNode, line: string, known: Attendance): string {
   if (kubernetesNode?.ready && worker.reading.kind === "problem") {
     return `Kubernetes shows ${name} as Ready, so check the route to it. ${without}`;
   }
-  if (kubernetesNode === undefined && known.observation.kubernetes.kind === "read") {
-    return `Kubernetes doesn't know ${name}. If it is a new node, boot it and run \`join ${name}\`. ${without}`;
-  }
   if (!isOff(worker, known.observation)) return without;
-  return `${without} If it is often off, add it to \`operations.mayBeOff\` in the settings.`;
+
+  const join = kubernetesNode === undefined ? `If ${name} is a new node, boot it and run \`join ${name}\`. ` : "";
+  return `${join}${without} If it is often off, add it to \`operations.mayBeOff\` in the settings.`;
 }
