@@ -42,7 +42,7 @@ function runNightly(scene: Scene, talosconfig: string) {
   return scene.run(scheduleEvent(scene.from), { permissions, inputs, environment });
 }
 
-const expiryNotices = (scene: Scene) => problemsOf(scene, " renew\n");
+const expiryNotices = (scene: Scene) => problemsOf(scene, " renew'\n");
 
 /** Lets the repository's secrets have this CA. */
 async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority): Promise<void> {
@@ -112,7 +112,7 @@ describe.concurrent("the nightly run", () => {
       {
         state: "open",
         body: expect.stringMatching(
-          new RegExp(`${lastDayOf(talosconfig)}.*\nnpx --allow-git=all github:tools/talos-chatops#v1 renew\n`, "s"),
+          new RegExp(`${lastDayOf(talosconfig)}.*\nsh -c .*/tools/talos-chatops .* v1 && node .* renew'\n`, "s"),
         ),
       },
     ]);

@@ -60,7 +60,7 @@ test("a much older workflow takes backups but changes no node, and setup updates
   const callsBefore = calls(day);
   expect(await day.say(issue, "/talos upgrade talos-m02")).not.toContainEqual(expect.stringContaining("operate"));
   const [, hinted = ""] =
-    /`npx \S+ github:tools\/talos-chatops#\w+ setup (.*?)`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];
+    /`sh -c .*\/tools\/talos-chatops .* -q \w+ && node \S+ setup (.*?)'`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];
   expect(hinted).toMatch(/^--action tools\/talos-chatops@\w+$/);
   expect(calls(day)).toBe(callsBefore);
 
