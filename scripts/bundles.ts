@@ -153,7 +153,7 @@ export const buildOptions = {
   plugins: [requiredBuiltins, omittedPackages],
   format: "esm",
   platform: "node",
-  // The oldest version that the CLI runs on.
+  // The oldest version that the CLI and the bot run on.
   target: "node20.19",
   // Users can audit the code that they run, and stack traces need no source map.
   minify: false,

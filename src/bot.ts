@@ -1,14 +1,11 @@
 #!/usr/bin/env node
 /** The bot's entry point. */
+import { prepareNode } from "./shared/prepare-node.ts";
 
-const oldestNode = 24;
-
-if (Number.parseInt(process.versions.node, 10) < oldestNode) {
-  console.error(`error: talos-chatops-bot needs Node.js ${oldestNode} or newer, and this is ${process.version}`);
-  console.error("hint: Install a newer one from https://nodejs.org, or use the container image.");
-  process.exitCode = 1;
-} else {
-  // Imported late, because an older Node can't load it.
+if (await prepareNode("talos-chatops-bot")) {
+  // Imported after the check, because an older Node.js can't parse it.
   const { main } = await import("./bot/main.ts");
   await main();
+} else {
+  process.exitCode = 1;
 }

@@ -73,5 +73,5 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: ${{ matrix.node }}
-      # This test runs the CLI with each Node.js on the PATH.
+      # This test runs the CLI and the bot with each Node.js on the PATH.
       - run: npm ci && npm run test:journeys -- test/release/package.test.ts

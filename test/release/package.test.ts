@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
@@ -65,11 +65,11 @@ describe("the npm package", () => {
     expect(await runScript(`.bin/${name} --version`, modules, { HOME: folder })).toEqual(quiet(0, packageJson.version));
   });
 
-  test("starts the bot with the command that setup prints, and without an argument", async () => {
+  test.each(nodes)("starts the bot on $version, as setup prints it and without an argument", async ({ node }) => {
     const { setup, merge, root, environment } = await cloneExample();
     await setup("--bot new --yes");
     merge();
-    const variables = { ...environment, PATH: process.env["PATH"] ?? "" };
+    const variables = { ...environment, PATH: [dirname(node), process.env["PATH"]].join(delimiter) };
     const { stdout } = await runScript(`${modules}/.bin/talos-chatops setup --yes`, root, variables);
     const printed = stdout.trim().split("\n").at(-1);
     expect(printed).toContain(modules);
@@ -86,10 +86,10 @@ describe("the npm package", () => {
   });
 
   // The compiler refuses language features after ES2024, but it knows all of Node.js 24.
-  test("has a CLI that calls nothing that is known to be missing in Node.js 20", () => {
+  test.each(["cli", "bot"])("has a %s that calls nothing that is known to be missing in Node.js 20", (name) => {
     const missing =
       /Array\.fromAsync|Promise\.try|RegExp\.escape|Error\.isError|\bnew (\w*DisposableStack|URLPattern|WebSocket)\b|\.(glob|globSync|getCACertificates|findPackageJSON|zstd\w+|isSubsetOf|isDisjointFrom)\)?\(|import\.meta\.main/g;
-    const sources = Object.values(readFolder(join(modules, "talos-chatops/dist/cli")));
+    const sources = Object.values(readFolder(join(modules, "talos-chatops/dist", name)));
     expect(sources.flatMap((source) => source.match(missing) ?? [])).toEqual([]);
   });
 });
@@ -140,7 +140,7 @@ describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
   });
 
   test("doesn't warn of many listeners on one abort signal", async () => {
-    const contents = `import { supportOlderNode } from "./src/cli/older-node.ts";
+    const contents = `import { supportOlderNode } from "./src/shared/older-node.ts";
       supportOlderNode();
       const { signal } = new AbortController();
       for (let count = 0; count < 50; count++) signal.addEventListener("abort", () => {});
@@ -151,7 +151,7 @@ describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
   });
 
   test("keeps a combined timeout through a garbage collection", async () => {
-    const contents = `import { supportOlderNode } from "./src/cli/older-node.ts";
+    const contents = `import { supportOlderNode } from "./src/shared/older-node.ts";
       supportOlderNode();
       AbortSignal.any([AbortSignal.any([AbortSignal.timeout(50)])]).onabort = () => console.log("aborted");
       setImmediate(gc);

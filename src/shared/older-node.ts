@@ -1,4 +1,4 @@
-/** Adds what the CLI uses from Node.js 24 to Node.js 20 and 22. */
+/** Adds what the CLI and the bot use from Node.js 24 to Node.js 20 and 22. */
 import { X509Certificate } from "node:crypto";
 import { setMaxListeners } from "node:events";
 
