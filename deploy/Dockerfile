@@ -1,6 +1,6 @@
 # The bot: docker build -f deploy/Dockerfile -t talos-chatops-bot .
 # Renovate adds the digests of both base images in its first pull request, and keeps them current.
-# Until then they aren't pinned, and the release workflow refuses to publish.
+# Until then they aren't pinned, and the release workflow refuses to publish the image.
 
 # The bundle is the same for each architecture, so this stage needs no emulation.
 FROM --platform=$BUILDPLATFORM node:24-trixie-slim AS bot

@@ -1,8 +1,8 @@
 # Publishes a tag such as v1.2.3. CONTRIBUTING.md explains what to set up first.
 # If a job fails, use "Re-run failed jobs". test/release/ runs the scripts of the named steps.
 #
-# npm never accepts a version twice, so its job decides the release. Before it, the image is built and pushed
-# without a tag. Everything that users can find by its version comes after it, and can be repeated.
+# Each tag releases the action. The repository variables PUBLISH_NPM and PUBLISH_BOT add the npm package, and the bot's
+# image and chart. None of these three parts waits for another.
 name: Release
 
 on:
@@ -20,11 +20,10 @@ jobs:
   # The only job that runs our dependencies. It can't publish anything.
   verify:
     runs-on: ubuntu-24.04
-    # More than .ci/run needs with all cases on two cores, so that a slow runner doesn't fail.
-    timeout-minutes: 180
+    # Several times what the tests need, so that a slow runner doesn't fail.
+    timeout-minutes: 45
     permissions:
       contents: read
-      actions: read
     outputs:
       version: ${{ steps.tag.outputs.version }}
       registry: ${{ steps.tag.outputs.registry }}
@@ -50,36 +49,43 @@ jobs:
           git merge-base --is-ancestor HEAD "origin/$BRANCH" || fail "its commit isn't on $BRANCH"
           echo "version=$version" >> "$GITHUB_OUTPUT"
           echo "registry=ghcr.io/${GITHUB_REPOSITORY%/*}" | tr '[:upper:]' '[:lower:]' >> "$GITHUB_OUTPUT"
-      # GitHub would create a missing environment without any protection.
+      # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
+      # The CI workflow runs the remaining tests on the default branch.
+      - run: bash .ci/run quick
+
+  # GitHub runs the action from the tagged commit, so there is nothing to upload.
+  action:
+    needs: verify
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: write
+    steps:
+      - name: Create the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+
+  # GitHub would create a missing environment without any protection.
+  check-environment:
+    if: vars.PUBLISH_NPM == 'true' || vars.PUBLISH_BOT == 'true'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      actions: read
+    steps:
       - name: Check the environment
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           rules=$(gh api "repos/$GITHUB_REPOSITORY/environments/release" --jq '.protection_rules[].type' || true)
           grep -qx required_reviewers <<< "$rules" || { echo "::error::Add required reviewers to the environment release"; exit 1; }
-      - name: Check the base images
-        run: |
-          if grep '^FROM ' deploy/Dockerfile | grep -v '@sha256:'; then
-            echo "::error::Pin these base images by digest in deploy/Dockerfile"; exit 1
-          fi
-      # A trusted publisher can only be added to a package that exists.
-      - name: Check the npm package
-        run: |
-          name=$(node -p 'require("./package.json").name')
-          npm view "$name" name || { echo "::error::Publish a placeholder of $name first. See CONTRIBUTING.md"; exit 1; }
-      # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with:
-          micromamba-version: 2.9.0-0
-          init-shell: none
-      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
-      - run: bash .ci/run
-        env:
-          ALL_CASES: "1"
 
+  # Pushes the image without a tag, so that users can't find it before it is signed.
   image:
-    needs: verify
+    needs: [verify, check-environment]
+    if: vars.PUBLISH_BOT == 'true'
     environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 20
@@ -96,6 +102,11 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
+      - name: Check the base images
+        run: |
+          if grep '^FROM ' deploy/Dockerfile | grep -v '@sha256:'; then
+            echo "::error::Pin these base images by digest in deploy/Dockerfile"; exit 1
+          fi
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - uses: docker/setup-buildx-action@37fe631027851001ddb9b187196cc803df7f5f0e # v4.3.0
       # cosign uses this login too.
@@ -120,36 +131,8 @@ jobs:
           subject-name: ${{ env.IMAGE }}
           subject-digest: ${{ steps.image.outputs.digest }}
 
-  npm:
-    needs: image
-    environment: release
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    permissions:
-      contents: read
-      id-token: write
-      attestations: write
-    steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 24
-          package-manager-cache: false
-      # The bundles contain every dependency, so the published package must not install them again.
-      - name: Pack
-        run: |
-          npm pkg delete dependencies devDependencies overrides scripts
-          npm pack
-      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
-        with:
-          subject-path: talos-chatops-*.tgz
-      # npm trusts this workflow in the environment release, so it needs no token.
-      - run: npm publish ./talos-chatops-*.tgz --provenance --access public
-
   image-tag-and-chart:
-    needs: [verify, image, npm]
+    needs: [verify, image]
     environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 20
@@ -195,25 +178,36 @@ jobs:
           subject-name: ${{ env.CHARTS }}/talos-chatops-bot
           subject-digest: ${{ steps.chart.outputs.digest }}
 
-  major-tag:
-    needs: image-tag-and-chart
+  npm:
+    needs: [verify, check-environment]
+    if: vars.PUBLISH_NPM == 'true'
     environment: release
     runs-on: ubuntu-24.04
-    timeout-minutes: 5
+    timeout-minutes: 10
     permissions:
-      contents: write
+      contents: read
+      id-token: write
+      attestations: write
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
-          fetch-depth: 0
-          # The tag ruleset lets this deploy key move the tag. It can't exempt one workflow's token.
-          ssh-key: ${{ secrets.RELEASE_KEY }}
-      - name: Move the major tag
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      # A trusted publisher can only be added to a package that exists.
+      - name: Check the npm package
         run: |
-          major=${GITHUB_REF_NAME%%.*}
-          newest=$(git tag --list "$major.*" --sort version:refname | grep -E '^v[0-9.]+$' | tail -n 1)
-          # A repeated run of an older release must not move the tag back.
-          if [ "$newest" = "$GITHUB_REF_NAME" ]; then git push --force origin "HEAD:refs/tags/$major"; fi
-      - env:
-          GH_TOKEN: ${{ github.token }}
-        run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+          name=$(node -p 'require("./package.json").name')
+          npm view "$name" name || { echo "::error::Publish a placeholder of $name first. See CONTRIBUTING.md"; exit 1; }
+      # The bundles contain every dependency, so the published package must not install them again.
+      - name: Pack
+        run: |
+          npm pkg delete dependencies devDependencies overrides scripts
+          npm pack
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-path: talos-chatops-*.tgz
+      # npm trusts this workflow in the environment release, so it needs no token.
+      - run: npm publish ./talos-chatops-*.tgz --provenance --access public

@@ -40,11 +40,8 @@ function describeFinding(rule: string, { key, route, annotation }: Location): st
   return `${basename(key.Local.given_path)} ${keys}: ${rule}: ${annotation}`;
 }
 
-test("our workflows and the action have only the intended finding", async () => {
-  expect(await audit(".github/workflows", "action.yml")).toEqual([
-    // That job pushes the tag with these credentials, and uploads no artifact.
-    "release.yaml jobs.major-tag.steps.0: artipacked: does not set persist-credentials: false",
-  ]);
+test("our workflows and the action have no finding", async () => {
+  expect(await audit(".github/workflows", "action.yml")).toEqual([]);
 });
 
 test.each([

@@ -23,20 +23,34 @@ async function runInClone(lines: readonly string[], variables = {}) {
 }
 
 describe("the release workflow", () => {
-  test("writes and reads secrets only in the environment release", () => {
-    const unreviewed = Object.values(jobs).filter(({ environment }) => environment !== "release");
-    expect(JSON.stringify(unreviewed)).not.toMatch(/"write"|secrets\./);
+  test("signs and publishes packages only in the environment release", () => {
+    const unreviewed = Object.entries(jobs).filter(([, { environment }]) => environment !== "release");
+    expect(unreviewed.map(([name, { permissions }]) => [name, permissions])).toEqual([
+      ["verify", { contents: "read" }],
+      ["action", { contents: "write" }],
+      ["check-environment", { actions: "read" }],
+    ]);
+    expect(JSON.stringify(jobs)).not.toContain("secrets.");
   });
 
-  test("builds the image after the tests, and names no version until npm has the package", () => {
-    expect(Object.entries(jobs).map(([name, { needs }]) => [needs, name])).toEqual([
-      [undefined, "verify"],
-      ["verify", "image"],
-      ["image", "npm"],
-      [["verify", "image", "npm"], "image-tag-and-chart"],
-      ["image-tag-and-chart", "major-tag"],
+  test("releases the action, the bot and the npm package after the tests, and independently", () => {
+    expect(Object.entries(jobs).map(([name, job]) => [name, job.needs, job.if])).toEqual([
+      ["verify", undefined, undefined],
+      ["action", "verify", undefined],
+      ["check-environment", undefined, "vars.PUBLISH_NPM == 'true' || vars.PUBLISH_BOT == 'true'"],
+      ["image", ["verify", "check-environment"], "vars.PUBLISH_BOT == 'true'"],
+      ["image-tag-and-chart", ["verify", "image"], undefined],
+      ["npm", ["verify", "check-environment"], "vars.PUBLISH_NPM == 'true'"],
     ]);
     expect(JSON.stringify(jobs["image"])).not.toMatch(/version/i);
+  });
+
+  test.each([
+    { job: "image", signature: /cosign sign.*actions\/attest@/ },
+    { job: "image-tag-and-chart", signature: /cosign sign.*actions\/attest@/ },
+    { job: "npm", signature: /actions\/attest@.*--provenance/ },
+  ])("signs what the job $job publishes", ({ job, signature }) => {
+    expect(JSON.stringify(jobs[job])).toMatch(signature);
   });
 
   test.each([
@@ -53,7 +67,7 @@ describe("the release workflow", () => {
     const installing = Object.values(jobs).filter(({ steps }) =>
       /\.ci\/run|npm (ci|i)|npx/.test(JSON.stringify(steps)),
     );
-    expect(installing.map(({ permissions }) => permissions)).toEqual([{ contents: "read", actions: "read" }]);
+    expect(installing.map(({ permissions }) => permissions)).toEqual([{ contents: "read" }]);
   });
 
   test("passes on the version, and the registry in lower case", async () => {
@@ -72,20 +86,5 @@ describe("the release workflow", () => {
       code: 1,
       stdout: expect.stringContaining(reason),
     });
-  });
-
-  test.each([
-    { other: "v1.9.0", commit: "second" },
-    { other: "v10.0.0", commit: "second" },
-    { other: "v1.11.0-rc.1", commit: "second" },
-    { other: "v1.11.0", commit: "first" },
-  ])("points v1 at the newest release of v1.10.0 and $other", async ({ other, commit }) => {
-    const tags = `git tag ${other}; git tag v1; git push -q --tags origin; commit second; git tag -m release v1.10.0`;
-    const run = await runInClone([
-      tags,
-      scriptOf("Move the major tag"),
-      "git --git-dir origin.git log -1 --format=%s v1",
-    ]);
-    expect(run).toMatchObject({ code: 0, stdout: `${commit}\n` });
   });
 });

@@ -3,6 +3,7 @@ import { parse } from "yaml";
 
 interface Job {
   readonly needs?: string | readonly string[];
+  readonly if?: string;
   readonly environment?: string;
   readonly permissions: object;
   readonly steps: readonly { readonly name?: string; readonly run?: string }[];
