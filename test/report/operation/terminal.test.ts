@@ -175,7 +175,9 @@ describe("renderTerminalResult()", () => {
   });
 
   it("shows each node's outcome and the next step", () => {
-    expectGolden("terminal-result-failed.txt", renderTerminalResult(failed, { lines: [] }, plain));
+    // Once the project has a publisher, the help is a link to its repository.
+    const text = renderTerminalResult(failed, { lines: [] }, plain).replace(/https:\S+\/blob\/HEAD\//, "");
+    expectGolden("terminal-result-failed.txt", text);
   });
 
   it("names the snapshot", () => {
