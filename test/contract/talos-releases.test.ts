@@ -42,8 +42,8 @@ describe("a comparison of a Talos version with a number", () => {
   });
 
   test("is only in releases.ts, and in the marks of the field tables", () => {
-    // cli.ts compares the version of Node.js.
-    const allowed = /^src\/(talos\/(releases|fields\/(\w+-fields|component-types))|cli)\.ts$/;
+    // shared/prepare-node.ts compares the version of Node.js.
+    const allowed = /^src\/(talos\/(releases|fields\/(\w+-fields|component-types))|shared\/prepare-node)\.ts$/;
     const found = globSync("src/**/*.ts")
       .filter((file) => !allowed.test(file))
       .flatMap((file) =>
