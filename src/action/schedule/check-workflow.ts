@@ -1,7 +1,7 @@
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
-import { noteUnwatchedFiles } from "../../adapters/github/unwatched-files.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
+import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
 import { codeBlock, mention } from "../../report/text/markdown.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
 import type { Job } from "../job/open-job.ts";

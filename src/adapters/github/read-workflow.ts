@@ -14,7 +14,7 @@ export interface Workflow {
   /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
-  /** The `paths` of each trigger that has some. */
+  /** The `paths` of each trigger that has some. Empty unless the workflow uses talos-chatops. */
   readonly pathFilters: readonly (readonly string[])[];
   readonly schedules: readonly ScheduleEntry[];
   readonly dispatchInputs: readonly string[];
@@ -67,9 +67,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     version: version === undefined ? undefined : Number(version),
     isOffline: jobs.every(isOffline),
     triggers: triggersOf(on),
-    pathFilters: Object.values(toMap(on))
-      .map((trigger) => readNames(toMap(trigger)["paths"]))
-      .filter(({ length }) => length > 0),
+    pathFilters: ours.length === 0 ? [] : pathFiltersOf(on),
     schedules: [toMap(on)["schedule"] ?? []].flat().map(scheduleEntryOf),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
@@ -82,6 +80,11 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     setsPermissions: "permissions" in root,
     shortJobs: named.filter(({ job }) => endsEarly(job)).map(({ name }) => name),
   };
+}
+
+function pathFiltersOf(on: unknown): Workflow["pathFilters"] {
+  const filters = Object.values(toMap(on)).map((trigger) => readNames(toMap(trigger)["paths"]));
+  return filters.filter(({ length }) => length > 0);
 }
 
 function scheduleEntryOf(entry: unknown): ScheduleEntry {

@@ -1,13 +1,6 @@
+import type { Removal } from "../../desired/cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInRepository, runGit } from "./git.ts";
-
-/** What Git's index has gained since the last commit that had some files. */
-export interface Removal {
-  /** New paths, by old path. */
-  readonly renames: ReadonlyMap<string, string>;
-  /** All paths that the commit lacked, renamed ones too. */
-  readonly added: readonly string[];
-}
 
 /**
  * Asks Git what became of the files that match a glob, and that the working tree lacks.

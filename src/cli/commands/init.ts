@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import pMap from "p-map";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
-import { noteUnwatchedFiles } from "../../adapters/github/unwatched-files.ts";
 import { readRepositoryName } from "../../adapters/workspace/git.ts";
 import { readRemoval } from "../../adapters/workspace/read-removal.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
@@ -9,6 +8,7 @@ import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
+import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";

@@ -1,9 +1,9 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import { isOurs, isSelfHosted, type Workflow } from "../../adapters/github/read-workflow.ts";
-import { noteUnwatchedFiles } from "../../adapters/github/unwatched-files.ts";
 import type { BotSettings, Cluster } from "../../desired/cluster/cluster.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
+import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 

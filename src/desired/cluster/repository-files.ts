@@ -33,3 +33,11 @@ export function recordReads(files: RepositoryFiles, used: Map<string, string | u
     },
   };
 }
+
+/** What Git's index has gained since the last commit that had some files. */
+export interface Removal {
+  /** New paths, by old path. */
+  readonly renames: ReadonlyMap<string, string>;
+  /** All paths that the commit lacked, renamed ones too. */
+  readonly added: readonly string[];
+}

@@ -1,6 +1,6 @@
 /** Paths in the settings: which files they stand for, and where those files are after a move. */
 
-import type { Removal } from "../../../adapters/workspace/read-removal.ts";
+import type { Removal } from "../../../desired/cluster/repository-files.ts";
 import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
 import { roleWords } from "../../../desired/layouts/base-and-patches/find-builds.ts";
 import { pathPattern } from "../../../desired/layouts/find-node-files.ts";

@@ -1,13 +1,16 @@
-import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { layerPath, listPatches } from "../../desired/cluster/node-sources.ts";
-import { valueFiles } from "../../desired/config/node-variables.ts";
 import type { Note } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
-import { isOurs, type Workflow } from "./read-workflow.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { layerPath, listPatches } from "../cluster/node-sources.ts";
+import { valueFiles } from "../config/node-variables.ts";
+
+interface Workflow {
+  readonly pathFilters: readonly (readonly string[])[];
+}
 
 /** Warns of the files in the settings that one of our workflows leaves out of its `paths`. */
 export function noteUnwatchedFiles(workflows: readonly Workflow[], clusters: readonly Cluster[]): readonly Note[] {
-  const filters = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ pathFilters }) => pathFilters);
+  const filters = workflows.flatMap(({ pathFilters }) => pathFilters);
   const files = new Set(clusters.flatMap(listNamedFiles));
   const unwatched = [...files].filter((file) => !filters.every((filter) => matchesFilter(file, filter)));
   if (unwatched.length === 0) return [];
