@@ -45,8 +45,15 @@ var require_node_fs = __commonJS({
 // src/action/screen-comment.ts
 var import_node_fs = __toESM(require_node_fs(), 1);
 
-// src/shared/issue-label.ts
-var issueLabel = "talos-chatops";
+// src/shared/own-issue.ts
+var markerStart = "<!-- talos-chatops issue ";
+function isAssociated(association) {
+  return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
+}
+function takesCommands({ body, user, author_association }) {
+  const hasMarker = typeof body === "string" && body.startsWith(markerStart);
+  return hasMarker && (Object(user).type === "Bot" || isAssociated(author_association));
+}
 
 // src/action/payload.ts
 function fieldsOf(value) {
@@ -62,13 +69,12 @@ function screenRun(environment) {
   return screenComment(readPayload(environment["GITHUB_EVENT_PATH"]));
 }
 function screenComment(payload) {
-  const { state, pull_request, labels } = fieldsOf(payload["issue"]);
+  const issue = fieldsOf(payload["issue"]);
   const { body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
   if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
   if (payload["action"] !== "created") return "only new comments are read";
-  const isOurs = Array.isArray(labels) && labels.some((label) => fieldsOf(label)["name"] === issueLabel);
-  if (pull_request === void 0 && !isOurs) return "the comment is not on a pull request, or on one of our issues";
-  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return "the pull request or issue is closed";
+  if (!issue["pull_request"] && !takesCommands(issue))
+    return "the comment is not on a pull request, or on one of our issues";
   if (app || isBot(user) || isBot(payload["sender"])) return "a bot or an app wrote the comment";
   return void 0;
 }

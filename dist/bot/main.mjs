@@ -11308,6 +11308,15 @@ var init_parse_documents = __esm({
   }
 });
 
+// src/shared/init-hints.ts
+var movedFileHint;
+var init_init_hints = __esm({
+  "src/shared/init-hints.ts"() {
+    "use strict";
+    movedFileHint = "If the Talos files have moved, run `talos-chatops init` to update the settings.";
+  }
+});
+
 // src/chatops/permission.ts
 function isRuled(entry) {
   return permissionRisks.some((risk) => risk === entry.risk);
@@ -11422,7 +11431,10 @@ var init_settings_schema = __esm({
     role = _enum(["controlplane", "worker"]);
     workers = array(matching2(nodeSelector, "must be a worker's name, a glob such as gpu-*, or workers"));
     node2 = strictObject({
-      address: optional2(address2, "Host name or IP address of the Talos API (default: from the node's patch)."),
+      address: optional2(
+        address2,
+        "Host name or IP address of the Talos API (default: from the node's patch, otherwise the node's name)."
+      ),
       role: optional2(role, "The node's role (default: from {role} in its path, or machine.type)."),
       rebootMode: optional2(_enum(rebootModes), "Overrides operations.rebootMode for this node."),
       fileName: optional2(name2, "What {node} stands for in paths (default: the node's name)."),
@@ -11825,7 +11837,7 @@ var init_settings_schema = __esm({
       ),
       permissions: optional2(
         array(permission),
-        "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write)."
+        "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write)."
       ),
       snapshots: optional2(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
       bootstrap: optional2(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
@@ -11923,7 +11935,7 @@ async function readEntries({ layout, file, schema: schema11, toEntries: toEntrie
   if (text3 === void 0)
     return new UserError(`Cannot find ${file}`, {
       code: "file_missing",
-      hint: `Check config.${layout} in the settings.`
+      hint: `Check config.${layout} in the settings. ${movedFileHint}`
     });
   const [document = new Document()] = documents;
   if (document.errors[0]) return invalid3("it isn't valid YAML", document.errors[0].pos[0]);
@@ -11953,6 +11965,7 @@ var init_read_node_list = __esm({
     init_browser();
     init_mini();
     init_errors();
+    init_init_hints();
     init_parse_documents();
     maxNodes2 = 1e3;
   }
@@ -39148,19 +39161,19 @@ var package_default = {
     typescript: "$typescript"
   },
   scripts: {
-    start: "node playground/start.ts",
-    example: "node playground/plan-example.ts",
-    playground: "node playground/stay.ts",
+    start: "node --import ./scripts/require-node.js playground/start.ts",
+    example: "node --import ./scripts/require-node.js playground/plan-example.ts",
+    playground: "node --import ./scripts/require-node.js playground/stay.ts",
     bot: "node --max-semi-space-size=4 src/bot.ts",
     build: "node scripts/build.ts",
     docs: "npm ci --prefix site && npm run --prefix site dev",
     "docs:build": "npm ci --prefix site && tsc -p site && npm run --prefix site build",
-    test: "vitest run --mode fast",
+    test: "node scripts/require-node.js && vitest run --mode fast",
     "test:sample": "vitest run --mode sample",
     "test:journeys": "vitest run --mode journeys",
     "test:real": "node scripts/install-programs.ts && vitest run --mode real",
     "test:talos": "node test/real-talos/run.ts",
-    "test:github": "node test/real-github/run.ts",
+    "test:github": "node --import ./scripts/require-node.js test/real-github/run.ts",
     "test:coverage": "NODE_DISABLE_COMPILE_CACHE=1 vitest run --mode safety --coverage",
     "test:mutations": "stryker run",
     fuzz: "node scripts/fuzz.ts",
@@ -39170,17 +39183,17 @@ var package_default = {
     check: "node scripts/run-stages.ts check",
     "check:types": "tsc -p . --incremental --tsBuildInfoFile .cache/tsc.tsbuildinfo",
     "check:style": "biome ci .",
-    "check:publisher": "node scripts/publisher.ts",
+    "check:publisher": "node scripts/check-publisher.ts",
     "check:imports": "depcruise src playground simulators",
     "check:workflows": "node scripts/check-workflows.ts",
     "check:queries": "node scripts/check-queries.ts",
     "check:proto": "node scripts/check-proto.ts",
     "check:dist": "node scripts/check-dist.ts",
     format: "biome check --write .",
-    "generate:publisher": "node scripts/publisher.ts --write",
     "generate:docs": "node scripts/generate-docs.ts",
     "generate:pictures": "TAKE_PICTURES=1 vitest run --mode real test/real/browser.test.ts -t 'keyboard|pictures'",
     "generate:proto": "buf generate",
+    "release:prepare": "node --import ./scripts/require-node.js scripts/prepare-release.ts",
     bench: "node bench/run.ts"
   },
   bin: {
@@ -39723,8 +39736,8 @@ function formatCommand(command2) {
   const entry = commandTable.find(({ name: name3 }) => name3 === command2.name);
   const fields = { ...command2 };
   const flags = [...entry?.flags ?? [], clusterFlag].flatMap((flag) => formatFlag(flag, fields[flag.field]));
-  const commit = command2.commit === void 0 ? [] : [`@${command2.commit}`];
-  return [command2.name, ...formatArguments(entry, fields), ...flags, ...commit].join(" ");
+  const pin = command2.planId === void 0 ? command2.commit : `plan-${command2.planId}`;
+  return [command2.name, ...formatArguments(entry, fields), ...flags, ...pin ? [`@${pin}`] : []].join(" ");
 }
 function formatArguments(entry, fields) {
   return (entry?.args ?? []).flatMap(({ field: field2 }) => {
@@ -40084,6 +40097,7 @@ function readCommit({ name: name3, usesCommit }, [word3, second]) {
   if (!usesCommit) throw new ParseError("argument_surplus", `${name3} takes no commit`, word3, { hint: "Remove it." });
   if (second !== void 0) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word3.text)) return { commit: word3.text.slice(1).toLowerCase() };
+  if (/^@plan-[0-9a-f]{12}$/.test(word3.text)) return { planId: word3.text.slice("@plan-".length) };
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
   throw new ParseError("value_invalid", "This isn't a commit SHA", word3, { hint });
 }
@@ -40838,9 +40852,42 @@ var LruObject = class {
   }
 };
 
+// src/shared/own-issue.ts
+var markerStart = "<!-- talos-chatops issue ";
+function isAssociated(association) {
+  return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
+}
+function takesCommands({ body, user: user2, author_association }) {
+  const hasMarker = typeof body === "string" && body.startsWith(markerStart);
+  return hasMarker && (Object(user2).type === "Bot" || isAssociated(author_association));
+}
+
+// src/adapters/github/despite-lock.ts
+var lockReasons = ["off-topic", "too heated", "resolved", "spam"];
+async function despiteLock(github, number2, write, options2) {
+  try {
+    return await write();
+  } catch (error) {
+    if (!isLockError(error)) throw error;
+  }
+  const { rest, repo } = await openApi(github, options2);
+  const issue2 = { ...repo, issue_number: number2 };
+  const { data } = await rest.issues.get(issue2);
+  const reason = lockReasons.find((known2) => known2 === data.active_lock_reason);
+  await rest.issues.unlock(issue2);
+  try {
+    return await write();
+  } finally {
+    await rest.issues.lock({ ...issue2, lock_reason: reason, request: { signal: AbortSignal.timeout(1e4) } });
+  }
+}
+function isLockError(error) {
+  return failureStatus(error) === 403 && /\blocked\b/i.test(String(error));
+}
+
 // src/adapters/github/own-comments.ts
 function commentMarker(key, part) {
-  return `${markerStart(key)}${part} -->`;
+  return `${markerStart2(key)}${part} -->`;
 }
 async function listOwnComments(github, { number: number2, key }, options2) {
   return (await listComments(github, number2, options2)).flatMap((comment) => {
@@ -40860,11 +40907,11 @@ async function listComments(github, number2, options2) {
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
 }
-function markerStart(key) {
+function markerStart2(key) {
   return `<!-- talos-chatops ${encodeURIComponent(key)} `;
 }
 function markedPart(body, key) {
-  const start = markerStart(key);
+  const start = markerStart2(key);
   if (!body.startsWith(start)) return void 0;
   const part = /^([1-9]\d{0,3}) -->/.exec(body.slice(start.length))?.[1];
   return part === void 0 ? void 0 : Number(part);
@@ -40893,36 +40940,6 @@ function parseViewer(answer3) {
   const id5 = "databaseId" in viewer && typeof viewer.databaseId === "number" ? viewer.databaseId : void 0;
   return { login: viewer.login, id: id5 };
 }
-
-// src/adapters/github/people.ts
-function connectPeople(github, { teams = github } = {}) {
-  return {
-    role: (person, options2) => readRole(github, person, options2),
-    userId: (login, options2) => findUserId(github, login, options2),
-    // GitHub looks members up by login, which may now belong to another person.
-    isTeamMember: async (team, { id: id5, login }, options2) => await isTeamMember(teams, team, login, options2) && await findUserId(github, login, options2) === id5
-  };
-}
-async function readRole(github, person, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
-  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
-  if (data?.user?.id !== person.id) return "none";
-  return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
-}
-async function findUserId(github, username, options2) {
-  const { rest, request: request3 } = await openApi(github, options2);
-  const call = rest.users.getByUsername({ username, request: request3 }).catch(ignoreStatus(404));
-  return (await awaitApi(call, `look up the user ${username}`))?.data.id;
-}
-async function isTeamMember(github, team, username, options2) {
-  const { rest, request: request3 } = await openApi(github, options2);
-  const [org = "", slug = ""] = team.split("/");
-  const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request: request3 });
-  const response = await awaitApi(call.catch(ignoreStatus(404)), `look up the members of ${team}`, "members: read");
-  return response?.data.state === "active";
-}
-var roles = ["read", "triage", "write", "maintain", "admin"];
 
 // src/adapters/github/comments.ts
 async function readComment(github, id5, options2) {
@@ -40966,7 +40983,7 @@ ${edit(found.body)}` })
 }
 async function reactToComment(github, { commentId, content }, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const call = rest.reactions.createForIssueComment({ ...repo, comment_id: commentId, content }).catch(ignoreStatus(404));
+  const call = rest.reactions.createForIssueComment({ ...repo, comment_id: commentId, content }).catch((error) => isLockError(error) ? void 0 : ignoreStatus(404)(error));
   await awaitApi(call, "react to the comment", "pull-requests: write");
 }
 
@@ -42489,6 +42506,19 @@ function childField(parent, step) {
   return parent?.kind === "any" ? parent : void 0;
 }
 
+// src/talos/forms/values.ts
+function without(map3, ...paths2) {
+  const remove2 = (parent, [step, ...rest]) => mapChildren(parent, (child, key) => {
+    if (key !== step) return child;
+    const remaining = rest.length > 0 && child.kind === "map" ? remove2(child, rest) : void 0;
+    return remaining && !isEmpty(remaining) ? remaining : void 0;
+  });
+  return paths2.reduce((parent, path5) => remove2(parent, path5.split(".")), map3);
+}
+
+// src/talos/tree/machine-config.ts
+init_errors();
+
 // src/talos/tree/encode-yaml.ts
 init_browser();
 function encodeYaml(node3, options2) {
@@ -42551,9 +42581,6 @@ function doubleQuoted(text3) {
   const escaped = (character) => `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}`;
   return JSON.stringify(text3).replace(/[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g, escaped);
 }
-
-// src/talos/tree/machine-config.ts
-init_errors();
 
 // src/talos/tree/parse-in-sections.ts
 init_errors();
@@ -42773,6 +42800,38 @@ var parseSection = memoize((description) => {
   return root;
 });
 
+// src/talos/tree/machine-config.ts
+function rootDocument(config5) {
+  return config5.documents.find((document) => document.id.kind === void 0);
+}
+
+// src/talos/images/kubernetes-images.ts
+var staticPods = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+var components = [...staticPods, "kube-proxy", "kubelet"];
+var componentPlaces = {
+  kubelet: { kind: "KubeletConfig", section: "machine.kubelet" },
+  "kube-apiserver": { kind: "KubeAPIServerConfig", section: "cluster.apiServer" },
+  "kube-controller-manager": { kind: "KubeControllerManagerConfig", section: "cluster.controllerManager" },
+  "kube-proxy": { kind: "KubeProxyConfig", section: "cluster.proxy" },
+  "kube-scheduler": { kind: "KubeSchedulerConfig", section: "cluster.scheduler" }
+};
+function imagePlace(config5, component) {
+  const { kind, section } = componentPlaces[component];
+  const document = config5.documents.find(({ id: id5 }) => id5.kind === kind);
+  if (document !== void 0) {
+    const node4 = scalarAt(document.root, "image");
+    return { kind, path: ["image"], title: `${kind} image`, node: node4 };
+  }
+  const title = `${section}.image`;
+  const node3 = scalarAt(rootDocument(config5)?.root, title);
+  return { path: title.split("."), title, node: node3 };
+}
+function isProxyDisabled(config5) {
+  const document = config5.documents.find(({ id: id5 }) => id5.kind === componentPlaces["kube-proxy"].kind);
+  if (document !== void 0) return scalarAt(document.root, "enabled")?.value === false;
+  return scalarAt(rootDocument(config5)?.root, "cluster.proxy.disabled")?.value === true;
+}
+
 // src/diff/compare-trees.ts
 var comparisons = new SubtreeCache();
 function canonicalText(node3, secrets2 = "values") {
@@ -42801,8 +42860,15 @@ function withoutSecret(node3) {
 }
 
 // src/diff/compare-configs.ts
-function normaliseDocument({ id: id5, root }) {
-  return normaliseMap(root, findField(id5.kind) ?? freeYaml);
+function normaliseDocument(document) {
+  return normaliseMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
+}
+var officialProxy = /^registry\.k8s\.io\/kube-proxy:v1\.\d\d\.\d\d?$/;
+function withoutUnusedImage(document) {
+  const config5 = { documents: [document] };
+  if (!isProxyDisabled(config5)) return document.root;
+  const { node: node3, path: path5 } = imagePlace(config5, "kube-proxy");
+  return node3 && officialProxy.test(textOf(node3)) ? without(document.root, path5.join(".")) : document.root;
 }
 var freeYaml = { kind: "any" };
 var normalised = new SubtreeCache();
@@ -44472,6 +44538,7 @@ function refuseTooMuch(files, bytes, { maxFiles, maxBytes }) {
 init_browser();
 init_mini();
 init_errors();
+init_init_hints();
 
 // src/desired/cluster/cluster.ts
 var defaultSettingsPath = ".github/talos-chatops.yaml";
@@ -44783,6 +44850,11 @@ function discoverNodes(config5, files, options2 = {}) {
 // src/desired/settings/check-order.ts
 init_nearest_name();
 
+// src/desired/cluster/follows-branch.ts
+function isBranchApproval({ onMerge, approvals: approvals2 }) {
+  return onMerge === "sync" && approvals2.change === "none";
+}
+
 // src/desired/settings/settings-problem.ts
 init_browser();
 init_errors();
@@ -44930,8 +45002,8 @@ function findWrongSoak(cluster3, clusters) {
   if (cluster3.soakSeconds === void 0) return void 0;
   if (cluster3.after === void 0)
     return { message: "has no effect without after", hint: "Set after, or remove soak." };
-  const expires = cluster3.onMerge === "sync" && totalSoakSeconds(cluster3, clusters) >= approvalDays * 86400;
-  if (!expires) return void 0;
+  const expires = cluster3.onMerge === "sync" && !isBranchApproval(cluster3);
+  if (!expires || totalSoakSeconds(cluster3, clusters) < approvalDays * 86400) return void 0;
   return {
     message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
     hint: "Shorten it. The soak times of a chain add up."
@@ -45277,7 +45349,8 @@ async function findNodes(source, cluster3, config5, files, options2) {
     throw settingsError(source, { path: place, message, hint: "Remove one of the files, or list the nodes." });
   }
   if (nodes3.length === 0) {
-    throw settingsError(source, { path: place, message: `finds no node: no file matches ${patterns.join(" or ")}` });
+    const message = `finds no node: no file matches ${patterns.join(" or ")}`;
+    throw settingsError(source, { path: place, message, hint: movedFileHint });
   }
   return nodes3;
 }
@@ -45359,7 +45432,38 @@ function createSettingsCache(path5) {
   };
 }
 
+// src/adapters/github/people.ts
+function connectPeople(github, { teams = github } = {}) {
+  return {
+    role: (person, options2) => readRole(github, person, options2),
+    userId: (login, options2) => findUserId(github, login, options2),
+    // GitHub looks members up by login, which may now belong to another person.
+    isTeamMember: async (team, { id: id5, login }, options2) => await isTeamMember(teams, team, login, options2) && await findUserId(github, login, options2) === id5
+  };
+}
+async function readRole(github, person, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
+  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
+  if (data?.user?.id !== person.id) return "none";
+  return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
+}
+async function findUserId(github, username, options2) {
+  const { rest, request: request3 } = await openApi(github, options2);
+  const call = rest.users.getByUsername({ username, request: request3 }).catch(ignoreStatus(404));
+  return (await awaitApi(call, `look up the user ${username}`))?.data.id;
+}
+async function isTeamMember(github, team, username, options2) {
+  const { rest, request: request3 } = await openApi(github, options2);
+  const [org = "", slug = ""] = team.split("/");
+  const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request: request3 });
+  const response = await awaitApi(call.catch(ignoreStatus(404)), `look up the members of ${team}`, "members: read");
+  return response?.data.state === "active";
+}
+var roles = ["read", "triage", "write", "maintain", "admin"];
+
 // src/adapters/github/thread.ts
+init_errors();
 async function readThread(github, number2, options2) {
   const { rest, repo } = await openApi(github, options2);
   const call = rest.pulls.get({ ...repo, pull_number: number2 }).catch(ignoreStatus(404));
@@ -45383,6 +45487,12 @@ async function readIssue(github, number2, options2) {
   const { name: name3, sha: sha3 } = await readDefaultBranch(github, options2);
   const head = { headRef: name3, headSha: sha3, baseSha: sha3 };
   return { number: number2, ...head, open: false, fork: false, isIssue: true, defaultSince: (/* @__PURE__ */ new Date(0)).toISOString() };
+}
+function threadClosed(number2) {
+  return new UserError(`Command not run: #${number2} is closed`, {
+    code: "input_invalid",
+    hint: "Post the command on an open pull request, or on the dashboard."
+  });
 }
 
 // src/chatops/authorize-command.ts
@@ -45545,15 +45655,15 @@ function hasNodes({ name: name3, nodes: nodes3 }, selectors) {
 // src/desired/cluster/check-nodes.ts
 function checkNodes({ command: command2, selectors }, clusters) {
   for (const placed of selectors) {
-    const problem = checkSelector(placed, command2.cluster, clusters);
+    const problem = checkSelector(placed, command2, clusters);
     if (problem !== void 0) return problem;
   }
   return void 0;
 }
-function checkSelector(placed, commandCluster, clusters) {
+function checkSelector(placed, command2, clusters) {
   const { selector: selector2, offset, length } = placed;
   const slash = selector2.indexOf("/");
-  const clusterName = slash === -1 ? commandCluster : selector2.slice(0, slash);
+  const clusterName = slash === -1 ? command2.cluster : selector2.slice(0, slash);
   const candidates = clusterName === void 0 ? clusters : clusters.filter(({ name: name3 }) => name3 === clusterName);
   if (candidates.length === 0) {
     const at3 = slash === -1 ? { offset, length } : { offset, length: slash };
@@ -45567,10 +45677,11 @@ function checkSelector(placed, commandCluster, clusters) {
   if (candidates.some((cluster3) => hasNodes(cluster3, [selector2]))) return void 0;
   const names3 = candidates.flatMap(({ nodes: nodes3 }) => nodes3);
   const start = slash + 1;
-  const suggestion = suggest(selector2.slice(start), names3, ["all", "controlplane", "workers"]);
+  const suggestion = command2.name === "join" ? { hint: newNodeHint } : suggest(selector2.slice(start), names3, ["all", "controlplane", "workers"]);
   const at2 = { offset: offset + start, length: length - start };
   return { code: "node_unknown", message: "Unknown node", ...at2, ...suggestion };
 }
+var newNodeHint = "Commit the node's file first. If your settings list their nodes, also run `talos-chatops init` to add this one.";
 function suggest(text3, known2, groups4 = []) {
   const nearest = nearestName(text3, [...known2.map(({ name: name3 }) => name3), ...groups4]);
   if (nearest !== void 0) return { nearest };
@@ -45614,7 +45725,8 @@ function answerRights(cluster3, { person, rules }, redactor) {
     role: person.role,
     teams: person.teams.map((team) => redactor.text(team)),
     cluster: redactor.text(cluster3.name),
-    rights: redactor.data(describeRights(person, { ...cluster3, rules }))
+    rights: redactor.data(describeRights(person, { ...cluster3, rules })),
+    isBranchApproval: isBranchApproval(cluster3)
   };
 }
 
@@ -45651,7 +45763,7 @@ function shown2(text3) {
 // src/chatops/change-flags.ts
 init_command_table();
 function changeFlags(command2, { add = "", remove: remove2 = "" }) {
-  const line = formatCommand({ ...command2, commit: void 0 });
+  const line = formatCommand({ ...command2, commit: void 0, planId: void 0 });
   const spec = findCommandOfLine(line);
   const specOf = ([name3]) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name3.text);
   const { start, flags: given } = splitFlags(line);
@@ -45668,7 +45780,7 @@ function changeFlags(command2, { add = "", remove: remove2 = "" }) {
   };
   const unique2 = flags.filter((flag, index) => texts3.indexOf(textOf2(flag)) === index);
   const parsed = parseWords([...start, ...unique2.filter(isNeeded).flat()]);
-  return parsed.kind === "problem" ? void 0 : { ...parsed.command, commit: command2.commit };
+  return parsed.kind === "problem" ? void 0 : { ...parsed.command, commit: command2.commit, planId: command2.planId };
 }
 function splitFlags(line) {
   const start = [];
@@ -46024,7 +46136,14 @@ function entryText(entry) {
 
 // src/report/answers/permission-text.ts
 var risks2 = { change: "changes", destroy: "destructive commands" };
-function rightsText({ rights, ...person }) {
+var branchNote = "Permissions apply only to commands. Anyone who can write to the default branch controls the nodes, bots included.";
+function rightsText(answer3) {
+  const commands = commandsText(answer3);
+  return answer3.isBranchApproval ? `${commands}
+
+${branchNote}` : commands;
+}
+function commandsText({ rights, ...person }) {
   const scopes = {
     "all nodes": rights.everywhere,
     "control plane nodes only": rights.controlPlanes,
@@ -46205,7 +46324,7 @@ ${text3}`);
     return posted && body !== void 0 && !sameText(posted.body, body) ? [{ id: posted.id, body }] : [];
   });
   for (const { id: id5, body } of stale) {
-    await awaitApi(update(github, id5, body, options2), "post the comment", "pull-requests: write");
+    await awaitApi(update(github, { ...comment, id: id5 }, body, options2), "post the comment", "pull-requests: write");
   }
   for (const posted of surplus2) await remove(github, posted, options2);
   return {
@@ -46223,7 +46342,8 @@ async function createOnce(github, target, body, options2) {
   const { rest, repo, request: request3, onceFound } = await openApi(github, options2);
   const create = async (retries) => {
     const comment = { ...repo, issue_number: target.number, body, request: { ...request3, retries } };
-    const { data } = await onceFound(() => rest.issues.createComment(comment));
+    const post = () => onceFound(() => rest.issues.createComment(comment));
+    const { data } = await despiteLock(github, target.number, post, options2);
     return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
   };
   const call = create(0).catch(async (error) => {
@@ -46239,9 +46359,10 @@ async function listWith(github, target, created, options2) {
   const listed = await awaitVisible(github, read, (list5) => unlisted(list5).length === 0, options2);
   return [...listed, ...unlisted(listed)];
 }
-async function update(github, id5, body, options2) {
+async function update(github, { number: number2, id: id5 }, body, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
-  return onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id5, body }));
+  const edit = () => onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id5, body }));
+  return despiteLock(github, number2, edit, options2);
 }
 async function remove(github, { id: id5 }, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -46508,7 +46629,7 @@ function progressOfNote(note, begun) {
       if (note.operation === void 0) return void 0;
       return { kind: "handed-over", operation: note.operation, nextRun: note.nextRun };
     default:
-      return { kind: "ended", outcome: note.outcome, code: note.code, begun };
+      return { kind: "ended", outcome: note.isScheduled ? "scheduled" : note.outcome, code: note.code, begun };
   }
 }
 function hasBegun(run3) {
@@ -46609,6 +46730,8 @@ var schema9 = object({
   ]),
   /** The error code of a refusal or failure. */
   code: optional(string2().check(_regex(/^[a-z][a-z0-9_-]{0,63}$/))),
+  /** The operation has paused for a maintenance window, and goes on by itself in that window. */
+  isScheduled: optional(boolean2()),
   digest: optional(string2().check(_regex(/^[0-9a-f]{64}$/))),
   /** How the plan has to be approved. */
   approval: optional(_enum(["environment", "comment", "none"])),
@@ -51802,8 +51925,8 @@ var MarkdownIt = class {
     } else p = presets;
     if (!p) throw new Error("Wrong `markdown-it` preset, can't be empty");
     if (p.options) this.options = { ...p.options };
-    const components = p.components;
-    if (components) {
+    const components2 = p.components;
+    if (components2) {
       var _components$inline;
       [
         "core",
@@ -51811,10 +51934,10 @@ var MarkdownIt = class {
         "inline"
       ].forEach((name3) => {
         var _components$name;
-        const rules = (_components$name = components[name3]) === null || _components$name === void 0 ? void 0 : _components$name.rules;
+        const rules = (_components$name = components2[name3]) === null || _components$name === void 0 ? void 0 : _components$name.rules;
         if (rules) this[name3].ruler.enableOnly(rules);
       });
-      const rules2 = (_components$inline = components.inline) === null || _components$inline === void 0 ? void 0 : _components$inline.rules2;
+      const rules2 = (_components$inline = components2.inline) === null || _components$inline === void 0 ? void 0 : _components$inline.rules2;
       if (rules2) this.inline.ruler2.enableOnly(rules2);
     }
     return this;
@@ -52283,6 +52406,8 @@ function screenEvent(event, { access, pull }, activity, now) {
   if (mismatch === "forged" || earlier > limit.commands) return "silent";
   if (earlier + event.lines.length > limit.commands) return tooMany();
   if (access === "denied") return notAllowedAnything();
+  const takesIt = pull.open || pull.defaultSince !== void 0 && event.commentId !== void 0;
+  if (!takesIt) return threadClosed(pull.number);
   if (mismatch !== void 0) return mismatch;
   const ageMs = now - Date.parse(event.requestedAt);
   return ageMs > maxAgeMinutes * 6e4 ? tooOld() : void 0;
@@ -52323,7 +52448,6 @@ function createCommandHandler(services) {
       ignoredUntil.set(person, clock2.now() + ignoreMs);
       return skip(repo, "ignored", metrics);
     }
-    if (!context.pull.open && !context.pull.defaultSince) return skip(repo, "closed", metrics);
     const configuredAppId = botOf(context)?.appId ?? repo.appId;
     if (configuredAppId !== repo.appId) return skip(repo, "other_app", metrics);
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
@@ -52411,11 +52535,6 @@ async function createOnce2(repo, record2, read) {
 
 // src/bot/commands/read-payload.ts
 init_mini();
-
-// src/shared/issue-label.ts
-var issueLabel = "talos-chatops";
-
-// src/bot/commands/read-payload.ts
 var id3 = int().check(_positive());
 var user = object({ id: id3, login: string2(), type: optional(string2()) });
 var sha2 = string2().check(_regex(/^[0-9a-f]{40,64}$/));
@@ -52423,9 +52542,10 @@ var commentEvent = object({
   action: string2(),
   issue: object({
     number: id3,
-    state: string2(),
-    labels: optional(array(object({ name: string2() }))),
-    pull_request: nullish2(object({ merged_at: nullish2(string2()) }))
+    body: nullish2(string2()),
+    user: nullish2(user),
+    author_association: optional(string2()),
+    pull_request: nullish2(object({}))
   }),
   comment: object({
     id: id3,
@@ -52442,13 +52562,12 @@ function readCommentPayload(payload) {
   const result = safeParse(commentEvent, payload);
   if (!result.success) return ignored("unreadable");
   const { action, issue: issue2, comment, sender } = result.data;
-  if (!issue2.pull_request && !issue2.labels?.some(({ name: name3 }) => name3 === issueLabel)) return ignored("no_pull_request");
+  if (!issue2.pull_request && !takesCommands(issue2)) return ignored("no_pull_request");
   const place = { number: issue2.number, commentId: comment.id };
   if (action === "edited" || action === "deleted") {
     return { kind: action, ...place, createdAt: comment.created_at };
   }
   if (action !== "created") return ignored("not_for_us");
-  if (issue2.state !== "open" && !issue2.pull_request?.merged_at) return ignored("closed");
   if (comment.body.startsWith(botCommentMarker)) return ignored("own_text");
   const author = comment.user;
   if (author === null || [author, sender].some(isMachine) || comment.performed_via_github_app) {
@@ -52479,7 +52598,6 @@ var labelEvent = object({
   label: object({ name: string2() }),
   pull_request: object({
     number: id3,
-    state: string2(),
     updated_at: iso_exports.datetime(),
     head: object({ sha: sha2 })
   }),
@@ -52489,7 +52607,6 @@ function readLabelPayload(payload) {
   const result = safeParse(labelEvent, payload);
   if (!result.success) return ignored("unreadable");
   const { label, pull_request: pull, sender } = result.data;
-  if (pull.state !== "open") return ignored("closed");
   if (isMachine(sender)) return ignored("bot_author");
   return {
     kind: "label",
@@ -52711,7 +52828,7 @@ var configCodes = {
   change_not_verified: {
     areas: [],
     text: "a change can't be verified",
-    severity: "warning",
+    severity: "info",
     when: "Talos [doesn't show](effects.md) whether a changed field works, such as a logging destination",
     fix: "Test the change yourself."
   },
@@ -52797,7 +52914,7 @@ var credentialCodes = {
   virtual_ip_endpoint: {
     areas: ["access"],
     text: "the talosconfig's endpoint moves between nodes",
-    severity: "warning",
+    severity: "warning in `health` and `doctor`",
     when: "one of its endpoints is the cluster's virtual IP",
     fix: "Use the addresses of the control plane nodes."
   }
@@ -52829,7 +52946,7 @@ var etcdCodes = {
   downtime_not_accepted: {
     areas: [],
     text: "taking down the only control plane node needs --accept-downtime",
-    severity: "error",
+    severity: "error; info if you have accepted it",
     when: "the only control plane node would go down",
     fix: "Add `--accept-downtime`."
   },
@@ -52927,7 +53044,7 @@ var etcdCodes = {
   snapshot_refused: {
     areas: [],
     text: "the etcd snapshot can't be stored there",
-    severity: "error; warning if the approved job may get the missing secret",
+    severity: "error; info if the approved job may get the missing secret",
     when: "the plan's snapshot would be unencrypted in a public repository, a key is missing, or the snapshot to restore is damaged",
     fix: "See [Snapshots](../guides/snapshots.md)."
   },
@@ -52965,7 +53082,7 @@ var imageCodes = {
     otherCases: [
       {
         severity: "error",
-        when: "the desired version is older than the live one",
+        when: "the desired version is older than the live one, and doesn't undo the node's last upgrade",
         fix: "If Git is behind, commit the running version. To go back, check that the older version supports your config, and add `--allow downgrade`."
       }
     ]
@@ -52994,7 +53111,7 @@ var imageCodes = {
   image_unverified: {
     areas: [],
     text: "the installer image couldn't be verified",
-    severity: "warning",
+    severity: "warning; info for the extensions of a custom installer",
     when: "the registry doesn't answer or is asked only after the approval, or a [custom installer](../internals/operations.md#custom-installers) can't be checked in advance",
     fix: "Check that the nodes can pull the image."
   },
@@ -53068,14 +53185,14 @@ var kubernetesCodes = {
   leader_election: {
     areas: [],
     text: "the operation starts leader elections",
-    severity: "warning",
+    severity: "info",
     when: "a changed controller manager or scheduler [has to lead once](probes.md#a-controller-manager-or-scheduler-has-to-lead)",
     fix: "Expect a few pauses of 15 seconds in their work."
   },
   kubernetes_api_restart: {
     areas: ["Kubernetes"],
     text: "the only API server restarts",
-    severity: "warning",
+    severity: "info",
     when: "a config or a Kubernetes upgrade restarts the only API server. A change of the scheduler does that too",
     fix: "Expect some minutes without the API."
   },
@@ -53108,14 +53225,14 @@ var kubernetesCodes = {
   drain_deletes_pods: {
     areas: [],
     text: "the drain may delete pods regardless of their budgets",
-    severity: "warning",
+    severity: "info",
     when: "pods match `--drain-delete` or `operations.drainDelete`",
     fix: "Check that these pods may be down until they start again."
   },
   drain_loses_data: {
     areas: [],
     text: "the drain deletes pods or their data",
-    severity: "warning",
+    severity: "warning; info for an `emptyDir`",
     when: "the drain evicts pods that have no controller, or an `emptyDir`",
     fix: "Save what you need first."
   },
@@ -53129,7 +53246,7 @@ var kubernetesCodes = {
   drain_skipped: {
     areas: [],
     text: "pods go down with their node",
-    severity: "warning",
+    severity: "info",
     when: "pods go down with their node, because of a flag or a setting",
     fix: "See [The drain](../internals/operations.md#the-drain)."
   },
@@ -53260,6 +53377,13 @@ var nodeCodes = {
     when: "a worker in `operations.mayBeOff` is off, and is left out",
     fix: "Sync when it is on."
   },
+  plan_outdated: {
+    areas: [],
+    text: "the plan has changed",
+    severity: "error",
+    when: "the command ends with `@plan-\u2026`, and Git or a node has changed since that plan",
+    fix: "Read the new plan, and comment the command that it offers."
+  },
   node_keeps_bad_change: {
     areas: ["nodes"],
     text: "a node has a change that has failed on another one",
@@ -53382,7 +53506,7 @@ var nodeCodes = {
   config_owner: {
     areas: [],
     text: "another tool owns the configs",
-    severity: "warning",
+    severity: "info; warning for a reset",
     when: "an upgrade or a reset changes a cluster whose configs another tool owns",
     fix: "Give that tool [the same versions](../guides/versions.md#what-your-other-tool-sees)."
   },
@@ -53431,7 +53555,7 @@ var nodeCodes = {
   outside_window: {
     areas: [],
     text: "no maintenance window is open",
-    severity: "warning",
+    severity: "info",
     when: "`sync` has to wait for a [maintenance window](../guides/sync.md#maintenance-windows)",
     fix: "Run `continue` in the window, or `sync --now`."
   },
@@ -53473,7 +53597,7 @@ var nodeCodes = {
   operation_unfinished: {
     areas: [],
     text: "an earlier operation is unfinished",
-    severity: "error or warning",
+    severity: "error or warning; info after `abort`",
     when: "an earlier operation is unfinished",
     fix: "Run `continue`, or [take over](../internals/operations.md#start-another-operation)."
   }
@@ -53669,6 +53793,8 @@ function afterEnd({ outcome, code: code2, begun }, run3, command2) {
     case "timed-out":
     case "expired":
       return advise(begun ? "comment `continue` to resume." : "post `<command>` in a new comment.");
+    case "scheduled":
+      return "wait for the maintenance window. The operation's comment on the pull request says when it opens.";
     case "paused":
       return "see the operation's comment on the pull request. It says what the operation waits for, and how it goes on.";
     case "rejected":
@@ -53746,7 +53872,7 @@ function lastStep({ begun, outcome }, { snapshot }) {
   return snapshot.run === void 0 ? "run" : planStep(snapshot);
 }
 function currentMark({ progress }) {
-  if (progress.kind !== "ended") return marks2.now;
+  if (progress.kind !== "ended" || progress.outcome === "scheduled") return marks2.now;
   if (["answered", "nothing-to-do", "succeeded"].includes(progress.outcome)) return marks2.done;
   return ["rejected", "cancelled", "paused", "expired"].includes(progress.outcome) ? marks2.off : marks2.not;
 }
@@ -53824,6 +53950,7 @@ var ends = {
   succeeded: "done",
   cancelled: "cancelled",
   paused: "paused",
+  scheduled: "scheduled",
   "timed-out": "the workflow run timed out",
   rejected: "rejected",
   expired: "expired"
@@ -54130,6 +54257,7 @@ function concludeEnd({ outcome, code: code2, begun }) {
     cancelled: "cancelled",
     "timed-out": "timed_out",
     paused: "neutral",
+    scheduled: "neutral",
     rejected: "neutral",
     expired: begun ? "failure" : "neutral"
   };
@@ -54144,7 +54272,7 @@ function reactionTo({ progress, snapshot }) {
     case "finishing":
       return isHandover2 || snapshot.run?.kind === "found" && snapshot.run.operate?.hasRunner ? "rocket" : "eyes";
     case "ended":
-      if (progress.outcome === "paused") return "eyes";
+      if (progress.outcome === "paused" || progress.outcome === "scheduled") return "eyes";
       return concludeEnd(progress) === "success" ? "+1" : "-1";
     default:
       return isHandover2 ? "rocket" : "eyes";
@@ -54198,6 +54326,7 @@ function endTitle({ outcome, code: code2, by, begun }, { run: run3 }) {
     failed: `Failed: ${reasonText(code2).text}`,
     cancelled: begun ? "Cancelled while running" : "Cancelled; nothing was changed",
     paused: pauseTitles.get(code2) ?? "Paused before the next node",
+    scheduled: "Scheduled for the next maintenance window",
     "timed-out": "The workflow run timed out",
     rejected: `Rejected by ${by ?? "a reviewer"}; nothing was changed`,
     expired: begun ? "Expired before another run resumed it" : expired2

@@ -48,39 +48,6 @@ var __toESM = (mod, isNodeMode, target) => (target = mod != null ? __create(__ge
   mod
 ));
 
-// required:node:module
-var require_node_module = __commonJS({
-  "required:node:module"(exports, module) {
-    module.exports = __require("node:module");
-  }
-});
-
-// required:node:path
-var require_node_path = __commonJS({
-  "required:node:path"(exports, module) {
-    module.exports = __require("node:path");
-  }
-});
-
-// src/cli/compile-cache.ts
-var compile_cache_exports = {};
-__export(compile_cache_exports, {
-  useCompileCache: () => useCompileCache
-});
-function useCompileCache() {
-  const { XDG_CACHE_HOME, LOCALAPPDATA, HOME = "" } = process.env;
-  const folder = XDG_CACHE_HOME || LOCALAPPDATA || (0, import_node_path.join)(HOME, ".cache");
-  if ((0, import_node_path.isAbsolute)(folder)) (0, import_node_module.enableCompileCache)?.((0, import_node_path.join)(folder, "talos-chatops"));
-}
-var import_node_module, import_node_path;
-var init_compile_cache = __esm({
-  "src/cli/compile-cache.ts"() {
-    "use strict";
-    import_node_module = __toESM(require_node_module(), 1);
-    import_node_path = __toESM(require_node_path(), 1);
-  }
-});
-
 // required:node:crypto
 var require_node_crypto = __commonJS({
   "required:node:crypto"(exports, module) {
@@ -95,7 +62,7 @@ var require_node_events = __commonJS({
   }
 });
 
-// src/cli/older-node.ts
+// src/shared/older-node.ts
 var older_node_exports = {};
 __export(older_node_exports, {
   supportOlderNode: () => supportOlderNode
@@ -154,22 +121,64 @@ function hideExperimentalWarnings() {
 }
 var import_node_crypto, import_node_events;
 var init_older_node = __esm({
-  "src/cli/older-node.ts"() {
+  "src/shared/older-node.ts"() {
     "use strict";
     import_node_crypto = __toESM(require_node_crypto(), 1);
     import_node_events = __toESM(require_node_events(), 1);
   }
 });
 
-// src/cli.ts
-var [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-if (major > 22 || major === 22 && minor >= 12 || major === 20 && minor >= 19) {
-  (await Promise.resolve().then(() => (init_compile_cache(), compile_cache_exports))).useCompileCache();
+// required:node:module
+var require_node_module = __commonJS({
+  "required:node:module"(exports, module) {
+    module.exports = __require("node:module");
+  }
+});
+
+// required:node:path
+var require_node_path = __commonJS({
+  "required:node:path"(exports, module) {
+    module.exports = __require("node:path");
+  }
+});
+
+// src/cli/compile-cache.ts
+var compile_cache_exports = {};
+__export(compile_cache_exports, {
+  useCompileCache: () => useCompileCache
+});
+function useCompileCache() {
+  const { XDG_CACHE_HOME, LOCALAPPDATA, HOME = "" } = process.env;
+  const folder = XDG_CACHE_HOME || LOCALAPPDATA || (0, import_node_path.join)(HOME, ".cache");
+  if ((0, import_node_path.isAbsolute)(folder)) (0, import_node_module.enableCompileCache)?.((0, import_node_path.join)(folder, "talos-chatops"));
+}
+var import_node_module, import_node_path;
+var init_compile_cache = __esm({
+  "src/cli/compile-cache.ts"() {
+    "use strict";
+    import_node_module = __toESM(require_node_module(), 1);
+    import_node_path = __toESM(require_node_path(), 1);
+  }
+});
+
+// src/shared/prepare-node.ts
+async function prepareNode(program) {
+  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
+  const isSupported = major > 22 || major === 22 && minor >= 12 || major === 20 && minor >= 19;
+  if (!isSupported) {
+    console.error(`error: ${program} needs Node.js 20.19+, 22.12+ or 24+, and this is ${process.version}`);
+    console.error("hint: Install a newer one from https://nodejs.org, or with your version manager.");
+    return false;
+  }
   if (major < 24) (await Promise.resolve().then(() => (init_older_node(), older_node_exports))).supportOlderNode();
+  return true;
+}
+
+// src/cli.ts
+if (await prepareNode("talos-chatops")) {
+  (await Promise.resolve().then(() => (init_compile_cache(), compile_cache_exports))).useCompileCache();
   const { main } = await import("./main.mjs");
   await main();
 } else {
-  console.error(`error: talos-chatops needs Node.js 20.19+, 22.12+ or 24+, and this is ${process.version}`);
-  console.error("hint: Install a newer one from https://nodejs.org, or with your version manager.");
   process.exitCode = 1;
 }
