@@ -196,7 +196,7 @@ describe.concurrent("a push to the default branch", () => {
 
     const dashboard = scene.dashboard();
     // The example's schedule has no entries for the window.
-    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/schedule.* setup$/ms)]);
+    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/window.* setup --action /s)]);
     expect(scene.cluster.writes()).toEqual([]);
     expect(section("nodes", dashboard)).toContain(opens);
     expect(section("git", dashboard)).toContain("🟡");
