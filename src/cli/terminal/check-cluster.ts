@@ -4,7 +4,7 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Cluster, JobSetting } from "../../desired/cluster/cluster.ts";
 import { parseJob } from "../../desired/config/parse-job.ts";
 import { type DesiredResult, desireStates, templateNotes } from "../../desired/layouts/desire-nodes.ts";
-import { discoverNodes } from "../../desired/layouts/discover-nodes.ts";
+import { discoverNodes, fileNameOf } from "../../desired/layouts/discover-nodes.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { layoutOf } from "../../desired/layouts/table.ts";
 import { checkStores } from "../../desired/secrets/resolve-secrets.ts";
@@ -77,10 +77,10 @@ function checkJob(job: JobSetting): readonly Note[] {
 
 /** Finds node patches whose node isn't listed in the settings. */
 async function strayFiles(cluster: Cluster, { files }: Repository): Promise<readonly Note[]> {
-  const listed = new Set(cluster.nodes.map((node) => node.fileName ?? node.name));
+  const listed = new Set(cluster.nodes.map(fileNameOf));
   const { nodes } = await discoverNodes(cluster.config, files);
   return nodes
-    .filter(({ name, fileName = name }) => !listed.has(fileName))
+    .filter((node) => !listed.has(fileNameOf(node)))
     .map(({ name }) => ({
       code: "node_unlisted",
       severity: "warning",

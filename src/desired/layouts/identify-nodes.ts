@@ -14,7 +14,7 @@ import { findAddress } from "../config/find-address.ts";
 import { nodeVariables } from "../config/node-variables.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { watchBlanks } from "../config/watch-blanks.ts";
-import { discoverNodes } from "./discover-nodes.ts";
+import { discoverNodes, fileNameOf } from "./discover-nodes.ts";
 import { refuseOpenQuestions, refuseUnfinished } from "./render-node.ts";
 import { layoutOf } from "./table.ts";
 
@@ -44,7 +44,7 @@ async function identifyListedNodes(
 ): Promise<readonly IdentifiedNode[]> {
   const found = await discoverNodes(config, context.files, context);
   return nodes.map((entry) => {
-    const listed = found.nodes.find(({ fileName }) => fileName === (entry.fileName ?? entry.name));
+    const listed = found.nodes.find(({ fileName }) => fileName === fileNameOf(entry));
     const { name, role, address } = { ...listed, ...entry };
     if (listed && role && address) return { name, role, address };
 
@@ -113,7 +113,7 @@ const roles: readonly Role[] = ["controlplane", "worker"];
 async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
   const { base, patches, roleNames } = nodeSources(cluster, entry.name);
   const patterns = [base, ...patches.map((patch) => patch.path)].filter((path) => path.includes("{node}"));
-  const name = entry.fileName ?? entry.name;
+  const name = fileNameOf(entry);
   const candidates = patterns.flatMap((pattern): readonly NodeLayer[] => {
     if (!pattern.includes("{role}")) return [{ path: pattern.replaceAll("{node}", name) }];
     const possible = entry.role === undefined ? roles : [entry.role];
