@@ -25,11 +25,16 @@ on:
         description: Name of the cluster in the settings
       operation:
         description: Leave empty. Set by an earlier run.
+  # The scheduled sync calls this workflow, and so also starts any job that you add here.
+  workflow_call:
+    outputs:
+      until:
+        value: ${{ jobs.plan.outputs.until }}
 
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 4
+  TALOS_CHATOPS_WORKFLOW_VERSION: 5
 
 permissions: {}
 
@@ -59,7 +64,7 @@ jobs:
     # Without a status function, GitHub skips every job that follows a skipped one.
     if: |-
       !cancelled() && (needs.admit.outputs.author == 'admitted' ||
-      github.event_name == 'push' || github.event_name == 'workflow_dispatch')
+      github.event_name == 'push' || github.event_name == 'workflow_dispatch' || github.event_name == 'schedule')
     # An older diff of a branch must not finish last.
     concurrency: talos-plan-${{ github.event.workflow_run.head_branch || github.run_id }}
     environment:
@@ -76,6 +81,7 @@ jobs:
       id-token: write # to log in to the secret store
     outputs:
       operations: ${{ steps.plan.outputs.operations }}
+      until: ${{ steps.plan.outputs.until }}
     steps:
       - id: plan
         uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
@@ -152,16 +158,19 @@ jobs:
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
           TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
 
-  # Reports what the job operate couldn't, because it was rejected, got no runner, or lost its runner.
+  # Reports what another job couldn't, because it was rejected, got no runner, or lost its runner.
+  # It runs for each failed operation, or once for a failed plan that no person is waiting for.
   close:
     needs: [plan, operate]
-    if: always() && (needs.operate.result == 'failure' || needs.operate.result == 'cancelled') && needs.plan.outputs.operations != ''
+    if: |-
+      always() && (contains(needs.*.result, 'failure') || contains(needs.*.result, 'cancelled')) &&
+      (needs.plan.result == 'success' && needs.plan.outputs.operations != '' || inputs.operation ||
+      github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' && !inputs.command)
     name: close ${{ matrix.operation.command }}
     strategy:
       fail-fast: false
       matrix:
-        # The output is escaped, so that the runner can't mistake a part of it for a secret.
-        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.result == 'success' && needs.plan.outputs.operations || '[0]'))) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     continue-on-error: true
@@ -175,22 +184,5 @@ jobs:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
         with:
           phase: close
-          operation: ${{ toJSON(matrix.operation) }}
-
-  # Tells people if an operation has started this run to continue in it, and the job plan couldn't go on.
-  report:
-    needs: [plan]
-    if: always() && inputs.operation && (needs.plan.result == 'failure' || needs.plan.result == 'cancelled')
-    runs-on: ubuntu-24.04
-    timeout-minutes: 5
-    continue-on-error: true
-    permissions:
-      contents: read
-      actions: read
-      checks: read
-      issues: write
-      pull-requests: write
-    steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
-        with:
-          phase: close
+          mode: sync
+          operation: ${{ matrix.operation && toJSON(matrix.operation) || '' }}

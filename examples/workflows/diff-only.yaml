@@ -12,7 +12,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 4
+  TALOS_CHATOPS_WORKFLOW_VERSION: 5
 
 permissions: {}
 

@@ -6,6 +6,7 @@ import { publisher } from "../../src/shared/publisher.ts";
 export const exampleValues: WorkflowValues = {
   action: `${publisher}@${"0".repeat(40)} # main`,
   runner: "talos",
+  commands: { path: ".github/workflows/talos-chatops.yaml", permissions: {} },
   branch: "main",
   paths: ["talos/**", ".github/talos-chatops.yaml"],
   diffPaths: ["**"],
@@ -34,4 +35,5 @@ export const exampleWorkflows: Readonly<Record<string, () => string>> = {
   "examples/workflows/chatops.yaml": () => renderWorkflow("commands", exampleValues),
   "examples/workflows/bot.yaml": () => renderWorkflow("commands", { ...exampleValues, hasBot: true }),
   "examples/workflows/schedule.yaml": () => renderWorkflow("schedule", exampleValues),
+  "examples/workflows/sync.yaml": () => renderWorkflow("sync", exampleValues),
 };

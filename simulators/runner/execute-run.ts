@@ -11,10 +11,12 @@ import { runJob } from "./run-job.ts";
 import {
   conditionOf,
   environmentOf,
+  evaluateAll,
   filesDeployment,
   type JobText,
   labelsOf,
   matrixOf,
+  parseWorkflow,
   runsAlways,
   type WorkflowText,
 } from "./workflow-jobs.ts";
@@ -36,11 +38,16 @@ async function executeJobs(execution: Execution, scope: JobScope): Promise<reado
     const { run } = execution.site;
     if (run.isCancelled && (run.status === "completed" || !runsAlways(job))) continue;
 
-    const contexts = { ...contextsOf(execution, scope), needs };
+    const direct = [job.needs ?? []].flat().map((needed) => [needed, needs[needed]]);
+    const contexts = { ...contextsOf(execution, scope), needs: Object.fromEntries(direct) };
     if (!mayFollow(job, scope.workflow, needs) || !conditionOf(job, contexts)) {
       needs[name] = { result: "skipped" };
-      skip(execution.site, name);
+      skip(execution.site, withCaller(name, scope));
       results.push({ job: name, state: "skipped", environment: "", matrix: {} });
+    } else if (job.uses) {
+      const { done, outputs } = await executeCall(execution, scope, { name, job, contexts });
+      results.push(...done);
+      needs[name] = { result: run.isCancelled ? "cancelled" : resultOf(done), outputs };
     } else {
       const done = await executeMatrix(execution, scope, { name, job, contexts });
       results.push(...done);
@@ -48,6 +55,28 @@ async function executeJobs(execution: Execution, scope: JobScope): Promise<reado
     }
   }
   return results;
+}
+
+/** Runs another workflow of the repository. Its jobs keep the caller's event, but get none of the caller's inputs. */
+async function executeCall(execution: Execution, scope: JobScope, { name, job }: NamedJob) {
+  const { repository, run } = execution.site;
+  const file = repository.objects.files(run.sha)[job.uses?.replace("./", "") ?? ""];
+  const workflow = parseWorkflow(file?.content.toString() ?? "{}");
+  if (workflow.on?.workflow_call === undefined) throw new Error(`${job.uses} can't be called`);
+
+  const asked = Object.values(workflow.jobs).flatMap(({ permissions = {} }) => Object.entries(permissions));
+  const denied = asked.find(([scope, access]) => ![access, "write"].includes(job.permissions?.[scope] ?? "none"));
+  if (denied) throw new Error(`The job ${name} doesn't allow ${denied.join(": ")}`);
+
+  const secrets = job.secrets === "inherit" ? scope.secrets : {};
+  const done = await executeJobs(execution, { workflow, inputs: {}, secrets, caller: name });
+  const jobs = Object.fromEntries(done.map(({ job, outputs }) => [job, { outputs }]));
+  const values = Object.entries(workflow.on.workflow_call.outputs ?? {}).map(([key, { value }]) => [key, value]);
+  return { done, outputs: evaluateAll(Object.fromEntries(values), { jobs }) };
+}
+
+function withCaller(name: string, { caller }: JobScope): string {
+  return caller === undefined ? name : `${caller} / ${name}`;
 }
 
 type Needs = Record<string, { readonly result: string; readonly outputs?: JobResult["outputs"] }>;
@@ -99,7 +128,7 @@ async function executeMatrix(
   const all = matrixOf(job, contexts).map((matrix) => {
     const own = { ...contexts, matrix };
     const added = addJob(site, {
-      name: displayName(name, { job, contexts: own, matrix }),
+      name: withCaller(displayName(name, { job, contexts: own, matrix }), scope),
       labels: labelsOf(job, own),
       environment: environmentOf(job, own),
       steps: ["Set up job", ...(job.steps ?? []).map((step) => step.name ?? `Run ${step.uses}`), "Complete job"],

@@ -47,6 +47,8 @@ export interface JobResult {
 /** The context that the jobs of one workflow file share. */
 export interface JobScope {
   readonly workflow: WorkflowText;
+  /** The job that has called this workflow. */
+  readonly caller?: string;
   readonly inputs: Readonly<Record<string, unknown>>;
   readonly secrets: Readonly<Record<string, string>>;
 }

@@ -117,6 +117,7 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
     apiUrl,
     inputs: { ...action.defaults, "github-token": token, ...evaluateAll(step?.with, contexts) },
     environment: {
+      RUNNER_ENVIRONMENT: work.job.labels[0]?.startsWith("ubuntu-") ? "github-hosted" : "self-hosted",
       ...execution.environment,
       ...evaluateAll({ ...scope.workflow.env, ...step?.env }, contexts),
       ...(permissions["id-token"] === "write" &&

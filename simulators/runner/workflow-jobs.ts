@@ -6,6 +6,9 @@ export type Permissions = Readonly<Record<string, "read" | "write" | "none">>;
 type Texts = Readonly<Record<string, string>>;
 
 export interface WorkflowText {
+  readonly on?: {
+    readonly workflow_call?: { readonly outputs?: Readonly<Record<string, { readonly value: string }>> };
+  };
   readonly permissions?: Permissions;
   readonly concurrency?: Concurrency;
   readonly jobs: Readonly<Record<string, JobText>>;
@@ -20,6 +23,9 @@ export interface JobText {
   readonly permissions?: Permissions;
   readonly concurrency?: Concurrency;
   readonly outputs?: Texts;
+  /** Another workflow of the repository, in place of steps. */
+  readonly uses?: string;
+  readonly secrets?: "inherit";
   readonly "runs-on"?: string | readonly string[];
   readonly strategy?: { readonly matrix?: Texts; readonly "max-parallel"?: number };
   /** The last one uses the action and is run. */

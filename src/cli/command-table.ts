@@ -34,12 +34,12 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     name: "setup",
     summary: "set up a repository: settings, workflows, environment and secrets",
     description:
-      "Asks who approves, and whether the nodes follow the default branch. After you confirm, it opens a pull request and runs doctor.",
+      "Asks for the runner, who approves, when the nodes change, and who is told. After you confirm, it opens a pull request and runs doctor.",
     options: [
       {
         flags: "--runner <label>",
         description:
-          "runner label, scale set name, or none for diffs only (default: the one that you have, else talos)",
+          "runner label, scale set name, tailscale, or none for diffs only (default: the one that you have, else talos)",
       },
       {
         flags: "--reviewers <names>",
@@ -50,6 +50,21 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
         description: "sync lets the nodes follow the default branch; or ask, plan (default: the current one)",
         choices: ["plan", "ask", "sync"],
       },
+      {
+        flags: "--window <time>",
+        description: "when a sync may reboot nodes: any, or as in 'sun 02:00-05:00 UTC' (default: the current windows)",
+      },
+      {
+        flags: "--downtime <answer>",
+        description: "yes lets a sync reboot the only control plane node (default: the current answer, else no)",
+        choices: ["yes", "no"],
+      },
+      {
+        flags: "--renovate <action>",
+        description: "merge patch releases, propose them, or none for no rules (default: the current one, else none)",
+        choices: ["merge", "propose", "none"],
+      },
+      { flags: "--phone <service>", description: "add ntfy, discord or slack for messages (default: none)" },
       {
         flags: "--backups <place>",
         description: "a bucket's URL, artifact or none (default: artifact at the first setup)",

@@ -68,8 +68,12 @@ const hostedMinutes = 6 * 60;
 function readJobMinutes(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) refuse("timeout-minutes", "must be a positive whole number");
 
-  const isHosted = process.env["RUNNER_ENVIRONMENT"] === "github-hosted";
-  return Math.min(Number(text), isHosted ? hostedMinutes : tokenMinutes);
+  return Math.min(Number(text), isHostedRunner() ? hostedMinutes : tokenMinutes);
+}
+
+/** Tells whether this job runs on one of GitHub's own runners. */
+export function isHostedRunner(): boolean {
+  return process.env["RUNNER_ENVIRONMENT"] === "github-hosted";
 }
 
 function refuse(name: InputName, rule: string): never {

@@ -1,8 +1,9 @@
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
-import { readWorkflows } from "../../adapters/github/read-workflow.ts";
+import { isOurs, readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
 import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
 import { codeBlock, mention } from "../../report/text/markdown.ts";
+import { listBrokenCalls } from "../../shared/workflow-call.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
 import type { Job } from "../job/open-job.ts";
 import { postProblem } from "../job/post-problem.ts";
@@ -20,16 +21,15 @@ export async function checkWorkflow({ publisher, repository }: Job): Promise<voi
   if (run.workflowVersion === undefined) return;
 
   const { sha } = await readDefaultBranch(github, { signal });
-  const path = `.github/workflows/${run.workflow}`;
   const workflows = await readWorkflows(repository.filesAt(sha), { signal });
-  const workflow = workflows.find((found) => found.path === path);
-  if (workflow === undefined) return;
-
   const managed = workflows.filter(({ version }) => version !== undefined);
+  if (managed.length === 0) return;
+
+  const schedule = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ schedules }) => schedules);
   const { clusters } = await repository.settingsAt(sha);
   const reasons = [
     ...(workflows.some(({ version = workflowVersion }) => version < workflowVersion) ? [newerAction] : []),
-    ...(fitsSettings(workflow.schedules, clusters) ? [] : [lateSync]),
+    ...(fitsSettings(schedule, clusters) && listBrokenCalls(workflows).length === 0 ? [] : [lateSync]),
     ...noteUnwatchedFiles(managed, clusters).map(() => movedFiles),
   ];
   const paragraphs = [

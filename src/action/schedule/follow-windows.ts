@@ -7,9 +7,10 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { describeJournal } from "../../report/describe-journal.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isHostedRunner } from "../job/inputs.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
-import { nextStart } from "./next-start.ts";
+import { maxPaidWaitMs, maxWaitMs, nextStart } from "./next-start.ts";
 import { tellMissedWindow } from "./tell-missed-window.ts";
 
 /** Looks for waiting syncs in the clusters that the job has opened, and has the job `wait` start their next run. */
@@ -19,7 +20,7 @@ export async function followWindows(job: Job): Promise<void> {
 
 async function follow(job: Job): Promise<void> {
   const { inputs, repository } = job;
-  const { name, sha } = await readDefaultBranch(repository.github, repository);
+  const { name, sha, isPublic } = await readDefaultBranch(repository.github, repository);
   if (repository.run.ref !== `refs/heads/${name}`) return;
 
   const { clusters } = await repository.settingsAt(sha);
@@ -34,7 +35,12 @@ async function follow(job: Job): Promise<void> {
 
   // A window may have opened since this job found it closed.
   const jobStartedAt = Date.now() - process.uptime() * 1000;
-  const startsAt = nextStart(waiting, clusters, jobStartedAt);
+  const startsAt = nextStart(
+    waiting,
+    clusters,
+    jobStartedAt,
+    isHostedRunner() && !isPublic ? maxPaidWaitMs : maxWaitMs,
+  );
   if (startsAt === undefined) return;
 
   // The plan job has no permission to start a run.

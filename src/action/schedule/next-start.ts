@@ -10,6 +10,9 @@ type Windows = Pick<Cluster, "windows">;
 /** The schedule counts whole hours, but a window can open at any minute. */
 export const maxWaitMs = (leadHours + 1) * 3_600_000;
 
+/** On GitHub's runners, a private repository pays for each minute. When its minutes are used up, backups stop too. */
+export const maxPaidWaitMs = 2 * 3_600_000;
+
 const retryEveryMs = 30 * 60_000;
 
 /**
@@ -19,9 +22,14 @@ const retryEveryMs = 30 * 60_000;
  * @param waiting the clusters with a waiting sync
  * @returns undefined if their windows are so far away that a scheduled run comes first
  */
-export function nextStart(waiting: readonly Windows[], all: readonly Windows[], now: number): number | undefined {
+export function nextStart(
+  waiting: readonly Windows[],
+  all: readonly Windows[],
+  now: number,
+  limitMs = maxWaitMs,
+): number | undefined {
   const earliestOf = (clusters: readonly Windows[]) => Math.min(...clusters.map((one) => nextChance(one, now)));
-  return earliestOf(waiting) - now <= maxWaitMs ? earliestOf(all) : undefined;
+  return earliestOf(waiting) - now <= limitMs ? earliestOf(all) : undefined;
 }
 
 function nextChance({ windows }: Windows, now: number): number {

@@ -1,7 +1,9 @@
 /** The parts of a workflow file that `setup`, `doctor` and the action read. Expressions aren't evaluated. */
+
 import { parseDocument } from "yaml";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { ScheduleEntry } from "../../desired/cluster/sync-schedule.ts";
+import { type Permissions, type WorkflowCall, widest } from "../../shared/workflow-call.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 
 export interface Workflow {
@@ -32,6 +34,12 @@ export interface Workflow {
   /** The names of the secrets that it uses. */
   readonly secrets: readonly string[];
   readonly setsPermissions: boolean;
+  /** All that its jobs may do. */
+  readonly permissions: Permissions;
+  /** What the job `sync` calls. Undefined unless the workflow uses talos-chatops. */
+  readonly call: WorkflowCall | undefined;
+  /** It has the step that `setup` writes for Tailscale. */
+  readonly usesTailscale: boolean;
   /** The jobs that GitHub ends sooner than the action expects. */
   readonly shortJobs: readonly string[];
 }
@@ -78,8 +86,26 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     environments: [...new Set(ours.flatMap(environmentOf))],
     secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
     setsPermissions: "permissions" in root,
+    permissions: widest([root, ...jobs].map(permissionsOf)),
+    call: ours.length === 0 ? undefined : callOf(toMap(toMap(root["jobs"])[callingJob])),
+    usesTailscale: nodeJobs.flatMap(stepsOf).some(({ id }) => id === tunnelStep),
     shortJobs: named.filter(({ job }) => endsEarly(job)).map(({ name }) => name),
   };
+}
+
+/** The job of the scheduled sync that calls the workflow for commands. */
+export const callingJob = "sync";
+
+/** The id of the step that joins the Tailscale network. A step with another id is the owner's. */
+export const tunnelStep = "talos-tailscale";
+
+function callOf(job: Fields): WorkflowCall | undefined {
+  const uses = textOf(job["uses"]);
+  return uses.startsWith("./") ? { path: uses.slice(2), permissions: permissionsOf(job) } : undefined;
+}
+
+function permissionsOf({ permissions }: Fields): Permissions {
+  return Object.fromEntries(Object.entries(toMap(permissions)).map(([name, access]) => [name, textOf(access)]));
 }
 
 function pathFiltersOf(on: unknown): Workflow["pathFilters"] {

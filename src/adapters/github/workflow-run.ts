@@ -76,7 +76,8 @@ export async function listJobs(github: GitHub, runId: number, options: GitHubCal
     .toSorted((a, b) => a.id - b.id)
     .map((job) => ({
       id: job.id,
-      name: job.name,
+      // In a workflow that another one calls, GitHub names the job `plan` as `sync / plan`.
+      name: job.name.replace(/^.* \/ /, ""),
       createdAt: job.created_at,
       startedAt: job.started_at,
       url: job.html_url ?? "",
@@ -153,12 +154,12 @@ export async function cancelRun(github: GitHub, id: number, options: GitHubCallO
   await awaitApi(call, "cancel the workflow run", "actions: write");
 }
 
-/** Tells whether this is the plan job. If the owner has moved it into a reusable workflow, it is named `caller / plan`. */
+/** Tells whether this is the plan job. */
 export function isPlanJob({ name }: RunJob): boolean {
-  return /(^|\/ )plan$/.test(name);
+  return name === "plan";
 }
 
 /** Tells whether this is the job that reports how the others have ended. */
 export function isCloseJob({ name }: RunJob): boolean {
-  return /(^|\/ )close( |$)/.test(name);
+  return /^close( |$)/.test(name);
 }

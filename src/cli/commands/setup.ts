@@ -1,5 +1,5 @@
 /**
- * Asks which runner reaches the nodes, who approves, and whether the nodes follow the default branch.
+ * Asks which runner reaches the nodes, who approves, when the nodes change, and who is told.
  *
  * The repository then gets what the answers need, and loses what `setup` has created and they no longer need.
  */
@@ -48,9 +48,11 @@ async function checkSetup(
   // Opened again, because there may now be an App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
-  // The summary has said who is an admin, and which runner there is or how to start it.
-  const isSaid = ({ code }: Finding) => /^(runner_privileged|runner_missing|deliveries_\w+)$/.test(code);
-  const findings = examined.filter((finding) => finding.severity !== "ok" && !isSaid(finding));
+  // The summary has said who is an admin, and which runner there is or how to start it. New URLs are tested below.
+  const isSaid = ({ code }: Finding) =>
+    /^(runner_privileged|runner_missing|notification_untested|deliveries_\w+)$/.test(code);
+  const verified = await Promise.all(steps.map(({ verify }) => verify?.() ?? []));
+  const findings = [...verified.flat(), ...examined.filter((finding) => finding.severity !== "ok" && !isSaid(finding))];
 
   const heading = proposed ? "doctor, after the merge" : "doctor";
   if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);

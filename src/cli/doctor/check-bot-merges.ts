@@ -5,6 +5,7 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { ownersOf, parseOwnerRules, readCodeOwners } from "./code-owners.ts";
+import { findRenovateConfig } from "./find-renovate-config.ts";
 import { type Finding, findingsOf } from "./finding.ts";
 
 type Rules = Exclude<BranchRules, { kind: "unavailable" }>;
@@ -14,9 +15,6 @@ interface Subject extends Settings {
   readonly files: RepositoryFiles;
 }
 
-/** https://docs.renovatebot.com/configuration-options/ */
-const renovateConfig = /^(\.github\/)?(renovate\.json5?|\.renovaterc(\.json5?)?)$/;
-
 /** Warns if Renovate's merges would sync a cluster, but wait for a review. Its updates then never start by themselves. */
 export async function checkBotMerges(rules: Rules, subject: Subject, options: Abortable): Promise<readonly Finding[]> {
   // A ruleset names an App only by its ID, so any App on the bypass list may be the bot.
@@ -25,7 +23,7 @@ export async function checkBotMerges(rules: Rules, subject: Subject, options: Ab
   const findings: Finding[] = [];
   for (const cluster of subject.clusters.filter(isBranchApproval)) {
     if (!(await needsReview(cluster, rules, subject, options))) continue;
-    if (!(await usesRenovate(subject.files, options))) continue;
+    if (!(await findRenovateConfig(subject.files, options))) continue;
 
     const message = `Renovate can't merge updates for the cluster ${cluster.name}: the branch ${subject.defaultBranch} requires a review of the cluster's files`;
     const hint =
@@ -44,9 +42,4 @@ async function needsReview(cluster: Cluster, rules: Rules, { files, path: settin
   const isWatched = (file: string) => watched.some((path) => path === "." || `${file}/`.startsWith(`${path}/`));
   const clusterFiles = (await files.list("", options)).filter(isWatched);
   return clusterFiles.some((file) => ownersOf(file, owners).flat().length > 0);
-}
-
-async function usesRenovate(files: RepositoryFiles, options: Abortable): Promise<boolean> {
-  const paths = await files.list("", options);
-  return paths.some((path) => renovateConfig.test(path));
 }

@@ -4,6 +4,7 @@ import { isOurs, isSelfHosted, type Workflow } from "../../adapters/github/read-
 import type { BotSettings, Cluster } from "../../desired/cluster/cluster.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
 import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
+import { listBrokenCalls } from "../../shared/workflow-call.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 
@@ -149,8 +150,11 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
   }
 }
 
-/** Warns if maintenance windows, `after` or checks have changed since `setup` wrote the schedule. */
+/** Checks that the scheduled sync can start, and that it still fits the maintenance windows, `after` and checks. */
 export function* checkSchedules(workflows: readonly Workflow[], clusters: readonly Cluster[]): Findings {
+  const fix = `${runSetup} If you maintain that file yourself, compare it with examples/workflows.`;
+  for (const message of listBrokenCalls(workflows)) yield error("schedule_outdated", message, fix);
+
   const schedules = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap((workflow) => workflow.schedules);
   if (fitsSettings(schedules, clusters)) return;
 

@@ -23,7 +23,10 @@ export async function examineNotifications(
     return sends ? [error("notification_missing", `The cluster ${name} has no target for a test message`, hint)] : [];
   }
 
-  if (sends) return (await sendTest(call, cluster, repository)).map((delivery) => toFinding(delivery, call));
+  if (sends)
+    return (await sendTest(call, cluster, repository)).map((delivery) =>
+      toFinding(delivery, advise(delivery.target, call)),
+    );
   const hint = "To send a test message, run `talos-chatops doctor --notify`.";
   return [unknown("notification_untested", `The notifications of the cluster ${name} were not tested`, hint)];
 }
@@ -33,27 +36,41 @@ async function sendTest(
   cluster: Cluster,
   repository: Repository,
 ): Promise<readonly NoticeDelivery[]> {
-  const text = "You get a message like this one when an operation needs a person.";
-  const notice: Notice = {
-    event: "test",
-    topic: "operation",
-    cluster: cluster.name,
-    title: `Test for ${cluster.name}`,
-    text,
-  };
   const needsCluster = cluster.notifications?.some(({ address }) => "service" in address);
   const open = async () => openCluster(cluster, repository.files, clusterOptions(call, repository));
   // The check of the talosconfig says why the cluster can't be opened. The other targets don't need it.
   const opened = needsCluster ? await open().catch(() => undefined) : undefined;
 
   const notifier = opened?.notifier ?? (await openNotifier(cluster, call));
-  return notifier.send(notice).finally(opened?.close);
+  return notifier.send(testNotice(cluster)).finally(opened?.close);
 }
 
-function toFinding({ target, problem }: NoticeDelivery, call: CommandCall): Finding {
+/** Sends a test message to the target whose URL is this secret, if there is one. Nobody can read the secret later. */
+export async function testUrl(
+  call: CommandCall,
+  secret: string,
+  clusters: readonly Cluster[],
+): Promise<readonly Finding[]> {
+  for (const cluster of clusters) {
+    const target = cluster.notifications?.find(({ address }) => "secret" in address && address.secret === secret);
+    if (target === undefined) continue;
+
+    const notifier = await openNotifier({ ...cluster, notifications: [target] }, call);
+    const hint = `If the URL was wrong, replace the secret ${secret} in the repository's settings on GitHub.`;
+    return (await notifier.send(testNotice(cluster))).map((delivery) => toFinding(delivery, hint));
+  }
+  return [];
+}
+
+function testNotice({ name }: Cluster): Notice {
+  const text = "You get a message like this one when an operation needs a person.";
+  return { event: "test", topic: "operation", cluster: name, title: `Test for ${name}`, text };
+}
+
+function toFinding({ target, problem }: NoticeDelivery, hint: string): Finding {
   if (problem === undefined) return ok("notification_sent", `Sent a test message to ${nameTarget(target)}`);
 
-  return error("notification_failed", `Cannot notify ${nameTarget(target)}: ${problem}`, advise(target, call));
+  return error("notification_failed", `Cannot notify ${nameTarget(target)}: ${problem}`, hint);
 }
 
 function advise({ address }: NoticeDelivery["target"], { environment }: CommandCall): string {

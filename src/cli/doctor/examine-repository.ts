@@ -103,6 +103,11 @@ export async function examineRepository(
   });
   if (showsOnlyDiffs(workflows)) return [...workflowFindings, diffsOnly];
 
+  // A job that names only a runner group has no label, and no `nodeRunner` either.
+  const labels = requiredLabels(workflows, settings);
+  const isHostedOnly =
+    labels.length === 0 && workflows.some(({ nodeRunner }) => nodeRunner && !isSelfHosted([nodeRunner]));
+
   const found = await Promise.all([
     tryCheck("workflow", async () => checkDefaults(await readWorkflowPermissions(github, { signal }))),
     ...settings.clusters.map((cluster) =>
@@ -119,11 +124,9 @@ export async function examineRepository(
     tryCheck("credentials", () =>
       examineCredentials(github, { ...settings, workflows, files, defaultBranch: branch.name }, { signal }),
     ),
-    tryCheck("runners", async () =>
-      checkRunners(await listRunners(github, { signal }), requiredLabels(workflows, settings)),
-    ),
+    tryCheck("runners", async () => (isHostedOnly ? [] : checkRunners(await listRunners(github, { signal }), labels))),
     tryCheck("runners", async () => {
-      if (!branch.isPublic) return [];
+      if (!branch.isPublic || isHostedOnly) return [];
       return [checkForkApproval(await readForkApproval(github, { signal }))];
     }),
   ]);

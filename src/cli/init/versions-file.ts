@@ -3,10 +3,17 @@
 import type { Product } from "../../shared/errors.ts";
 
 /** Talos needs the kubelet's image, which is published later than the Kubernetes release. */
-export const renovateComments: Readonly<Record<Product, string>> = {
-  Talos: "# renovate: datasource=github-releases depName=siderolabs/talos",
-  Kubernetes: "# renovate: datasource=docker depName=ghcr.io/siderolabs/kubelet",
-};
+export const renovateSources = {
+  Talos: { datasource: "github-releases", name: "siderolabs/talos" },
+  Kubernetes: { datasource: "docker", name: "ghcr.io/siderolabs/kubelet" },
+} as const;
+
+export const renovateComments = { Talos: commentFor("Talos"), Kubernetes: commentFor("Kubernetes") };
+
+function commentFor(product: Product): string {
+  const { datasource, name } = renovateSources[product];
+  return `# renovate: datasource=${datasource} depName=${name}`;
+}
 
 /** Checks whether a file has nothing but what `proposeVersions` writes into a new one. */
 export function isWrittenByInit(text: string): boolean {

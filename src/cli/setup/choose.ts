@@ -5,6 +5,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { ask, canAsk } from "../terminal/confirm.ts";
+import { parseWindow } from "./parse-window.ts";
 import type { SetupState } from "./setup-state.ts";
 
 /** Who approves a cluster's changes. Reviewers are logins and `organization/team`. */
@@ -19,11 +20,11 @@ export function hasRunner({ workflows }: SetupState): boolean {
 }
 
 /** Returns the last label of the first runner that the workflows reach the nodes from, or the default label. */
-export function currentRunner({ workflows }: SetupState): string {
+export function currentLabel({ workflows }: SetupState): string {
   return workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean) ?? defaultRunner;
 }
 
-/** Chooses the runner's label, or the name of its scale set. Returns undefined for diffs only. */
+/** Chooses the runner's label, the name of its scale set, or `tailscale`. Returns undefined for diffs only. */
 export async function chooseRunner(call: CommandCall, state: SetupState, scaleSets: readonly string[]) {
   const answer = await choose(call, {
     flag: "runner",
@@ -31,22 +32,27 @@ export async function chooseRunner(call: CommandCall, state: SetupState, scaleSe
     menu: [
       ...scaleSets.map((name) => [name, "The scale set in this repository."] as const),
       [defaultRunner, "A runner that you start yourself. Any other label works too."],
+      ["tailscale", "GitHub's own runner, through your Tailscale network. You keep no machine for it."],
+      ["", "A cluster with a single node needs a Tailscale router outside Kubernetes."],
       ["none", "No runner and no secret. Pull requests only get a diff."],
     ],
     label: "Runner",
     preset: presetRunner(call, state, scaleSets),
     parse: (text) => /^\w[\w.-]*$/.exec(text)?.[0],
-    hint: "Use one label, such as talos, or none.",
+    hint: "Use one label, such as talos. Or use tailscale or none.",
   });
   return answer === "none" ? undefined : answer;
 }
 
 function presetRunner({ options }: CommandCall, state: SetupState, [scaleSet]: readonly string[]): string {
-  if (hasRunner(state)) return currentRunner(state);
+  if (state.workflows.some(({ usesTailscale }) => usesTailscale)) return "tailscale";
+  if (hasRunner(state)) return currentLabel(state);
   if (options.flag("compose")) return defaultRunner;
 
   // An update of a repository that only shows diffs must not put credentials there.
-  const needsRunner = ["reviewers", "onMerge", "backups", "bot"].some((name) => options.text(name) !== undefined);
+  const needsRunner = ["reviewers", "onMerge", "window", "renovate", "phone", "backups", "bot"].some(
+    (name) => options.text(name) !== undefined,
+  );
   return state.workflows.length > 0 && !needsRunner ? "none" : (scaleSet ?? defaultRunner);
 }
 
@@ -97,6 +103,78 @@ export function chooseOnMerge(call: CommandCall, branch: string, preset: Cluster
     parse: (text) =>
       (["sync", "ask", "plan"] as const).find((value) => [value, mergeAnswers[value]].some((word) => word === text)),
     hint: "Use yes, ask or no.",
+  });
+}
+
+/** Chooses the maintenance window. Returns an empty list for any time. */
+export function chooseWindows(call: CommandCall) {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  return choose(call, {
+    flag: "window",
+    question: "When may the nodes reboot by themselves?",
+    menu: [
+      ["any", "At any time, right after a merge."],
+      ["02:00-05:00", `Every night, in the time zone ${timeZone}. Add the name of another zone to change that.`],
+      ["sat,sun 02:00-05:00", "Only on these days."],
+    ],
+    label: "Window",
+    preset: "any",
+    parse: (text) => (text === "any" ? [] : parseWindow(text, timeZone)),
+    hint: "Use any, or days, hours and a time zone such as sat,sun 02:00-05:00 Europe/Berlin.",
+  });
+}
+
+/** Chooses whether a sync may take down a cluster's only control plane node. */
+export async function chooseDowntime(call: CommandCall, cluster: string): Promise<boolean> {
+  return choose(call, {
+    flag: "downtime",
+    question: `The cluster ${cluster} has one control plane node. May that node reboot unattended?`,
+    menu: [
+      ["yes", "The Kubernetes API and the node's apps are down until the node is back."],
+      ["no", "Each reboot waits for your command."],
+    ],
+    label: "Downtime",
+    preset: "no",
+    parse: (text) => (["yes", "no"].includes(text) ? text === "yes" : undefined),
+    hint: "Use yes or no.",
+  });
+}
+
+const renovateAnswers = ["merge", "propose", "none"] as const;
+export type RenovateAnswer = (typeof renovateAnswers)[number];
+
+/** Chooses what Renovate does with new versions. */
+export function chooseRenovate(call: CommandCall, preset: RenovateAnswer): Promise<RenovateAnswer> {
+  return choose(call, {
+    flag: "renovate",
+    question: "What should Renovate do with new versions of Talos and Kubernetes?",
+    menu: [
+      ["merge", "Merge patch releases. Minor releases, and talos-chatops itself, wait for you."],
+      ["propose", "Open pull requests, which you merge."],
+      ["none", "Add no rules to Renovate's configuration."],
+    ],
+    label: "Renovate",
+    preset,
+    parse: (text) => renovateAnswers.find((answer) => answer === text),
+    hint: "Use merge, propose or none.",
+  });
+}
+
+/** Chooses one more service for notifications, or `none`. */
+export function choosePhone(call: CommandCall): Promise<string> {
+  return choose(call, {
+    flag: "phone",
+    question: "Where should a message go when you are needed?",
+    menu: [
+      ["ntfy", "To the ntfy app. You need the URL of a topic with a long, random name."],
+      ["discord", "To a Discord channel. You need the URL of its webhook."],
+      ["slack", "To a Slack channel. You need the URL of its webhook."],
+      ["none", "Only to GitHub, where a comment mentions you."],
+    ],
+    label: "Phone",
+    preset: "none",
+    parse: (text) => /^(ntfy|discord|slack|none)$/.exec(text)?.[0],
+    hint: "Use ntfy, discord, slack or none.",
   });
 }
 

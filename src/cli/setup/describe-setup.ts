@@ -1,4 +1,5 @@
 /** What the repository will be like after `setup`, and who can then change the cluster. */
+
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
@@ -8,6 +9,7 @@ import { mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import { describeWindows } from "./describe-merge.ts";
 import type { NodeAccess, SetupPlan } from "./plan-setup.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
 
@@ -21,13 +23,18 @@ export async function describeSetup(call: CommandCall, state: SetupState, plan: 
   const rows: readonly Row[] = [
     ["Repository", describeRepository(state)],
     ["Action", `${action.owner}/talos-chatops@${action.commit}`],
-    ["Runner", access?.runner.label ?? "none, so pull requests only get a diff"],
+    ["Runner", describeRunner(access)],
     ...settings.clusters.map((cluster): Row => ["Cluster", describeCluster(cluster, state, access)]),
     ...(access ? await listRisks(call, state, plan, access) : []),
   ];
 
   const lines = rows.map(([label, text]) => `${label.padEnd(labelWidth)}${logLine(text)}`);
   return `\n${wrapText(lines.join("\n"), call.output.terminal.width, " ".repeat(labelWidth))}\n`;
+}
+
+function describeRunner(access: NodeAccess | undefined): string {
+  if (access === undefined) return "none, so pull requests only get a diff";
+  return access.runner.kind === "tailscale" ? "GitHub's own, through your Tailscale network" : access.runner.label;
 }
 
 function describeRepository({ clients: { repository }, remote }: SetupState): string {
@@ -41,7 +48,7 @@ function describeCluster(cluster: Cluster, { defaultBranch }: SetupState, access
   if (access === undefined) return name;
 
   const merges = {
-    sync: `The nodes follow the branch ${defaultBranch}`,
+    sync: `The nodes follow the branch ${defaultBranch}, and can reboot ${describeWindows(cluster)}`,
     ask: `A merge into the branch ${defaultBranch} asks for a sync`,
     plan: "Only commands change the nodes",
   };

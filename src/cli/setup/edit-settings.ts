@@ -1,12 +1,22 @@
 /** Asks what you want, and writes it into the settings. Comments and other keys stay. */
 
-import { type Document, parseDocument } from "yaml";
+import { type Document, isSeq, parseDocument } from "yaml";
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { type Approvers, chooseApprovers, chooseBackups, chooseOnMerge, hasRunner, you } from "./choose.ts";
+import {
+  type Approvers,
+  chooseApprovers,
+  chooseBackups,
+  chooseDowntime,
+  chooseOnMerge,
+  choosePhone,
+  chooseWindows,
+  hasRunner,
+  you,
+} from "./choose.ts";
 import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { readReceipt } from "./receipt.ts";
@@ -33,7 +43,7 @@ interface Editing {
 export async function editSettings(
   call: CommandCall,
   state: SetupState,
-  { text, clusters }: SetupLayout,
+  { text, clusters, nodes }: SetupLayout,
 ): Promise<EditedSettings> {
   const document = parseDocument(text);
   const format = () => document.toString({ lineWidth: 0, nullStr: "" });
@@ -47,7 +57,10 @@ export async function editSettings(
     if (approvers.kind === "reviewers") reviewers.set(cluster.name, approvers.names);
   }
   await editOnMerge(editing);
+  await editWindows(editing);
+  await editDowntime(editing, nodes);
   const snapshotKey = await editSnapshots(editing);
+  await editNotifications(editing);
   const bot = await editBot(editing);
 
   return { text: format() === before ? text : format(), reviewers, snapshotKey, bot };
@@ -90,6 +103,56 @@ async function editOnMerge({ call, state, clusters, document }: Editing): Promis
 
   const chosen = await chooseOnMerge(call, state.defaultBranch, current);
   for (const { name, onMerge } of clusters) if (onMerge !== chosen) setKey(document, [name, "onMerge"], chosen);
+}
+
+/** Lists the clusters for a question. With its flag, these are all. Otherwise, those whose settings leave it open. */
+function clustersFor(flag: string, { call, clusters }: Editing, isOpen: (cluster: Cluster) => boolean) {
+  return call.options.text(flag) === undefined ? clusters.filter(isOpen) : clusters;
+}
+
+function syncsUnattended({ name }: Cluster, document: Document): boolean {
+  return document.getIn(["clusters", name, "onMerge"]) === "sync";
+}
+
+async function editWindows(editing: Editing): Promise<void> {
+  const { call, document } = editing;
+  const asked = clustersFor("window", editing, (one) => syncsUnattended(one, document) && one.windows.length === 0);
+  if (asked.length === 0) return;
+
+  const chosen = await chooseWindows(call);
+  for (const { name } of asked) {
+    if (chosen.length === 0) document.deleteIn(["clusters", name, "windows"]);
+    else setKey(document, [name, "windows"], chosen);
+  }
+}
+
+async function editDowntime(editing: Editing, nodes: SetupLayout["nodes"]): Promise<void> {
+  const { call, document } = editing;
+  const asked = clustersFor("downtime", editing, (one) => syncsUnattended(one, document) && !one.acceptDowntime);
+
+  for (const { name, acceptDowntime = false } of asked) {
+    if (nodes.get(name)?.filter(({ node }) => node.role === "controlplane").length !== 1) continue;
+
+    const chosen = await chooseDowntime(call, name);
+    if (chosen !== acceptDowntime) setKey(document, [name, "acceptDowntime"], chosen);
+  }
+}
+
+/** Adds a target. Those that a cluster has already stay. */
+async function editNotifications(editing: Editing): Promise<void> {
+  const { call, document } = editing;
+  const asked = clustersFor("phone", editing, ({ notifications = [] }) => notifications.length === 0);
+  const type = asked.length > 0 ? await choosePhone(call) : "none";
+  if (type === "none") return;
+
+  for (const { name } of asked) {
+    const targets: readonly { type: string }[] = document.toJS().clusters[name].notifications ?? [];
+    if (targets.some((target) => target.type === type)) continue;
+
+    const written = document.getIn(["clusters", name, "notifications"]);
+    if (isSeq(written)) written.add(document.createNode({ type }));
+    else setKey(document, [name, "notifications"], [...targets, { type }]);
+  }
 }
 
 /** Offers backups to clusters without any. Returns a key if snapshots need a recipient. */

@@ -2,6 +2,7 @@
 
 import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
 import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
+import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { issueLabel } from "../../shared/own-issue.ts";
@@ -10,6 +11,7 @@ import { needsSecondPerson, type Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { planEnvironments } from "./plan-environments.ts";
 import { type ProtectionPlan, planProtection } from "./plan-protection.ts";
+import type { Runner } from "./runner.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { type BranchGuard, type Exposure, type SecretPlace, whyUnguarded } from "./why-unguarded.ts";
@@ -20,8 +22,7 @@ export interface DesiredRepository {
   readonly settings: Settings;
   /** By the name of the cluster. */
   readonly reviewers: ReadonlyMap<string, readonly string[]>;
-  /** The label of a runner that you start yourself. */
-  readonly ownRunner: string | undefined;
+  readonly runner: Runner;
 }
 
 export interface RepositoryPlan extends ProtectionPlan {
@@ -34,9 +35,10 @@ export interface RepositoryPlan extends ProtectionPlan {
 export async function planRepository(
   call: CommandCall,
   state: SetupState,
-  { settings, reviewers, ownRunner }: DesiredRepository,
+  { settings, reviewers, runner }: DesiredRepository,
 ): Promise<RepositoryPlan> {
-  const forks = await planForks(call, state);
+  const labels = [runner.label, ...settings.clusters.flatMap((cluster) => cluster.runner ?? [])];
+  const forks = labels.some((label) => isSelfHosted([label])) ? await planForks(call, state) : [];
   const { steps, reviews, places } = await planEnvironments(call, state, settings, reviewers);
   const protection = await planProtection(call, state, { settings, reviews });
 
@@ -45,7 +47,7 @@ export async function planRepository(
   for (const place of places) refuseUnguarded(place, branch);
   const exposure = hasEnvironments(state) ? undefined : whyUnguarded({ kind: "repository" }, branch);
 
-  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, ownRunner))];
+  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, runner))];
   return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files, reviews, exposure };
 }
 
@@ -89,8 +91,22 @@ async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Se
     }));
 }
 
-async function planRunner(call: CommandCall, { remote }: SetupState, label: string | undefined): Steps {
-  if (label === undefined || call.options.flag("compose")) return [];
+const checkTailscale: SetupStep = {
+  title: "Check that Tailscale lets tag:talos-chatops reach the ports 50000 and 6443 of your nodes",
+  details: ["A cluster with a single node needs a router outside Kubernetes, because a drain stops the router's pod."],
+  manual: "See docs/guides/runners.md.",
+};
+
+const addTunnel: SetupStep = {
+  title: "Add your tunnel's step to each job that gets the talosconfig",
+  manual: "See docs/guides/runners.md.",
+};
+
+async function planRunner(call: CommandCall, { remote, workflows }: SetupState, { kind, label }: Runner): Steps {
+  if (kind === "tailscale") return workflows.some(({ usesTailscale }) => usesTailscale) ? [] : [checkTailscale];
+  if (kind === "hosted")
+    return workflows.some(({ nodeRunner, usesTailscale }) => nodeRunner === label && !usesTailscale) ? [] : [addTunnel];
+  if (kind === "scale-set" || call.options.flag("compose")) return [];
 
   const found = remote && (await listRunners(remote.github, call));
   if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];

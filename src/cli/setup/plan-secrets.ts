@@ -1,4 +1,5 @@
 /** The secrets that the workflows need, in each environment. `setup` never replaces an existing secret. */
+
 import { parse } from "yaml";
 import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adapters/github/configure-repository.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
@@ -8,12 +9,15 @@ import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
+import { testUrl } from "../doctor/examine-notifications.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import { askSecret, canAsk } from "../terminal/confirm.ts";
 import { clusterOptions, openContext, type Repository } from "../terminal/open-repository.ts";
 import { secretCreation } from "./creation.ts";
 import { environmentsOf } from "./plan-environments.ts";
 import type { SetupLayout } from "./plan-settings.ts";
+import { type Runner, tailscaleSecrets } from "./runner.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import type { Exposure } from "./why-unguarded.ts";
@@ -37,11 +41,11 @@ interface SecretTarget {
 /** The certificate of the workflows. No lesser role can read a machine config. */
 export const workflowAccess = { roles: ["os:admin"], hours: 365 * 24 } as const;
 
-/** Lists the names of the secrets that the settings need. */
-export function neededSecrets({ clusters, usesSops }: SetupLayout): readonly string[] {
+/** Lists the names of the secrets that the settings and the runner need. */
+export function neededSecrets({ clusters, usesSops }: SetupLayout, runner: Runner | undefined): readonly string[] {
   const names = new Set(["TALOSCONFIG", ...clusters.flatMap(credentialsOf)]);
   if (usesSops) names.add("SOPS_AGE_KEY");
-  return [...names];
+  return [...names, ...(runner?.kind === "tailscale" ? tailscaleSecrets : [])];
 }
 
 /** Plans the missing secrets. These steps must follow those that limit the environments to the default branch. */
@@ -49,14 +53,14 @@ export async function planSecrets(
   call: CommandCall,
   state: SetupState,
   layout: SetupLayout,
-  exposure: Exposure | undefined,
+  { runner, exposure }: { readonly runner: Runner; readonly exposure: Exposure | undefined },
 ): Promise<readonly SetupStep[]> {
   if (call.options.isOff("secrets")) return [];
   if (exposure) return [planGuarding(exposure)];
 
   const places = await listPlaces(call, state, layout);
   const steps: SetupStep[] = [];
-  for (const name of neededSecrets(layout)) {
+  for (const name of neededSecrets(layout, runner)) {
     const lacking = places.filter(({ existing }) => !existing?.includes(name));
     if (lacking.length === 0) continue;
 
@@ -65,7 +69,7 @@ export async function planSecrets(
     const step =
       name === "TALOSCONFIG"
         ? await planTalosconfig(call, state.local, layout.clusters, secret)
-        : planCredential(name, call.environment[name], secret);
+        : await planCredential(call, name, layout.clusters, secret);
     steps.push({ ...step, creates });
   }
   return [...steps, ...planRunnerNeeds(layout.clusters)];
@@ -140,11 +144,23 @@ function credentialsOf(cluster: Cluster): readonly string[] {
   return [...Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : [])), ...urls];
 }
 
-function planCredential(name: string, value: string | undefined, { where, page, store }: SecretTarget): SetupStep {
+/** Takes the value from the variable of the same name, or else asks for it. */
+async function planCredential(
+  call: CommandCall,
+  name: string,
+  clusters: readonly Cluster[],
+  { where, page, store }: SecretTarget,
+): Promise<SetupStep> {
   const step = { title: `Create the secret ${name} in ${where}`, manual: `Open ${page}.` };
   if (!store) return step;
+
+  const exported = call.environment[name];
+  const asks = canAsk(call) && !call.options.flag("yes") && !call.options.flag("dryRun");
+  const value = exported || (asks && (await askSecret(call, `Paste ${name} (hidden), or press Enter to skip: `)));
   if (!value) return { ...step, manual: `Set $${name} and run setup again with the same answers, or open ${page}.` };
-  return { ...step, title: `${step.title} from $${name}`, apply: () => store(value) };
+
+  const verify = () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, clusters);
+  return { ...step, title: exported ? `${step.title} from $${name}` : step.title, apply: () => store(value), verify };
 }
 
 function planRunnerNeeds(clusters: readonly Cluster[]): readonly SetupStep[] {

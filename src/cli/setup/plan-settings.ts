@@ -5,6 +5,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
+import type { DesiredState } from "../../desired/config/desired-node.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -21,6 +22,10 @@ export interface SetupLayout extends ProposedSettings {
   /** Patterns for a workflow's `paths`. They cover every file that rendering looks for. */
   readonly paths: readonly string[];
   readonly usesSops: boolean;
+  /** The nodes that render, by the name of their cluster. */
+  readonly nodes: ReadonlyMap<string, readonly DesiredState[]>;
+  /** The files that rendering looks for, with their texts. */
+  readonly used: ReadonlyMap<string, string | undefined>;
 }
 
 /** Uses the settings on GitHub, else the local ones, else new ones. Shows the nodes only if one has a problem. */
@@ -40,8 +45,13 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   if (existing === undefined && clusters.some(({ config }) => config.todo?.length)) throw incomplete();
 
   const used = new Map<string, string | undefined>();
+  const nodes = new Map<string, readonly DesiredState[]>();
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(planned, used) });
+    nodes.set(
+      cluster.name,
+      finding.nodes.flatMap((node) => (node.kind === "built" ? node.desired : [])),
+    );
     if (describeFinding(finding).nodes.every(({ ok }) => ok)) continue;
 
     output.say(formatFinding(finding, output.color.stderr).trimEnd());
@@ -64,7 +74,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     : await listVersionFiles(await onlyTracked(local.root, local.files), call);
   const patterns = [...toPatterns([...used.keys()].sort())];
   const uncovered = others.filter((path) => !patterns.some((pattern) => posix.matchesGlob(path, pattern)));
-  return { ...settings, clusters, usesSops, paths: [...patterns, ...uncovered, defaultSettingsPath] };
+  return { ...settings, clusters, nodes, used, usesSops, paths: [...patterns, ...uncovered, defaultSettingsPath] };
 }
 
 async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {

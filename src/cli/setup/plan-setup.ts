@@ -5,11 +5,10 @@ import { withSettings } from "../../desired/settings/propose-clusters.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import type { Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { chooseRunner, hasRunner } from "./choose.ts";
+import { hasRunner } from "./choose.ts";
 import { describeMerge } from "./describe-merge.ts";
 import { type EditedSettings, editSettings } from "./edit-settings.ts";
 import { type ActionSource, findAction } from "./find-action.ts";
-import { findScaleSets } from "./find-scale-sets.ts";
 import { planEnabling } from "./plan-enabling.ts";
 import { type FilesPlan, planFiles } from "./plan-files.ts";
 import type { ProtectionPlan } from "./plan-protection.ts";
@@ -18,6 +17,8 @@ import { neededSecrets, planSecrets } from "./plan-secrets.ts";
 import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
 import { planStart, type StartPlan } from "./plan-start.ts";
 import { listCreated, readReceipt, withReceipt } from "./receipt.ts";
+import { planRenovate } from "./renovate/plan-renovate.ts";
+import { findRunner, type Runner } from "./runner.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { planWorkflows } from "./workflows/plan-workflows.ts";
@@ -37,12 +38,6 @@ export interface NodeAccess {
   readonly runner: Runner;
   readonly reviews: Reviews;
   readonly start: StartPlan["start"];
-}
-
-interface Runner {
-  readonly label: string;
-  /** The repository's manifests start it. */
-  readonly isScaleSet: boolean;
 }
 
 /** What the workflows need. Undefined for diffs only. */
@@ -77,13 +72,14 @@ type PlanTakeBack = (
 export async function planSetup(call: CommandCall, state: SetupState, planTakeBack: PlanTakeBack): Promise<SetupPlan> {
   const action = await findAction(call, state);
   const found = await findSetupLayout(call, state);
-  const runner = await findRunner(call, state);
+  const runner = await findRunner(call, state, found);
   const edited = runner && (await editSettings(call, state, found));
   const { text } = edited ?? found;
   const settings = await readSettings(withSettings(text, state.local.files));
   const layout = { ...found, clusters: settings.clusters };
+  const renovate = runner && (await planRenovate(call, state, layout));
 
-  const values = { settings, action, runner: runner?.label, paths: layout.paths, secrets: neededSecrets(layout) };
+  const values = { settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout, runner) };
   const workflows = await planWorkflows(call, state, values);
   const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout }));
   const known = state.remote && (await readReceipt(call, state.remote));
@@ -93,10 +89,10 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   const unneeded = await planTakeBack(call, state, known ?? [], { current, desired, settings, created });
 
   const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
-  const owners = [...(access?.files ?? []), ...unneeded.files];
-  const files = new Map([[defaultSettingsPath, text], ...newFiles, ...owners, ...workflows]);
+  const others = [access, renovate, unneeded].flatMap((plan) => plan?.files ?? []);
+  const files = new Map([[defaultSettingsPath, text], ...newFiles, ...others, ...workflows]);
   const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
-  const effects = describeMerge(access ? settings.clusters : [], state.defaultBranch);
+  const effects = describeMerge(access ? settings.clusters : [], state.defaultBranch, renovate?.answer);
   const proposed = await planFiles(call, state, files, { complete: edited?.bot?.complete, effects });
   const steps = [
     ...(access?.steps ?? []),
@@ -104,6 +100,7 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
     ...proposed.steps,
     ...(await planEnabling(call, state, kept)),
     ...unneeded.steps,
+    ...(renovate?.steps ?? []),
   ];
   const all = withReceipt(call, state, steps, { known, removed: unneeded.removed });
   return { ...proposed, action, settings, access, steps: all, afterMerge: planSecondRun(proposed, unneeded) };
@@ -125,12 +122,6 @@ function planSecondRun({ proposal }: FilesPlan, { waiting }: TakeBackPlan): read
   return [{ title: "After the merge, run setup again to delete what is no longer needed", manual }];
 }
 
-async function findRunner(call: CommandCall, state: SetupState): Promise<Runner | undefined> {
-  const scaleSets = await findScaleSets(state.local.files, state.clients.repository, call.signal);
-  const label = await chooseRunner(call, state, scaleSets);
-  return label === undefined ? undefined : { label, isScaleSet: scaleSets.includes(label) };
-}
-
 interface DesiredAccess {
   readonly runner: Runner;
   readonly edited: EditedSettings;
@@ -140,9 +131,8 @@ interface DesiredAccess {
 
 async function planAccess(call: CommandCall, state: SetupState, { runner, edited, settings, layout }: DesiredAccess) {
   const { reviewers, snapshotKey, bot } = edited;
-  const ownRunner = runner.isScaleSet ? undefined : runner.label;
-  const repository = await planRepository(call, state, { settings, reviewers, ownRunner });
-  const secrets = await planSecrets(call, state, layout, repository.exposure);
+  const repository = await planRepository(call, state, { settings, reviewers, runner });
+  const secrets = await planSecrets(call, state, layout, { runner, exposure: repository.exposure });
   const apps = await planStart(call, state, { bot: bot?.app, label: runner.label });
 
   const key = snapshotKey?.steps ?? [];

@@ -1,3 +1,4 @@
+import type { Finding } from "../doctor/finding.ts";
 import type { Creation } from "./creation.ts";
 
 /** Something that is out of date. */
@@ -15,6 +16,8 @@ export interface SetupStep {
   readonly creates?: readonly Creation[];
   /** Undefined if only you can do it. */
   readonly apply?: () => Promise<unknown>;
+  /** Checks the result, where `doctor` can't. It runs after all steps. */
+  readonly verify?: () => Promise<readonly Finding[]>;
 }
 
 export interface FileChange {

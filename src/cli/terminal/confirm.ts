@@ -50,11 +50,24 @@ function notConfirmed(): UserError {
  *
  * @throws UserError `confirmation_missing` if the input ends without an answer
  */
-export function ask({ stdin, signal, output }: CommandCall, question: string): Promise<string> {
-  output.draw([question]);
+export function ask(call: CommandCall, question: string): Promise<string> {
+  return readLine(call, question, { isHidden: false });
+}
+
+/** Like `ask`, but the terminal doesn't show the answer. */
+export async function askSecret(call: CommandCall, question: string): Promise<string> {
+  return (await readLine(call, question, { isHidden: true }).finally(() => call.output.say(""))).trim();
+}
+
+function readLine(
+  { stdin, signal, output }: CommandCall,
+  question: string,
+  { isHidden }: { isHidden: boolean },
+): Promise<string> {
   return new Promise((resolve, reject) => {
-    // With `terminal: true`, readline would intercept Ctrl-C.
-    const lines = createInterface({ input: stdin, terminal: false });
+    // With `terminal`, readline turns off the echo, and Ctrl-C closes it.
+    const lines = createInterface({ input: stdin, terminal: isHidden });
+    output.draw([question]);
     const end = (settle: () => void) => {
       // Settle first: close() emits "close" synchronously.
       settle();

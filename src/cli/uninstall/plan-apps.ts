@@ -1,7 +1,9 @@
 /** The Apps, the bot and the runner. GitHub has no API that deletes an App, and we can't know where the programs run. */
+
 import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { readApp } from "../../adapters/github/app-state.ts";
 import { connectApp, readAppHome } from "../../adapters/github/connect-app.ts";
+import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
 import { appFileOf, readAppFile, removeAppFile } from "../../adapters/workspace/app-file.ts";
 import { isKeyRejected } from "../setup/plan-app.ts";
 import { composeCommand } from "../setup/plan-start.ts";
@@ -84,7 +86,12 @@ function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly 
     title: `Stop the runner with the label ${label}, unless other workflows use it`,
     manual: "Then remove it under Settings, Actions, Runners, and take away any access to Talos that you gave it.",
   };
-  return [...(hasBot ? [stopBot] : []), ...(label ? [stopRunner] : [])];
+  const revoke = { title: "Revoke the OAuth client with tag:talos-chatops", manual: "Open Tailscale's admin console." };
+  return [
+    ...(hasBot ? [stopBot] : []),
+    ...(label && isSelfHosted([label]) ? [stopRunner] : []),
+    ...(state.activeWorkflows.some(({ usesTailscale }) => usesTailscale) ? [revoke] : []),
+  ];
 }
 
 function planSavedApp({ role, path, slug }: SavedApp, page: string): SetupStep {

@@ -1,7 +1,9 @@
 /** Takes talos-chatops out of a workflow that `setup` wrote, and keeps its owner's jobs. */
+
 import { type Alias, type Document, isMap, type Node, parseDocument, visit } from "yaml";
-import type { Workflow } from "../../adapters/github/read-workflow.ts";
+import { callingJob, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
+import { formatWorkflow } from "../setup/workflows/format-workflow.ts";
 
 export interface RemainingWorkflow {
   readonly text: string;
@@ -10,31 +12,28 @@ export interface RemainingWorkflow {
 }
 
 /** Removes the jobs that use the action. Returns undefined if no job is left. */
-export function removeJobs({ text, tasks }: Workflow): RemainingWorkflow | undefined {
+export function removeJobs({ text, tasks, call }: Workflow): RemainingWorkflow | undefined {
+  const ours = [...tasks.keys(), ...(call && tasks.has("wait") ? [callingJob] : [])];
   const document = parseDocument(text);
   const needs = Object.entries<{ needs?: string | string[] }>(document.toJS().jobs)
-    .filter(([name]) => !tasks.has(name))
+    .filter(([name]) => !ours.includes(name))
     .map(([name, job]) => ({ name, needed: [job?.needs ?? []].flat() }));
   if (needs.length === 0) return undefined;
 
   const targets = resolveAliases(document);
-  removeEntries(document, "jobs", [...tasks.keys()]);
+  removeEntries(document, "jobs", ours);
   removeEntries(document, "env", [versionVariable]);
   replaceBrokenAliases(document, targets);
 
   // GitHub rejects a workflow in which a job needs one that doesn't exist.
-  const detached = needs.filter(({ needed }) => needed.some((job) => tasks.has(job)));
+  const detached = needs.filter(({ needed }) => needed.some((job) => ours.includes(job)));
   for (const { name, needed } of detached) {
-    const rest = needed.filter((job) => !tasks.has(job));
+    const rest = needed.filter((job) => !ours.includes(job));
     if (rest.length === 0) document.deleteIn(["jobs", name, "needs"]);
     else document.setIn(["jobs", name, "needs"], document.createNode(rest, { flow: true }));
   }
 
-  const remaining = document.toString({ lineWidth: 0, flowCollectionPadding: false });
-  return {
-    text: text.includes("\r\n") ? remaining.replace(/\r?\n/g, "\r\n") : remaining,
-    detached: detached.map(({ name }) => name),
-  };
+  return { text: formatWorkflow(document, text), detached: detached.map(({ name }) => name) };
 }
 
 /** Removes entries of a top-level mapping with their comments, and the mapping itself if it is then empty. */

@@ -17,7 +17,7 @@ export interface VersionChange extends NewVersion {
   readonly from: string;
 }
 
-interface Mention {
+export interface Mention {
   readonly product: Product;
   readonly version: string;
   readonly line: number;
@@ -93,7 +93,8 @@ const sopsMetadata = /^ +(lastmodified: "|mac: ENC\[)/;
 const prose = /^\s*(description|desc|summary|error_message|echo)\b/;
 const maxLineLength = 500;
 
-function listMentions(text: string): readonly Mention[] {
+/** Lists the versions of Talos and Kubernetes in a text. */
+export function listMentions(text: string): readonly Mention[] {
   // mise has the versions of its tools in this table.
   const lines = text
     .replace(/(?<=^\[tools\]\n)(?:(?!\[).*\n?)+?(?=^\[|(?!.|\n))/m, (tools) => tools.replace(/.+/g, ""))

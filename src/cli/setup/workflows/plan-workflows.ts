@@ -9,9 +9,11 @@ import { versionVariable, workflowVersion } from "../../../shared/workflow-versi
 import { hasBackups } from "../../doctor/check-settings.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { currentRunner } from "../choose.ts";
+import { currentLabel } from "../choose.ts";
 import type { ActionSource } from "../find-action.ts";
+import type { Runner } from "../runner.ts";
 import { hasEnvironments, type SetupState } from "../setup-state.ts";
+import { moveJobs } from "./move-jobs.ts";
 import { defaultDiffName, type Purpose, renderWorkflow, type WorkflowValues } from "./render-workflow.ts";
 import { updateWorkflow } from "./update-workflow.ts";
 
@@ -19,7 +21,7 @@ export interface WorkflowChoices {
   readonly settings: Settings;
   readonly action: ActionSource;
   /** Undefined for diffs only. */
-  readonly runner: string | undefined;
+  readonly runner: Runner | undefined;
   /** The names of the secrets that the settings need. */
   readonly secrets: readonly string[];
   readonly paths: readonly string[];
@@ -29,6 +31,7 @@ const defaultPaths: Readonly<Record<Purpose, string>> = {
   diff: ".github/workflows/talos-diff.yaml",
   commands: ".github/workflows/talos-chatops.yaml",
   schedule: ".github/workflows/talos-schedule.yaml",
+  sync: ".github/workflows/talos-sync.yaml",
 };
 
 /**
@@ -42,7 +45,7 @@ export async function planWorkflows(
   state: SetupState,
   choices: WorkflowChoices,
 ): Promise<ReadonlyMap<string, string | undefined>> {
-  const purposes: readonly Purpose[] = choices.runner === undefined ? ["diff"] : ["diff", "commands", "schedule"];
+  const purposes = listPurposes(state, choices);
   const note = (text: string) => output.say(`note: ${logLine(text)}`);
   const desired = new Map<string, string | undefined>();
 
@@ -70,6 +73,14 @@ export async function planWorkflows(
   return desired;
 }
 
+function listPurposes(state: SetupState, { runner, settings }: WorkflowChoices): readonly Purpose[] {
+  if (runner === undefined) return ["diff"];
+
+  const ownerSyncs = state.workflows.some(({ version, tasks }) => version === undefined && tasks.has("wait"));
+  const needsSync = settings.clusters.some(usesSyncWorkflow) && !ownerSyncs;
+  return needsSync ? ["diff", "commands", "schedule", "sync"] : ["diff", "commands", "schedule"];
+}
+
 function refuseNewer(path: string, version: number): void {
   if (version <= workflowVersion) return;
   throw new UserError(`Cannot update ${path}: a newer talos-chatops wrote it`, {
@@ -89,6 +100,7 @@ function findWorkflow({ workflows }: SetupState, purpose: Purpose): Workflow | u
 function purposeOf({ tasks, triggers }: Workflow): Purpose {
   if (tasks.has("admit")) return "commands";
   if (tasks.has("drift")) return "schedule";
+  if (tasks.has("wait")) return "sync";
   if (triggers.includes("pull_request")) return "diff";
   return triggers.includes("schedule") ? "schedule" : "commands";
 }
@@ -113,7 +125,7 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
 
   const { runner } = choices;
   const staysPut = purpose === "diff" || runner === undefined;
-  const moved = staysPut ? workflow.text : moveJobs(workflow.text, currentRunner(state), runner);
+  const moved = staysPut ? workflow.text : moveJobs(workflow, currentLabel(state), runner.label);
   const { text, replaced } = updateWorkflow(moved, rendered);
   for (const { path, was } of replaced) note(`setup replaces ${path} in ${workflow.path}. It was ${was}.`);
   return pin(text, choices.action);
@@ -136,7 +148,12 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
   const { clusters, bot } = settings;
   return {
     action: formatPin(action),
-    runner: runner ?? "",
+    runner: runner?.label ?? "",
+    tailscale: runner?.kind === "tailscale" ? runner : undefined,
+    commands: {
+      path: choosePath(state, "commands", settings),
+      permissions: findWorkflow(state, "commands")?.permissions ?? {},
+    },
     secrets,
     paths,
     branch: state.defaultBranch,
@@ -148,15 +165,8 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
     hasBackups: clusters.some(hasBackups),
     canRestore: clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli"),
     usesOidc: clusters.some(({ secrets: { akeyless } }) => akeyless?.accessType === "github"),
-    syncs: clusters.some(usesSyncWorkflow) ? syncSchedule(clusters) : undefined,
+    syncs: syncSchedule(clusters),
   };
-}
-
-/** Replaces one label in every `runs-on`. Jobs that the owner has put on another runner stay there. */
-function moveJobs(text: string, from: string, to: string): string {
-  const runsOn = /^( +)runs-on:.*(?:\r?\n\1[ -].*)*/gm;
-  const label = /(?<![\w.-]|group: )[\w.-]+/g;
-  return text.replace(runsOn, (lines) => lines.replace(label, (word) => (word === from ? to : word)));
 }
 
 /** Points every `uses:` of talos-chatops to the source. One that points there already keeps its comment. */

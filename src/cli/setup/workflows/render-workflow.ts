@@ -1,19 +1,26 @@
 /** Renders the workflows that `setup` writes. The files in examples/workflows come from here too. */
+
 import { join } from "node:path";
 import nunjucks, { type Environment } from "nunjucks";
 import { stringify } from "yaml";
-import { secretsEnvironment } from "../../../adapters/github/read-workflow.ts";
+import { isSelfHosted, readWorkflow, secretsEnvironment, tunnelStep } from "../../../adapters/github/read-workflow.ts";
 import type { ScheduleEntry } from "../../../desired/cluster/sync-schedule.ts";
+import { type WorkflowCall, widest } from "../../../shared/workflow-call.ts";
 import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
 import { packageRoot } from "../find-action.ts";
+import { tailscaleSecrets } from "../runner.ts";
 
-export type Purpose = "diff" | "commands" | "schedule";
+export type Purpose = "diff" | "commands" | "schedule" | "sync";
 
 /** What differs between repositories. A workflow gets only the jobs, permissions and secrets that these need. */
 export interface WorkflowValues {
   /** What follows `uses:`, with its comment. */
   readonly action: string;
   readonly runner: string;
+  /** Set if the runner joins a Tailscale network. */
+  readonly tailscale?: { readonly pingAddress?: string };
+  /** The workflow for commands, with the permissions that it has today, which can be the owner's. */
+  readonly commands: WorkflowCall;
   readonly branch: string;
   /** The files that can affect a node. */
   readonly paths: readonly string[];
@@ -29,20 +36,20 @@ export interface WorkflowValues {
   /** The job then gets the snapshot key, so that you only have to add that secret on the day of a restore. */
   readonly canRestore: boolean;
   readonly usesOidc: boolean;
-  /** When to look for merges that had to wait. Undefined if none can. */
-  readonly syncs: readonly ScheduleEntry[] | undefined;
+  /** When to look for merges that had to wait. */
+  readonly syncs: readonly ScheduleEntry[];
 }
 
 export const defaultDiffName = "Talos config diff";
 
-/** The templates tell these tasks by their minute. Every other schedule starts a sync. */
+/** The templates tell these tasks by their minute. */
 export const taskCrons = { drift: "17 5 * * *", snapshot: "43 2 * * *" } as const;
 
 /** Renders one workflow as YAML. */
 export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string {
   const { secrets } = values;
-  // The action takes these two as inputs.
-  const variables = secrets.filter((name) => name !== "TALOSCONFIG" && name !== "TEAM_TOKEN");
+  const inputs = ["TALOSCONFIG", "TEAM_TOKEN", ...tailscaleSecrets];
+  const variables = secrets.filter((name) => !inputs.includes(name));
   const urlVariables = variables.filter((name) => /^TALOS_\w+_URL$/.test(name));
 
   return openTemplates().render(`${purpose}.njk`, {
@@ -51,11 +58,20 @@ export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string
     urlVariables,
     backupVariables: [...variables.filter((name) => name.startsWith("S3_")), ...urlVariables],
     usesTeams: secrets.includes("TEAM_TOKEN"),
+    isSelfHosted: isSelfHosted([values.runner]),
+    called: purpose === "sync" && describeCall(values),
+    tunnelStep,
     crons: taskCrons,
     environment: secretsEnvironment,
     version: workflowVersion,
     versionVariable,
   });
+}
+
+function describeCall(values: WorkflowValues): WorkflowCall {
+  const { path, permissions } = values.commands;
+  const rendered = readWorkflow(path, renderWorkflow("commands", values));
+  return { path, permissions: widest([permissions, rendered?.permissions ?? {}]) };
 }
 
 function openTemplates(): Environment {

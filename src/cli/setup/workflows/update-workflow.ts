@@ -4,6 +4,7 @@
  * `setup` adds what is missing, and leaves the rest alone. Only for another version, or when the bot comes or goes,
  * does it also write the wiring again: conditions, permissions, and what one job passes to the next.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import {
   type Document,
@@ -18,9 +19,10 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from "yaml";
-import { isOurs } from "../../../adapters/github/read-workflow.ts";
+import { isOurs, tunnelStep } from "../../../adapters/github/read-workflow.ts";
 import { dailySync, isDerived } from "../../../desired/cluster/sync-schedule.ts";
 import { versionVariable } from "../../../shared/workflow-version.ts";
+import { formatWorkflow } from "./format-workflow.ts";
 import { taskCrons } from "./render-workflow.ts";
 
 export interface UpdatedWorkflow {
@@ -45,15 +47,18 @@ const wiring = [
 ];
 
 /** What follows only from the settings and the version. */
-const derived = new RegExp(
-  `^(env\\.${versionVariable}|on\\.workflow_dispatch\\.inputs\\.mode|jobs\\.report\\.(needs|steps\\.with\\.mode))$`,
-);
+const derived = [
+  `env.${versionVariable}`,
+  "on.workflow_dispatch.inputs.mode",
+  "jobs.report.needs",
+  "jobs.report.steps.with.mode",
+  "jobs.sync.uses",
+  "jobs.sync.permissions",
+];
 
 /** What `setup` writes only for some settings or versions, and so also removes. */
-const optionalKeys =
-  /^on\.(issue_comment|workflow_dispatch\.inputs\.request-id)$|^jobs\.drift\.steps\.with\.fail-on-unreachable$/;
-const optionalJobs = /^jobs\.(snapshot|plan|wait|operate|close)$/;
-const waitInput = "on.workflow_dispatch.inputs.until";
+const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.(request-id|until))$/;
+const optionalJobs = /^jobs\.(snapshot|plan|watch|wait|operate|close|report)$/;
 
 /** A trigger without these gets none: its owner wants everything, or uses `paths-ignore`, which excludes `paths`. */
 const filters = /^on\.\w+\.(paths|branches|workflows)$/;
@@ -68,9 +73,9 @@ export function updateWorkflow(existing: string, rendered: string): UpdatedWorkf
   inheritRunner(document, template);
   mergeMap(own, desired, "", merge);
 
-  const updated = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  const updated = formatWorkflow(document, existing);
   if (isDeepStrictEqual(parse(updated), parse(existing))) return { text: existing, replaced: [] };
-  return { text: existing.includes("\r\n") ? updated.replace(/\r?\n/g, "\r\n") : updated, replaced: merge.replaced };
+  return { text: updated, replaced: merge.replaced };
 }
 
 function kindOf(workflow: YAMLMap): string {
@@ -112,7 +117,6 @@ function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Me
 
 function isOptional({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
   const path = prefix + String(key);
-  if (path === waitInput) return true;
   if (optionalKeys.test(path)) return rewires;
   return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
 }
@@ -122,7 +126,7 @@ function mergePair(pair: Pair, desired: unknown, path: string, merge: Merge): vo
   const isEmpty = isScalar(existing) && existing.value === null;
   const isWiring = wiring.some((pattern) => pattern.test(path));
 
-  if (isEmpty || derived.test(path)) replace(pair, desired, merge);
+  if (isEmpty || derived.includes(path)) replace(pair, desired, merge);
   else if (isWiring) rewire(pair, desired, path, merge);
   else if (/^jobs\.[^.]+\.needs$/.test(path)) mergeNeeds(pair, desired, merge);
   else if (isMap(existing) && isMap(desired)) mergeMap(existing, desired, `${path}.`, merge);
@@ -184,10 +188,17 @@ function taskOf(entry: unknown): string {
   return Object.entries(taskCrons).find(([, cron]) => minuteOf(cron) === minuteOf(cronOf(entry)))?.[0] ?? "sync";
 }
 
-function mergeSteps(existing: YAMLSeq, { items: [desired] }: YAMLSeq, path: string, merge: Merge): void {
-  const step = findOurStep(existing, merge.document);
-  if (step === undefined) existing.items.push(desired);
-  else if (isMap(step) && isMap(desired)) mergeMap(step, desired, `${path}.`, merge);
+function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Merge): void {
+  const [step, desiredStep] = [findOurStep(existing, merge.document), desired.items.at(-1)];
+  if (step === undefined) existing.items.push(desiredStep);
+  else if (isMap(step) && isMap(desiredStep)) mergeMap(step, desiredStep, `${path}.`, merge);
+
+  // A tunnel's step that is there already keeps its pin and its inputs.
+  const isTunnel = (item: unknown) => Object(resolve(item, merge.document)).id === tunnelStep;
+  const tunnel = desired.items.find(isTunnel);
+  if (tunnel === undefined) existing.items = existing.items.filter((item) => !isTunnel(item));
+  else if (!existing.items.some(isTunnel))
+    existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, tunnel);
 }
 
 function findOurStep(steps: unknown, document: Document): unknown {

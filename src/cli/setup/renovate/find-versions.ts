@@ -1,0 +1,77 @@
+/** Finds where Git has the nodes' versions, as patterns for Renovate. So the owner's files need no annotations. */
+import { listMentions, type Mention } from "../../../diff/files/find-version-changes.ts";
+import type { Product } from "../../../shared/errors.ts";
+import type { SetupLayout } from "../plan-settings.ts";
+
+export interface VersionPattern {
+  readonly product: Product;
+  readonly file: string;
+  /** A regular expression with the group `currentValue`, which has no leading `v`. */
+  readonly pattern: string;
+}
+
+type Place = Mention & { readonly file: string };
+
+const currentValue = String.raw`(?<currentValue>\d+\.\d+\.\d+(?:-\w+\.\d+)?)`;
+const maxLinesAbove = 30;
+
+/** Lists a pattern for each version that the nodes follow. It leaves out SOPS files, because an edit breaks their MAC. */
+export function findVersionPatterns(layout: Pick<SetupLayout, "nodes" | "used">): readonly VersionPattern[] {
+  return [...Map.groupBy(listPlaces(layout), ({ file }) => file)].flatMap(([file, places]) => {
+    const text = layout.used.get(file) ?? "";
+    if (text.includes("ENC[AES256_GCM,")) return [];
+
+    return places.flatMap((place) => {
+      const { product } = place;
+      const allowed = places.filter((other) => other.product === product).map(({ line }) => line);
+      const pattern = listPatterns(place, text).find((one) => matchesOnly(one, text, place.line, allowed));
+      return pattern === undefined ? [] : { product, file, pattern };
+    });
+  });
+}
+
+/** In a file where the settings name a key, other versions don't count. Terraform may replace a machine for those. */
+function listPlaces({ nodes, used }: Pick<SetupLayout, "nodes" | "used">): readonly Place[] {
+  const named = [...nodes.values()].flatMap(([first]) =>
+    (["Talos", "Kubernetes"] as const).flatMap((product) => {
+      const found = first?.versions?.[product === "Talos" ? "talos" : "kubernetes"];
+      return found ? { product, version: found.version.slice(1), ...found.location } : [];
+    }),
+  );
+  const others = [...used].filter(([file]) => !named.some((place) => place.file === file));
+  return [...named, ...others.flatMap(([file, text = ""]) => listMentions(text).map((one) => ({ ...one, file })))];
+}
+
+/**
+ * Lists patterns for a version, with more and more of the text before it.
+ *
+ * For `talosVersion: v1.13.9`, the line is enough. But Terraform has `default = "v1.13.9"` for many variables, so the
+ * pattern has to start at the line `variable "talos_version" {`.
+ */
+function listPatterns({ line, version }: Mention, text: string): readonly string[] {
+  const lines = text.split("\n");
+  const [lead = "", rest = ""] = lines[line - 1]?.split(version) ?? [];
+  // A new tag in front of the old digest would install the old version.
+  if (rest.startsWith("@")) return [];
+
+  return Array.from({ length: Math.min(line, maxLinesAbove) }, (_, above) => {
+    const before = [...lines.slice(line - 1 - above, line - 1), lead].join("\n").trimStart();
+    return String.raw`(?:^|\n)\s*${toPattern(before)}${currentValue}`;
+  });
+}
+
+/** Spaces, schematic ids and other versions in the text may change later. */
+function toPattern(text: string): string {
+  return text
+    .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
+    .replace(/[0-9a-f]{64}|\d+\\\.\d+\\\.\d+/g, "[\\w.]+")
+    .replace(/\s+/g, "\\s+");
+}
+
+function matchesOnly(pattern: string, text: string, own: number, allowed: readonly number[]): boolean {
+  const matches = [...text.matchAll(new RegExp(pattern, "g"))];
+  const lines = matches.map(({ 0: found, index }) => text.slice(0, index + found.length).split("\n").length);
+  // Renovate replaces the first place in a match that has the version.
+  const isAmbiguous = matches.some(([found, version = ""]) => found.split(version).length > 2);
+  return !isAmbiguous && lines.includes(own) && lines.every((line) => allowed.includes(line));
+}

@@ -1,0 +1,59 @@
+/** Asks what Renovate should do with new versions, and plans its configuration. */
+import { findRenovateConfig } from "../../doctor/find-renovate-config.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { chooseRenovate, type RenovateAnswer } from "../choose.ts";
+import type { SetupLayout } from "../plan-settings.ts";
+import type { SetupState } from "../setup-state.ts";
+import type { SetupStep } from "../setup-step.ts";
+import { readAnswer, withRules } from "./edit-config.ts";
+import { findVersionPatterns, type VersionPattern } from "./find-versions.ts";
+import { renovateRules } from "./renovate-rules.ts";
+
+export interface RenovatePlan {
+  readonly answer: RenovateAnswer;
+  readonly files: readonly (readonly [path: string, text: string])[];
+  /** What is left to you. */
+  readonly steps: readonly SetupStep[];
+}
+
+/** A repository that is new to Renovate gets no pull requests for its apps. */
+const firstConfig = {
+  path: "renovate.json",
+  text: '{\n  "enabledManagers": ["custom.regex", "github-actions"]\n}\n',
+};
+
+const installRenovate: SetupStep = {
+  title: "Install Renovate for this repository",
+  manual: "Open https://github.com/apps/renovate.",
+};
+
+/**
+ * Plans the rules for your answer. They go into the repository's own configuration, because its rules win over a preset's.
+ *
+ * @throws UserError `input_invalid` if that file has to change, and isn't valid
+ */
+export async function planRenovate(
+  call: CommandCall,
+  { files }: SetupState,
+  layout: SetupLayout,
+): Promise<RenovatePlan> {
+  const path = await findRenovateConfig(files, call);
+  const config = path === undefined ? firstConfig : { path, text: (await files.read(path, call)) ?? "" };
+  const current = readAnswer(config);
+  const answer = await chooseRenovate(call, current);
+  if (answer === "none" && current === "none") return { answer, files: [], steps: [] };
+
+  const versions = findVersionPatterns(layout);
+  const text = withRules(config, renovateRules(answer, versions));
+  const steps = [...(path === undefined ? [installRenovate] : []), ...(answer === "none" ? [] : planUnfound(versions))];
+  return { answer: readAnswer({ ...config, text }), files: [[config.path, text]], steps };
+}
+
+function planUnfound(versions: readonly VersionPattern[]): readonly SetupStep[] {
+  return ["Talos", "Kubernetes"]
+    .filter((name) => !versions.some(({ product }) => product === name))
+    .map((name) => ({
+      title: `Tell Renovate where your ${name} version is, because setup found none that Renovate can edit`,
+      manual: "See docs/guides/renovate.md.",
+    }));
+}

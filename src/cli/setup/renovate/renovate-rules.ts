@@ -1,0 +1,88 @@
+/** What `setup` adds to Renovate's configuration: https://docs.renovatebot.com/configuration-options/ */
+import type { Product } from "../../../shared/errors.ts";
+import { renovateSources } from "../../init/versions-file.ts";
+import type { RenovateAnswer } from "../choose.ts";
+import type { VersionPattern } from "./find-versions.ts";
+
+export type Entry = Record<string, string | number | boolean | string[]>;
+export type RenovateRules = Readonly<Record<"customManagers" | "packageRules", readonly Entry[]>>;
+
+/** Starts the description of each entry that `setup` maintains. */
+export const marker = "talos-chatops setup: ";
+
+/** The owner's own managers can find the same versions under these names. All of them belong in one pull request. */
+const packages: Readonly<Record<Product, string[]>> = {
+  Talos: ["siderolabs/talos", "ghcr.io/siderolabs/{talos,installer}", "factory.talos.dev/**"],
+  Kubernetes: ["ghcr.io/siderolabs/kubelet", "kubernetes/kubernetes", "registry.k8s.io/kube-*"],
+};
+
+const ownUpdates: Entry = {
+  description: `${marker}never merge this action unread, because it has admin access to the nodes`,
+  matchManagers: ["github-actions"],
+  matchPackageNames: ["*/talos-chatops"],
+  groupName: "talos-chatops",
+  automerge: false,
+};
+
+/** Returns the entries for an answer. They go last in their lists, because a later rule wins. */
+export function renovateRules(answer: RenovateAnswer, versions: readonly VersionPattern[]): RenovateRules {
+  if (answer === "none") return { customManagers: [], packageRules: [] };
+
+  const byProduct = [...Map.groupBy(versions, ({ product }) => product)];
+  const merges = answer === "merge" && versions.length > 0 ? [mergePatches(versions)] : [];
+  return {
+    customManagers: byProduct.flatMap(([product, found]) => findIn(product, found)),
+    packageRules: [...byProduct.map(([product, found]) => propose(product, found)), ...merges, ownUpdates],
+  };
+}
+
+/** A pattern was only checked against its own file. So files share a manager only if they have the same patterns. */
+function findIn(product: Product, versions: readonly VersionPattern[]): readonly Entry[] {
+  const patternsOf = (file: string) => [
+    ...new Set(versions.filter((one) => one.file === file).map((one) => one.pattern)),
+  ];
+  const alike = Map.groupBy(filesOf(versions), (file) => patternsOf(file).join("\n"));
+
+  return [...alike].map(([patterns, files]) => ({
+    description: `${marker}find the ${product} version`,
+    customType: "regex",
+    managerFilePatterns: files,
+    matchStrings: patterns.split("\n"),
+    datasourceTemplate: renovateSources[product].datasource,
+    depNameTemplate: renovateSources[product].name,
+    extractVersionTemplate: "^v(?<version>.+)$",
+    versioningTemplate: "semver",
+  }));
+}
+
+function propose(product: Product, versions: readonly VersionPattern[]): Entry {
+  return {
+    description: `${marker}propose each minor and patch release of ${product} by itself, with a current plan`,
+    matchFileNames: filesOf(versions),
+    matchPackageNames: packages[product],
+    groupName: product,
+    automerge: false,
+    pinDigests: false,
+    separateMinorPatch: true,
+    separateMultipleMinor: true,
+    rebaseWhen: "behind-base-branch",
+    minimumGroupSize: 1,
+  };
+}
+
+function mergePatches(versions: readonly VersionPattern[]): Entry {
+  return {
+    description: `${marker}merge patch releases once their checks pass`,
+    matchFileNames: filesOf(versions),
+    matchPackageNames: Object.values(packages).flat(),
+    matchUpdateTypes: ["patch"],
+    automerge: true,
+    automergeType: "pr",
+    ignoreTests: false,
+    platformAutomerge: false,
+  };
+}
+
+function filesOf(versions: readonly VersionPattern[]): string[] {
+  return [...new Set(versions.map(({ file }) => file))].sort();
+}

@@ -1,0 +1,59 @@
+/** The runner that reaches the nodes. */
+import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
+import { UserError } from "../../shared/errors.ts";
+import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { chooseRunner, currentLabel } from "./choose.ts";
+import { findScaleSets } from "./find-scale-sets.ts";
+import type { SetupLayout } from "./plan-settings.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface Runner {
+  /**
+   * - `own`: you start it.
+   * - `scale-set`: the repository's manifests start it.
+   * - `tailscale`: GitHub's runner, which joins your Tailscale network.
+   * - `hosted`: GitHub's runner, with a tunnel that you add to the workflows.
+   */
+  readonly kind: "own" | "scale-set" | "tailscale" | "hosted";
+  readonly label: string;
+  /** For Tailscale: a job waits until the router for this address answers. */
+  readonly pingAddress?: string;
+}
+
+/** The OAuth client that Tailscale's action logs in with. */
+export const tailscaleSecrets = ["TS_OAUTH_CLIENT_ID", "TS_OAUTH_SECRET"];
+
+/**
+ * Asks for the runner. Returns undefined for diffs only.
+ *
+ * @throws UserError `input_invalid` for `--compose` with one of GitHub's runners
+ */
+export async function findRunner(
+  call: CommandCall,
+  state: SetupState,
+  layout: SetupLayout,
+): Promise<Runner | undefined> {
+  const scaleSets = await findScaleSets(state.local.files, state.clients.repository, call.signal);
+  const label = await chooseRunner(call, state, scaleSets);
+  if (label === undefined) return undefined;
+  if (label !== "tailscale" && isSelfHosted([label]))
+    return { kind: scaleSets.includes(label) ? "scale-set" : "own", label };
+
+  if (call.options.flag("compose")) {
+    const message = `Cannot use --compose with the runner ${label}: GitHub starts that runner`;
+    throw new UserError(message, { code: "input_invalid", hint: "Remove --compose." });
+  }
+  return label === "tailscale" ? throughTailscale(state, layout) : { kind: "hosted", label };
+}
+
+function throughTailscale(state: SetupState, { nodes }: SetupLayout): Runner {
+  // Renovate may have moved the jobs to a newer Ubuntu.
+  const current = currentLabel(state);
+  const addresses = [...nodes.values()].flat().map(({ node }) => node.address);
+  return {
+    kind: "tailscale",
+    label: isSelfHosted([current]) ? "ubuntu-24.04" : current,
+    pingAddress: addresses.find(isIpAddress),
+  };
+}

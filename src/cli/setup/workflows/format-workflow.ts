@@ -1,0 +1,7 @@
+import type { Document } from "yaml";
+
+/** Writes an edited workflow in the style of the templates, with the line endings of the text that it was read from. */
+export function formatWorkflow(document: Document, original: string): string {
+  const text = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  return original.includes("\r\n") ? text.replace(/\r?\n/g, "\r\n") : text;
+}

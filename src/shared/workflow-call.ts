@@ -1,0 +1,46 @@
+/** GitHub's rules for a workflow that calls another: https://docs.github.com/actions/reference/workflows-and-actions/reusing-workflow-configurations */
+
+/** `{ contents: "read" }` */
+export type Permissions = Readonly<Record<string, string>>;
+
+/** A job that runs another workflow of the same repository. */
+export interface WorkflowCall {
+  readonly path: string;
+  readonly permissions: Permissions;
+}
+
+interface Workflow {
+  readonly path: string;
+  readonly triggers: readonly string[];
+  readonly permissions: Permissions;
+  readonly call: WorkflowCall | undefined;
+}
+
+/** Joins permissions. `write` wins over `read`. */
+export function widest(all: readonly Permissions[]): Permissions {
+  const entries = all.flatMap((permissions) => Object.entries(permissions));
+  return Object.fromEntries(["read", "write"].flatMap((level) => entries.filter(([, access]) => access === level)));
+}
+
+/**
+ * Explains each call that GitHub would refuse.
+ *
+ * For example, the owner adds a job with `packages: read` to the called workflow. GitHub then starts no job of the
+ * caller, even if the new job would be skipped. So no job is there to report the failure.
+ */
+export function listBrokenCalls(workflows: readonly Workflow[]): readonly string[] {
+  return workflows.flatMap(({ path, call }) => {
+    const called = workflows.find((workflow) => workflow.path === call?.path);
+    const reason = call && whyRefused(call, called);
+    return reason ? `${path} can't start a sync, because ${call.path} ${reason}` : [];
+  });
+}
+
+function whyRefused(call: WorkflowCall, called: Workflow | undefined): string | undefined {
+  if (called === undefined) return "is missing or invalid";
+  if (!called.triggers.includes("workflow_call")) return "has no workflow_call trigger";
+
+  const needed = Object.entries(widest([call.permissions, called.permissions]));
+  const lacking = needed.find(([name, access]) => call.permissions[name] !== access);
+  return lacking && `also needs the permission ${lacking.join(": ")}`;
+}
