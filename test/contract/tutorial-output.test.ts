@@ -5,8 +5,7 @@ import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
 import { textsIn } from "../support/source-texts.ts";
 
-// The first step only shows the repository's files.
-const page = readFileSync("docs/tutorial.md", "utf8").replace(/.*?^## 2\. /ms, "");
+const page = readFileSync("docs/tutorial.md", "utf8");
 
 const sentences = new MarkdownIt()
   .parse(page, {})

@@ -9,6 +9,7 @@ import { outputNames } from "../../src/action/job/outputs.ts";
 import { requestOfTitle } from "../../src/adapters/github/dispatch-workflow.ts";
 
 interface Job {
+  readonly uses?: string;
   readonly permissions: Readonly<Record<string, "read" | "write">>;
   readonly outputs?: Readonly<Record<string, string>>;
   readonly steps: readonly { readonly uses?: string; readonly with?: object }[];
@@ -24,12 +25,12 @@ interface WorkflowFile {
 const read = (name: string): WorkflowFile => parse(readFileSync(`examples/workflows/${name}.yaml`, "utf8"));
 const docs = readFileSync("docs/reference/action-reference.md", "utf8");
 
-describe.each(["chatops", "bot", "schedule"])("examples/workflows/%s.yaml", (name) => {
+describe.each(["chatops", "bot", "schedule", "sync"])("examples/workflows/%s.yaml", (name) => {
   const workflow = read(name);
-  const jobs = Object.entries(workflow.jobs);
+  const jobs = Object.entries(workflow.jobs).filter(([, { uses }]) => !uses?.startsWith("./"));
 
   // GitHub gives self-hosted runners only to called workflows of the same owner.
-  it.each(jobs)("runs only the action in job %s, and calls no workflow", (_, job) => {
+  it.each(jobs)("runs only the action in job %s, and calls no workflow of another repository", (_, job) => {
     expect(job).not.toHaveProperty("uses");
     expect(job.steps.map(({ uses }) => uses)).toEqual([expect.stringMatching(/^[\w-]+\/talos-chatops@0{40}$/)]);
   });
@@ -70,7 +71,7 @@ describe("examples/workflows/bot.yaml", () => {
   const bot = read("bot");
 
   it("leaves comments to the bot, which passes a request id", () => {
-    expect(Object.keys(bot.on)).toEqual(["workflow_run", "push", "workflow_dispatch"]);
+    expect(Object.keys(bot.on)).toEqual(["workflow_run", "push", "workflow_dispatch", "workflow_call"]);
     expect(Object.keys(bot.on.workflow_dispatch?.inputs ?? {})).toContain("request-id");
   });
 

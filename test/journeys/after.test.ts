@@ -67,7 +67,7 @@ async function start(production: object) {
     event: EventPayload,
     { workflow, hoursLater = 0 }: { workflow?: string; hoursLater?: number } = {},
   ) {
-    const text = workflow ?? (event.name === "schedule" ? readExampleWorkflow("schedule") : example);
+    const text = workflow ?? example;
     const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${hoursLater * hourMs}`;
     const files = { text: keepMainJobs(text), path, secrets };
     const runner = { ...origin, world, action, actor: origin.sender, environment: { NODE_OPTIONS: clock } };
@@ -88,12 +88,13 @@ async function start(production: object) {
   };
 }
 
-/** The example's schedule with a plan job and an operate job for each cluster, as in the guide. */
+/** The example with a plan job and an operate job for each cluster, as in the guide. */
 function jobForEachCluster({ passesReport }: { readonly passesReport: boolean }): string {
-  const { jobs, ...workflow } = parse(readExampleWorkflow("schedule"));
+  const { jobs, ...workflow } = parse(example);
+  const { needs, if: condition, concurrency, ...plan } = jobs.plan;
   const expression = (text: string) => ["$", `{{ ${text} }}`].join("");
   const jobsOf = (cluster: string) => {
-    const text = stringify({ [`plan-${cluster}`]: jobs.plan, [`operate-${cluster}`]: jobs.operate })
+    const text = stringify({ [`plan-${cluster}`]: plan, [`operate-${cluster}`]: jobs.operate })
       .replaceAll(/(needs[.:] ?)plan/g, `$1plan-${cluster}`)
       .replaceAll(/( +)mode: sync/g, `$&\n$1cluster: ${cluster}`)
       .replaceAll("secrets.TALOSCONFIG", `secrets.${cluster.toUpperCase()}`);

@@ -33,7 +33,11 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
     world.push(repository, "main", { [template]: text.replace(from, to) }, { author });
   };
   const ours = () => [...repository.issues.values()].filter(({ user }) => user.type === "Bot");
-  world.push(repository, "main", { ".github/workflows/schedule.yaml": readExampleWorkflow("schedule") });
+  world.push(repository, "main", {
+    ".github/workflows/schedule.yaml": readExampleWorkflow("schedule"),
+    ".github/workflows/talos-chatops.yaml": readExampleWorkflow("chatops"),
+    ".github/workflows/sync.yaml": readExampleWorkflow("sync"),
+  });
 
   return {
     ...scene,
@@ -46,7 +50,7 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
       const node = scene.cluster.node("talos-m02");
       await node.setConfig(new TextDecoder().decode(node.config).replace(...swappiness));
     },
-    sync: () => run("schedule", scheduleEvent(origin)),
+    sync: () => run("chatops", scheduleEvent(origin)),
     compare: () => run("schedule", scheduleEvent(origin, nightly)),
     push(from: string, to: string, options?: ExampleOptions) {
       const before = head();

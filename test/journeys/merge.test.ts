@@ -29,7 +29,7 @@ async function start(settings = "") {
   });
   const pull = await openRenovatePull(scene, bundles);
   // The tests choose each run's clock, so no job may start the scheduled workflow.
-  scene.repository.disabledWorkflows.add(".github/workflows/schedule.yaml");
+  scene.repository.disabledWorkflows.add(".github/workflows/sync.yaml");
   const review: NonNullable<RunnerOptions["review"]> = async (run, environment) =>
     scene.world.review(run, environment, "bob", "approved");
   return {

@@ -8,13 +8,15 @@ import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
+import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { runsAllCases } from "../support/all-cases.ts";
+import { furtherCases } from "../support/all-cases.ts";
+import { atEnd } from "../support/at-end.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
-import { nightly } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
+import { renovateTo } from "../support/renovate-to.ts";
 import { textsOf } from "../support/setup-scene.ts";
 import { namesIn } from "../support/shown-steps.ts";
 
@@ -23,55 +25,39 @@ const reviewerPage = readFileSync("docs/add-reviewer.md", "utf8");
 const hourMs = 3_600_000;
 const template = "talos/machineconfig.yaml.j2";
 
-test("the tutorial has at most 1,500 words", () => {
-  expect(page.match(/\S+/g)?.length).toBeLessThanOrEqual(1500);
+test("the first part of the sidebar is the tutorial's path, with at most 5,000 words", () => {
+  const [first = ""] = readFileSync("docs/README.md", "utf8").match(/(^- .*\n)+/m) ?? [];
+  const pages = (first.match(/(?<=\()\S+\.md/g) ?? []).map((path) => readFileSync(`docs/${path}`, "utf8"));
+
+  expect(pages[0]).toBe(page);
+  expect(pages.join(" ").match(/\S+/g)?.length).toBeLessThanOrEqual(5000);
 });
 
-test("the tutorial upgrades one node by comment, and the others by merge", async () => {
-  const day = await followFirstSteps();
-  const issue = await openUpdate(day, "alice");
-  expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
-  expect(day.cluster.writes()).toEqual([]);
+test.each([...furtherCases("Docker"), "Tailscale"])(
+  "with %s, one setup gets Renovate's patch onto the nodes in the window",
+  async (runner) => {
+    const day = await followFirstSteps(runner);
+    const issue = await openUpdate(day);
+    expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
+    expect(day.cluster.writes()).toEqual([]);
 
-  await day.say(issue, step(7).blocks[0] ?? "");
-  expect(versionsOf(day)).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
-  await mergeAs(day, "alice", issue);
-  expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-});
+    await day.say(issue, step("Try").blocks[0] ?? "");
+    await mergeAs(day, "renovate[bot]", issue);
+    expect(versionsOf(day)).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
+    const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
+    expect(waits, "only a runner that costs nothing waits for hours").toBe(runner === "Docker");
 
-// dashboard.test.ts has the push, and merge.test.ts has the window.
-test.runIf(runsAllCases)(
-  "after the one setup, the owner only pushes, and Renovate's Talos patch rolls out in the window",
-  async () => {
-    const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
-    const opens = clockIn(2);
-    const day = await followFirstSteps(`    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`);
-    const { cluster, from, repository } = day;
-    const [dashboard = expect.fail("there is no dashboard")] = dashboardsOf(day);
-
-    await pushAs(day, "renovate[bot]", { "kubernetes/apps/plex.yaml": "tag: 2" });
-    expect(cluster.writes()).toEqual([]);
-
-    const sysctl = textsOf(repository)[template]?.replace("  sysctls:\n", '$&    vm.dirty_ratio: "11"\n') ?? "";
-    await pushAs(day, "alice", { [template]: sysctl });
-    expect(cluster.nodes.map(({ machine }) => Buffer.from(machine.activeConfig ?? []).includes("dirty_ratio"))).toEqual(
-      [true, true, true],
-    );
-
-    await mergeAs(day, "renovate[bot]", await openUpdate(day, "renovate[bot]"));
-    await day.trigger(scheduleEvent(from, nightly));
-    expect([versionsOf(day), dashboard.body.includes(opens)]).toEqual([["v1.11.4", "v1.11.4", "v1.11.4"], true]);
-
-    await day.trigger(scheduleEvent(from, "7 4 * * *"), { laterMs: 3 * hourMs });
+    await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs: 5 * hourMs });
     expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-    expect([dashboard.comments.length, repository.issues.size]).toEqual([0, 3]);
+    expect(dashboardsOf(day).map(({ comments }) => comments)).toEqual([[]]);
+    expect(day.phone.requests, "only the test message").toHaveLength(1);
   },
 );
 
 test("after the page that adds a reviewer, a command runs in the reviewer's environment", async () => {
-  const day = await followFirstSteps();
+  const day = await followFirstSteps("Docker");
   const [setup = ""] = step(1, reviewerPage).blocks;
-  await day.setup(commandOf(setup).replace(/^setup /, ""), storeEnvironment, ["", "", "yes"]);
+  await day.setup(commandOf(setup).replace(/^setup /, ""), storeEnvironment, ["", "", "", "yes"]);
   day.merge();
 
   const [command = ""] = step(2, reviewerPage).blocks;
@@ -80,24 +66,29 @@ test("after the page that adds a reviewer, a command runs in the reviewer's envi
 });
 
 /** Follows the tutorial until the pull request of `setup` is merged. */
-async function followFirstSteps(moreSettings = ""): Promise<FirstDay> {
+async function followFirstSteps(runner: string) {
   const day = await startBeforeTutorial();
-  await writeSettings(day, moreSettings);
-  await setUp(day);
+  Object.assign(day.repository, { isPrivate: runner === "Tailscale" });
+  const phone = await startHttpService(() => ({ status: 200 }));
+  atEnd(phone.close);
+  await writeSettings(day);
+  await (runner === "Docker" ? setUpDocker : setUpTailscale)(day, `${phone.url}/topic`);
 
   const [pull = expect.fail("setup has opened no pull request")] = day.repository.issues.values();
   expect(step(5).text).toContain(`*${pull.title}*`);
   await mergeAs(day, "alice", pull);
-  return day;
+  return { ...day, phone };
 }
 
-/** Opens the pull request of step 6, and waits for its plan. */
-async function openUpdate(day: FirstDay, author: string): Promise<Issue> {
+/** Renovate follows the rules that `setup` wrote. Its pull request gets a plan. */
+async function openUpdate(day: FirstDay): Promise<Issue> {
   const { world, repository } = day;
-  const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step(6).blocks[0] ?? "") ?? [];
-  const updated = textsOf(repository)[template]?.replace(before, after) ?? "";
-  world.push(repository, "update", { [template]: updated }, { author });
+  const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step("A good").blocks[0] ?? "") ?? [];
+  const updated = renovateTo(textsOf(repository), "siderolabs/talos", "1.11.5");
+  expect(updated).toEqual({ [template]: textsOf(repository)[template]?.replace(before, after) });
 
+  const author = "renovate[bot]";
+  world.push(repository, "update", updated, { author });
   const issue = world.openPullRequest({ base: repository, branch: "update", author });
   await day.check(issue);
   return issue;
@@ -114,15 +105,9 @@ async function mergeAs(day: FirstDay, login: string, issue: Issue) {
   await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(login) }, { branch: "main", before }));
 }
 
-async function pushAs(day: FirstDay, author: string, files: Readonly<Record<string, string>>) {
-  const before = day.repository.branches.get("main") ?? "";
-  day.world.push(day.repository, "main", files, { author });
-  await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(author) }, { branch: "main", before }));
-}
-
-/** Returns the text and the code blocks of a numbered step. */
-function step(number: number, source = page) {
-  const text = source.split(/^## /m).find((section) => section.startsWith(`${number}. `)) ?? "";
+/** Returns the text and the code blocks of the section whose heading starts like this. */
+function step(start: number | string, source = page) {
+  const text = source.split(/^## /m).find((section) => section.startsWith(String(start))) ?? "";
   const fences = new MarkdownIt().parse(text, {}).filter(({ type }) => type === "fence");
   return { text, blocks: fences.map(({ content }) => content.trimEnd()) };
 }
@@ -139,22 +124,49 @@ async function startBeforeTutorial(): Promise<FirstDay> {
   return day;
 }
 
-async function writeSettings(day: FirstDay, more: string): Promise<void> {
-  const [init = "", finished = "", validate = ""] = step(2).blocks;
+async function writeSettings(day: FirstDay): Promise<void> {
+  const [init = "", finished = "", , validate = ""] = step(2).blocks;
   expectShown(init, await day.cli(commandOf(init)));
 
   const simulated = finished.replace("https://api.akeyless.io", day.gateway.url);
-  await day.write(settings, `${simulated}\n    operations: { stabilization: 0s }\n${more}`);
+  const text = `${simulated}\n    operations: { stabilization: 0s }\n`;
+  await day.write(settings, text);
+  day.world.push(day.repository, "main", { [settings]: text });
   expectShown(validate, await day.cli(commandOf(validate)));
 }
 
-async function setUp(day: FirstDay): Promise<void> {
-  const [start = "", end = ""] = step(3).blocks;
-  const output = await day.setup(commandOf(start).replace(/^setup /, ""), storeEnvironment, ["", "", "yes", "", "yes"]);
-  expectShown(`${start}\n${end}`, output);
+async function setUpDocker(day: FirstDay, phoneUrl: string): Promise<void> {
+  const [shown = "", start] = step(4).blocks;
+  const output = await day.setup(commandOf(shown).replace(/^setup /, ""), storeEnvironment, [
+    ...shownAnswers(),
+    phoneUrl,
+    "yes",
+  ]);
+  expectShown(shown, output);
 
   const printed = output.trimEnd().split("\n").at(-1)?.trim().replace(day.root, "~");
-  expect(step(4).blocks).toEqual([`$ ${printed?.replace(resolve("."), "../talos-chatops")}`]);
+  expect(start).toBe(`$ ${printed?.replace(resolve("."), "../talos-chatops")}`);
+}
+
+async function setUpTailscale(day: FirstDay, phoneUrl: string): Promise<void> {
+  const flags = /\| Tailscale \| `setup (.+?)`/.exec(step(3).text)?.[1] ?? "";
+  const output = await day.setup(flags, storeEnvironment, [
+    ...shownAnswers().slice(1),
+    phoneUrl,
+    "id",
+    "tskey-1",
+    "yes",
+  ]);
+
+  expect(day.repository.environments.get("talos-chatops")?.secrets).toMatchObject({ TS_OAUTH_SECRET: "tskey-1" });
+  expect(output).not.toMatch(/tskey-1|\/topic/);
+}
+
+/** Returns the page's answers, but with a window that opens in four hours. */
+function shownAnswers(): readonly string[] {
+  const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
+  const shown = step(4).text.replace(/sat,sun .*/, `${clockIn(4)}-${clockIn(7)} UTC`);
+  return [...shown.matchAll(/\]:(.*)/g)].map(([, answer = ""]) => answer);
 }
 
 function commandOf(block: string): string {
@@ -170,7 +182,7 @@ function expectShown(block: string, output: string): void {
   let rest = stripVTControlCharacters(output);
   for (const typed of block.split("\n").filter((one) => !/^(\$ |…$)/.test(one))) {
     // The terminal of the test doesn't echo an answer.
-    const line = typed.replace(/: yes$/, ":");
+    const line = typed.replace(/: yes$|(?<=\]): .*/, ":");
     const parts = line.trim().split(/ +/).length < 3 ? [line] : namesIn(line);
     const pattern = new RegExp(parts.map((part) => part.replace(/[^\w ]/g, "\\$&")).join(".*"));
     expect(rest).toMatch(pattern);

@@ -28,6 +28,7 @@ test("the previous workflows still work, and the dashboard asks for setup", asyn
 
   expect(await day.trigger(backup(day))).toEqual(["snapshot done talos-chatops"]);
   expect(await day.say(openPull(day), "/talos upgrade talos-m02")).toContain("operate done talos-chatops");
+  expect(await day.trigger(scheduleEvent(day.from, "7 4 * * *"))).toEqual(["plan done talos-chatops"]);
   await day.trigger(scheduleEvent(day.from, "17 5 * * *"));
 
   const comments = dashboardsOf(day).flatMap((dashboard) => dashboard.comments.map(({ body }) => body));

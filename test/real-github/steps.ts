@@ -67,7 +67,7 @@ async function mergeSetup(trial: Trial, flags: readonly string[]): Promise<void>
 
 /** A sync starts by itself only on nodes that we have a record of. This run leaves that record. */
 async function runSyncWorkflow(trial: Trial): Promise<void> {
-  await dispatch(trial, "talos-schedule.yaml", { mode: "sync" });
+  await dispatch(trial, "talos-sync.yaml", {});
   await waitForEvent(trial, "workflow_dispatch", trial.main.sha);
 }
 

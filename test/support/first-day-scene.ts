@@ -95,6 +95,7 @@ export async function startFirstDay({
     for (const [path, text] of Object.entries(textsOf(repository, branch))) {
       const listener = path.startsWith(".github/workflows/") && parse(text).on[event.name];
       if (!listener || (after !== undefined && !listener.workflows.includes(after))) continue;
+      if (event.name === "schedule" && !hasMinuteOf(listener, event)) continue;
 
       jobs.push(...(await execute(path, text, event, options)));
     }
@@ -155,6 +156,11 @@ export async function startFirstDay({
       atEnd(close);
     },
   };
+}
+
+/** A scheduled run belongs to the workflow with its entry. Tests choose their own hours. */
+function hasMinuteOf(entries: readonly { readonly cron: string }[], { payload }: EventPayload): boolean {
+  return entries.some(({ cron }) => Number.parseInt(cron, 10) === Number.parseInt(String(payload["schedule"]), 10));
 }
 
 function moveToTerraform(files: Readonly<Record<string, string>>, versions: Versions) {

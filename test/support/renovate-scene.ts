@@ -27,6 +27,7 @@ export async function openRenovatePull(playground: Playground, bundles: string, 
     [template]: editBase(updated.replace(":v1.11.5", ":v1.11.4")),
     ".github/workflows/bot.yaml": readExampleWorkflow("bot"),
     ".github/workflows/schedule.yaml": readExampleWorkflow("schedule"),
+    ".github/workflows/sync.yaml": readExampleWorkflow("sync").replace("talos-chatops.yaml", "bot.yaml"),
   });
   // A repair has to do without the record, which is stored in Kubernetes.
   if (playground.cluster.kubernetes.canWrite) await recordNodes(playground);
@@ -46,7 +47,9 @@ export async function openRenovatePull(playground: Playground, bundles: string, 
       world.mergePullRequest(issue, by, method);
       return run("bot", pushEvent(origin, { branch: "main", before }), options);
     },
-    schedule: (options?: ExampleOptions, cron?: string) => run("schedule", scheduleEvent(origin, cron), options),
+    /** Without a cron, it runs the jobs that the scheduled sync calls. */
+    schedule: (options?: ExampleOptions, cron?: string) =>
+      run(cron ? "schedule" : "bot", scheduleEvent(origin, cron), options),
     /** Without the bot. */
     say: (body: string, options?: ExampleOptions) =>
       run(

@@ -121,7 +121,7 @@ export async function startWayScene({ hasBot, patience }: { readonly hasBot: boo
     const commands = hasBot ? "bot" : "chatops";
     runner.online = false;
     const jobs = await runExampleWorkflow(
-      event.name === "schedule" ? "schedule" : commands,
+      event.payload["schedule"] === nightly ? "schedule" : commands,
       event,
       { ...scene, bundles },
       { actor },

@@ -122,7 +122,7 @@ function showSettings(call: CommandCall, { path, old }: SettingsFile, { text, ne
 
 function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: boolean): string {
   const lead = isDryRun ? `init would also write ${path}` : `wrote ${path}. Commit it too`;
-  return `${lead}. To let Renovate update it, see docs/guides/renovate.md.\n${logText(text)}`;
+  return `${lead}. setup asks whether Renovate should update it.\n${logText(text)}`;
 }
 
 /** Says what works with versions only, and how to add the configs. */

@@ -16,6 +16,7 @@ export interface VersionContext {
 
 /** A download of talosctl, or an image of tools such as `alpine/k8s`. The nodes' images have other names. */
 const otherImage = /siderolabs\/talos|\/(talos|kubernetes|k8s|kube):$/;
+const componentImage = /\/kube-(controller-manager|scheduler|proxy):$/;
 const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
 
 /**
@@ -26,6 +27,7 @@ const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
 export function findProduct(context: VersionContext): Product | undefined {
   const { label, comments, parents } = context;
   if (otherImage.test(label)) return undefined;
+  if (componentImage.test(label)) return "Kubernetes";
 
   const named = comments.flatMap(
     (text = "") => /renovate:.{0,300}?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],

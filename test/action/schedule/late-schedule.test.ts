@@ -1,7 +1,7 @@
 /** A year of GitHub's late and dropped runs, with both changes of daylight saving time, on a virtual clock. */
 
 import { describe, expect, it } from "vitest";
-import { findMissedWindow, nextStart } from "../../../src/action/schedule/next-start.ts";
+import { findMissedWindow, maxPaidWaitMs, nextStart } from "../../../src/action/schedule/next-start.ts";
 import { fitsSettings, type ScheduleEntry, syncSchedule } from "../../../src/desired/cluster/sync-schedule.ts";
 import { isWindowOpen, type MaintenanceWindow, nextWindow, weekdays } from "../../../src/desired/cluster/windows.ts";
 
@@ -75,10 +75,10 @@ function listOpenings(windows: readonly MaintenanceWindow[], now = firstDay + 20
 }
 
 /** Checks whether a run gets a waiting sync started in this window. It takes five minutes to change the first node. */
-function usesWindow(runAt: number, opensAt: number, cluster: typeof sunday): boolean {
+function usesWindow(runAt: number, opensAt: number, cluster: typeof sunday, limitMs?: number): boolean {
   if (runAt < opensAt - 10 * hourMs || runAt > opensAt + 4 * hourMs) return false;
 
-  const startsAt = isWindowOpen(cluster.windows, runAt) ? runAt : nextStart([cluster], [cluster], runAt);
+  const startsAt = isWindowOpen(cluster.windows, runAt) ? runAt : nextStart([cluster], [cluster], runAt, limitMs);
   if (startsAt === undefined || startsAt < opensAt || startsAt > opensAt + 4 * hourMs) return false;
   return isWindowOpen(cluster.windows, startsAt + 5 * minuteMs);
 }
@@ -101,6 +101,14 @@ describe.each(Object.entries(settings))("syncSchedule() for the window: %s", (_,
 
     await annotate(`${(share * 100).toFixed(1)} % used, ${Math.round(due.length / 53) + 14} runs a week`);
     expect(share).toBeGreaterThanOrEqual(0.95);
+  });
+
+  it.for(Object.entries(models))("uses 4 of 5 windows on a paid runner: %s", async ([, deliver], { annotate }) => {
+    const runs = deliver(due, seededRandom());
+    const used = openings.filter((opensAt) => runs.some((runAt) => usesWindow(runAt, opensAt, cluster, maxPaidWaitMs)));
+
+    await annotate(`${used.length} of ${openings.length} used`);
+    expect(used.length / openings.length).toBeGreaterThanOrEqual(0.8);
   });
 
   it("fits its own settings, also beside the owner's entries, and no others", () => {

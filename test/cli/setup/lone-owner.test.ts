@@ -20,7 +20,9 @@ test.each([
   { reviewers: "me", environments: ["talos-chatops", "talos-main"] },
 ])("--reviewers $reviewers takes back what a reviewer needed, after asking", async ({ reviewers, environments }) => {
   const { repository, setup, merge, mergeAlone } = await setUp({ [owners]: "* @alice\n" });
-  await expect(setup(`--reviewers ${reviewers}`, {}, ["", "", "no"])).rejects.toThrow("not confirmed");
+  await expect(setup(`--reviewers ${reviewers} --no-secrets`, {}, ["", "", "", "", "no"])).rejects.toThrow(
+    "not confirmed",
+  );
   expect(mergeAlone(base)).toThrow("code owner");
 
   await setup(`--reviewers ${reviewers} --yes`);
@@ -74,4 +76,13 @@ test.each([
 
   expect(parse(merge()[".github/workflows/talos-chatops.yaml"] ?? "").jobs.plan["runs-on"]).toBe(runner);
   expect(output.includes("Start a runner")).toBe(runner === "talos");
+});
+
+test("an owner's permission that would stop the scheduled sync is found, and setup allows it", async () => {
+  const { world, repository, merge, setup, doctor } = await setUp({}, unattended);
+  const path = ".github/workflows/talos-chatops.yaml";
+  world.push(repository, "main", { [path]: merge()[path]?.replace("checks: write", "$&\n      packages: read") ?? "" });
+  expect(await doctor()).toContain("packages: read (schedule_outdated)");
+
+  expect(await setup("--yes")).not.toContain("schedule_outdated");
 });

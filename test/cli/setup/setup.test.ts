@@ -19,7 +19,7 @@ const secretsOf = ({ environments }: Repository) => environments.get("talos-chat
 describe("talos-chatops setup", () => {
   test("asks again after a wrong answer, and follows the answers", async () => {
     const { setup, repository, merge } = await start();
-    const text = await setup("", {}, ["nas", "me!", "me", "yes", "", "diff", "yes"]);
+    const text = await setup("", {}, ["nas", "me!", "me", "yes", "", "", "", "", "", "", "diff", "yes"]);
     expect(text).toContain("Use none, me, comment");
     expect(text).toContain("A fork can add a workflow that uses your runner");
     expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
@@ -45,8 +45,14 @@ describe("talos-chatops setup", () => {
 
   test.each([
     { line: "--reviewers none", code: "confirmation_missing" },
-    { line: "--reviewers none", answers: ["", "", "", "diff", "no"], code: "confirmation_missing" },
+    {
+      line: "--reviewers none --no-secrets",
+      answers: ["", "", "", "", "", "diff", "no"],
+      code: "confirmation_missing",
+    },
     { line: "", answers: [], code: "confirmation_missing" },
+    { line: "--yes --runner tailscale --compose", code: "input_invalid" },
+    { line: "--yes --window sunday", code: "input_invalid" },
     { line: "--yes --on-merge always", code: "input_invalid" },
     { line: "--yes --reviewers none --runner a,b", code: "input_invalid" },
     { line: "--yes --reviewers nobody", code: "input_invalid" },
@@ -127,26 +133,23 @@ describe("talos-chatops setup", () => {
       more: "    checks: [{ apiVersion: v1, kind: Storage, expr: status.healthy }]\n",
       crons: ["17 5 * * *", "43 2 * * *", "7 4,9,14,18,23 * * *"],
     },
-  ])(
-    "writes three workflows with only the jobs, schedules and secrets in use: $line",
-    async ({ line, more, crons }) => {
-      const { setup, merge } = await start({ [settings]: files[settings] + more });
-      await setup(`--reviewers me --yes ${line}`);
+  ])("writes no job twice, and only the jobs, schedules and secrets in use: $line", async ({ line, more, crons }) => {
+    const { setup, merge } = await start({ [settings]: files[settings] + more });
+    await setup(`--reviewers me --yes ${line}`);
 
-      const texts = merge();
-      const { on, jobs } = parse(texts[schedule] ?? "");
-      expect(workflowsIn(texts)).toEqual([chatops, diff, schedule]);
-      expect(on.schedule).toMatchObject(crons.map((cron) => ({ cron })));
-      expect(Object.keys(jobs)).toEqual(
-        crons.length === 1 ? ["drift", "report"] : ["drift", "snapshot", "plan", "wait", "operate", "close", "report"],
-      );
-      expect([...new Set(texts[schedule]?.match(/(?<=secrets\.)\w+|id-token/g))]).toEqual([
-        "TALOSCONFIG",
-        "AKEYLESS_ACCESS_ID",
-        "AKEYLESS_ACCESS_KEY",
-      ]);
-    },
-  );
+    const texts = merge();
+    const workflows = workflowsIn(texts).map((path) => parse(texts[path] ?? ""));
+    expect(workflows.flatMap(({ on }) => on.schedule ?? [])).toMatchObject(crons.map((cron) => ({ cron })));
+    expect(workflows.flatMap(({ jobs }) => Object.keys(jobs))).toEqual([
+      ...["admit", "plan", "watch", "operate", "close", "diff", "drift"],
+      ...(crons.length === 1 ? ["report"] : ["snapshot", "report", "sync", "wait"]),
+    ]);
+    expect([...new Set(texts[schedule]?.match(/(?<=secrets\.)\w+|id-token/g))]).toEqual([
+      "TALOSCONFIG",
+      "AKEYLESS_ACCESS_ID",
+      "AKEYLESS_ACCESS_KEY",
+    ]);
+  });
 
   test("warns that writers can delete the default backups", async () => {
     const { setup } = await start();

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
@@ -11,12 +12,13 @@ const update = (existing: string, rendered: string) => updateWorkflow(existing, 
 const daily = [{ cron: "7 4 * * *" }];
 const forWindow = [{ cron: "7 18,20,22,0,2 * * *", timezone: "Europe/Berlin" }];
 const forChecks = [{ cron: "7 4,16 * * *" }];
-const purposes = fc.constantFrom("diff", "commands", "schedule");
+const purposes = fc.constantFrom("diff", "commands", "schedule", "sync");
 const variants = fc
   .record({
     hasBot: fc.boolean(),
     hasBackups: fc.boolean(),
-    syncs: fc.constantFrom(undefined, daily, forChecks, forWindow),
+    syncs: fc.constantFrom(daily, forChecks, forWindow),
+    tailscale: fc.constantFrom(undefined, { pingAddress: "fd00::1" }),
   })
   .map((values): WorkflowValues => ({ ...base, ...values }));
 
@@ -32,6 +34,15 @@ describe("updateWorkflow()", () => {
       }),
       { numRuns: 40 },
     );
+  });
+
+  test.each([
+    ["commands", "chatops"],
+    ["schedule", "schedule"],
+  ] as const)("updates the previous version of %s", (purpose, name) => {
+    const desired = renderWorkflow(purpose, exampleValues);
+    const previous = readFileSync(`test/fixtures/previous-workflows/talos-${name}.yaml`, "utf8");
+    expect(parse(update(previous.replace(/(?<=uses: ).*/g, exampleValues.action), desired))).toEqual(parse(desired));
   });
 
   test("adds a new secret and its permission", () => {
@@ -82,20 +93,20 @@ describe("updateWorkflow()", () => {
   });
 
   test("gives a new job the owner's runner group", () => {
-    const before = renderWorkflow("schedule", { ...base, hasBackups: false, syncs: undefined });
+    const before = renderWorkflow("schedule", { ...base, hasBackups: false });
     const edited = before.replace("runs-on: talos", "runs-on: { group: lab }");
-    const { snapshot, close } = parse(update(edited, renderWorkflow("schedule", base))).jobs;
+    const { snapshot, report } = parse(update(edited, renderWorkflow("schedule", base))).jobs;
 
-    expect([snapshot["runs-on"], close["runs-on"]]).toEqual([{ group: "lab" }, "ubuntu-24.04"]);
+    expect([snapshot["runs-on"], report["runs-on"]]).toEqual([{ group: "lab" }, "ubuntu-24.04"]);
   });
 
   test.each([
-    { own: "17 1 * * 0", syncs: daily, crons: ["43 2 * * *", "7 4 * * *", "17 1 * * 0"] },
-    { own: "0 3 * * *", syncs: daily, crons: ["17 5 * * *", "43 2 * * *", "0 3 * * *"] },
-    { own: "0 3 * * *", syncs: forChecks, crons: ["17 5 * * *", "43 2 * * *", "7 4,16 * * *", "0 3 * * *"] },
-  ] as const)("keeps the schedule $own, with a sync that is due $syncs", ({ own, syncs, crons }) => {
-    const edited = renderWorkflow("schedule", base).replace("17 5 * * *", own);
-    const updated = update(edited, renderWorkflow("schedule", { ...base, syncs }));
+    { purpose: "schedule", own: "17 1 * * 0", syncs: daily, crons: ["43 2 * * *", "17 1 * * 0"] },
+    { purpose: "sync", own: "0 3 * * *", syncs: daily, crons: ["0 3 * * *"] },
+    { purpose: "sync", own: "0 3 * * *", syncs: forChecks, crons: ["7 4,16 * * *", "0 3 * * *"] },
+  ] as const)("keeps the schedule $own, with a sync that is due $syncs", ({ purpose, own, syncs, crons }) => {
+    const edited = renderWorkflow(purpose, base).replace(/(?<=cron: ")[^"]+/, own);
+    const updated = update(edited, renderWorkflow(purpose, { ...base, syncs }));
 
     expect(parse(updated).on.schedule).toEqual(crons.map((cron) => ({ cron })));
   });

@@ -7,7 +7,7 @@ import { removeJobs } from "../../../src/cli/uninstall/remove-jobs.ts";
 const example = (name: string) => readFileSync(`examples/workflows/${name}.yaml`, "utf8");
 const remove = (text: string) => removeJobs(readWorkflow("talos.yaml", text) ?? expect.unreachable());
 
-test.each(["bot", "chatops", "diff-only", "schedule"])("removeJobs() leaves nothing of %s.yaml", (name) => {
+test.each(["bot", "chatops", "diff-only", "schedule", "sync"])("removeJobs() leaves nothing of %s.yaml", (name) => {
   expect(remove(example(name))).toBeUndefined();
 });
 

@@ -12,7 +12,7 @@ import { readStepOutput } from "../../../simulators/runner/workflow-commands.ts"
 interface Entry {
   /** Already masked. */
   readonly msg: string;
-  /** `<workflow>/<job's name>`, padded with spaces. */
+  /** `<workflow>/<job's name>`, padded with spaces. In a called workflow, `<caller>/` comes first. */
   readonly job?: string;
   readonly jobID: string;
   readonly matrix: JobResult["matrix"];
@@ -51,7 +51,7 @@ export async function followActLog(
 }
 
 function nameOf({ job = "" }: Entry): string {
-  return job.trim().replace(/^[^/]*\//, "");
+  return job.trim().replace(/^(\w+\/)??Talos[^/]*\//, (_, caller = "") => caller.replace("/", " / "));
 }
 
 /** Lets a job start, after the review if the job's environment needs one. */

@@ -7,6 +7,7 @@
  * - It has one token for a run, which gets the permissions of all its jobs.
  * - It ignores `concurrency` and the filters of triggers, and passes on outputs that contain a secret.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cp, readFile } from "node:fs/promises";
@@ -23,6 +24,7 @@ import { tokenPermissions } from "../../../simulators/runner/run-job.ts";
 import type { JobResult, RunnerOptions, Workflow } from "../../../simulators/runner/run-workflow.ts";
 import { parseWorkflow } from "../../../simulators/runner/workflow-jobs.ts";
 import { atEnd } from "../../support/at-end.ts";
+import { textsOf } from "../../support/setup-scene.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 import { followActLog } from "./follow-act-log.ts";
 
@@ -41,6 +43,7 @@ export async function runWithAct(
 
   const folder = await temporaryFolder({
     "workflow.yaml": askBeforeJobs(guardMatrices(workflow.text)),
+    ...listCalled(workflow, options),
     "event.json": JSON.stringify(event.payload),
     "secrets.yaml": stringify(listSecrets(workflow, options)),
     "variables.yaml": stringify(listVariables(run, event, options)),
@@ -64,6 +67,12 @@ export async function runWithAct(
   return jobs.toSorted((a, b) => order.indexOf(a.job) - order.indexOf(b.job));
 }
 
+/** Returns the repository's workflow that this one calls, with the same edits. */
+function listCalled({ text }: Workflow, { repository }: RunnerOptions): Record<string, string> {
+  const [path] = /(?<=uses: \.\/)\S+/.exec(text) ?? [];
+  return path ? { [path]: askBeforeJobs(guardMatrices(textsOf(repository)[path] ?? "")) } : {};
+}
+
 /**
  * Keeps the matrices from reading the output of a skipped plan job, where act leaves the text of the expression.
  *
@@ -83,10 +92,10 @@ test "$answer" = yes`;
 /** Replaces each job's environment with a first step that waits until the simulated GitHub lets the job start. */
 function askBeforeJobs(text: string): string {
   const workflow = parse(text);
-  for (const job of Object.values<{ environment?: string | { name: string }; steps: object[] }>(workflow.jobs)) {
+  for (const job of Object.values<{ environment?: string | { name: string }; steps?: object[] }>(workflow.jobs)) {
     const { environment = "" } = job;
     const env = { JOB_ENVIRONMENT: typeof environment === "string" ? environment : environment.name };
-    job.steps.unshift({ name: "Ask GitHub", shell: "bash", env, run: askScript });
+    job.steps?.unshift({ name: "Ask GitHub", shell: "bash", env, run: askScript });
     delete job.environment;
   }
   return stringify(workflow, { lineWidth: 0 });
@@ -116,7 +125,7 @@ function listVariables(run: WorkflowRun, event: EventPayload, { repository, apiU
 
 /** Points the action's pin to a local folder, so that act downloads nothing. */
 function replaceAction({ text }: Workflow, folder: string): string {
-  return `--local-repository=${/(?<=uses: )\S+/.exec(text)?.[0]}=${join(folder, "published")}`;
+  return `--local-repository=${/(?<=uses: )\S+\/talos-chatops@\S+/.exec(text)?.[0]}=${join(folder, "published")}`;
 }
 
 function startAct(folder: string, args: readonly string[]) {

@@ -1,8 +1,9 @@
-/** Edits Renovate's configuration, in JSON or JSON5. The owner's entries, comments and style stay. */
+/** Edits Renovate's configuration. The owner's entries and comments stay. */
 import { isDeepStrictEqual } from "node:util";
-import { JsonArrayNode, JsonObjectNode, JsonParseError, JsonParser } from "@croct/json5-parser";
+import { evaluate, type ObjectNode } from "@humanwhocodes/momoa";
 import { UserError } from "../../../shared/errors.ts";
 import type { RenovateAnswer } from "../choose.ts";
+import { insertItem, parseJson, removeItem } from "./edit-json.ts";
 import { type Entry, marker, type RenovateRules } from "./renovate-rules.ts";
 
 export interface ConfigFile {
@@ -13,7 +14,7 @@ export interface ConfigFile {
 /** Reads which answer the file has the rules for. */
 export function readAnswer(file: ConfigFile): RenovateAnswer {
   if (!file.text.includes(marker)) return "none";
-  return listOurs(parseConfig(file), "packageRules").some(({ automerge }) => automerge) ? "merge" : "propose";
+  return readList(file, "packageRules").entries.some((rule) => isOurs(rule) && rule["automerge"]) ? "merge" : "propose";
 }
 
 /**
@@ -21,47 +22,65 @@ export function readAnswer(file: ConfigFile): RenovateAnswer {
  *
  * @throws UserError `input_invalid` if the file isn't valid
  */
-export function withRules(file: ConfigFile, rules: RenovateRules): string {
-  const config = parseConfig(file);
-  const outdated = Object.entries(rules).filter(([key, entries]) => !isDeepStrictEqual(listOurs(config, key), entries));
-  if (outdated.length === 0) return file.text;
-
-  for (const [key, entries] of outdated) replaceOurs(config, key, entries);
-  return config.toString(layout);
+export function withRules({ path, text }: ConfigFile, rules: RenovateRules): string {
+  return Object.entries(rules).reduce((text, [key, desired]) => replaceOurs({ path, text }, key, desired), text);
 }
 
-const lines = { indentationSize: 2, leadingIndentation: true, entryIndentation: true, trailingIndentation: true };
-const layout = { object: { ...lines, colonSpacing: true }, array: lines };
+function replaceOurs(file: ConfigFile, key: string, desired: readonly Entry[]): string {
+  const { entries } = readList(file, key);
+  if (isDeepStrictEqual(entries.filter(isOurs), desired)) return file.text;
 
-function replaceOurs(config: JsonObjectNode, key: string, entries: readonly Entry[]): void {
-  if (!config.has(key)) config.set(key, []);
-  const list = config.get(key, JsonArrayNode);
-  const places = list.toJSON().flatMap((entry, index) => (isOurs(entry) ? index : []));
+  const text = removeOurs(file, key);
+  const { root, place, list } = readList({ ...file, text }, key);
+  if (desired.length === 0) return entries.every(isOurs) ? removeItem(text, root, place) : text;
 
-  for (const index of places.toReversed()) list.delete(index);
-  list.splice(places[0] ?? list.elements.length, 0, ...entries);
-  if (list.elements.length === 0) config.delete(key);
+  const items = desired.map(formatEntry).join(",\n");
+  if (list === undefined)
+    return insertItem(text, root, root.members.length, `"${key}": [\n${items.replace(/^/gm, "  ")}\n]`);
+  return insertItem(text, list, entries.some(isOurs) ? entries.findIndex(isOurs) : entries.length, items);
 }
 
-function listOurs(config: JsonObjectNode, key: string): readonly Entry[] {
-  return [config.toJSON()[key]].flat().filter(isOurs);
+function removeOurs(file: ConfigFile, key: string): string {
+  const { list, entries } = readList(file, key);
+  if (list === undefined || !entries.some(isOurs)) return file.text;
+  return removeOurs({ ...file, text: removeItem(file.text, list, entries.findIndex(isOurs)) }, key);
 }
 
-function isOurs(entry: unknown): entry is Entry {
-  return String(Object(entry).description).startsWith(marker);
+/** A short list stays on one line. */
+function formatEntry(entry: Entry): string {
+  return JSON.stringify(entry, undefined, 2).replace(/\[\n +(.*?)\n +\]/gs, (list, items: string) =>
+    items.length > 100 ? list : `[${items.replace(/\n +/g, " ")}]`,
+  );
 }
 
-function parseConfig({ path, text }: ConfigFile): JsonObjectNode {
+function isOurs(entry: Entry): boolean {
+  return String(entry["description"]).startsWith(marker);
+}
+
+function readList(file: ConfigFile, key: string) {
+  const root = parseConfig(file);
+  const place = root.members.findLastIndex(({ name }) => evaluate(name) === key);
+  const list = root.members[place]?.value;
+  if (list !== undefined && list.type !== "Array") throw invalid(file, list.loc.start.line);
+
+  const entries: readonly Entry[] = list?.elements.map(({ value }) => Object(evaluate(value))) ?? [];
+  return { root, place, list, entries };
+}
+
+function parseConfig(file: ConfigFile): ObjectNode {
   try {
-    const config = JsonParser.parse(text, JsonObjectNode);
-    for (const key of ["customManagers", "packageRules"]) if (config.has(key)) config.get(key, JsonArrayNode);
-    return config;
+    const root = parseJson(file.text);
+    if (root.type === "Object") return root;
   } catch (error) {
-    const line = error instanceof JsonParseError ? error.location.start.line : undefined;
-    throw new UserError(`Nothing was changed: ${path} isn't a valid configuration for Renovate`, {
-      code: "input_invalid",
-      hint: "Fix the file, and run setup again.",
-      location: { file: path, line },
-    });
+    throw invalid(file, Object(error).line);
   }
+  throw invalid(file, 1);
+}
+
+function invalid({ path }: ConfigFile, line: number | undefined): UserError {
+  return new UserError(`Nothing was changed: ${path} isn't a valid configuration for Renovate`, {
+    code: "input_invalid",
+    hint: "Fix the file, and run setup again.",
+    location: { file: path, line },
+  });
 }

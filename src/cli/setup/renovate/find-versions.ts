@@ -50,9 +50,9 @@ function listPlaces({ nodes, used }: Pick<SetupLayout, "nodes" | "used">): reado
  */
 function listPatterns({ line, version }: Mention, text: string): readonly string[] {
   const lines = text.split("\n");
-  const [lead = "", rest = ""] = lines[line - 1]?.split(version) ?? [];
+  const [lead = "", rest] = lines[line - 1]?.split(version) ?? [];
   // A new tag in front of the old digest would install the old version.
-  if (rest.startsWith("@")) return [];
+  if (rest === undefined || rest.startsWith("@")) return [];
 
   return Array.from({ length: Math.min(line, maxLinesAbove) }, (_, above) => {
     const before = [...lines.slice(line - 1 - above, line - 1), lead].join("\n").trimStart();

@@ -1,5 +1,8 @@
 /** Asks what Renovate should do with new versions, and plans its configuration. */
+
+import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
 import { findRenovateConfig } from "../../doctor/find-renovate-config.ts";
+import { withNewFiles } from "../../init/propose-settings.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { chooseRenovate, type RenovateAnswer } from "../choose.ts";
 import type { SetupLayout } from "../plan-settings.ts";
@@ -34,7 +37,7 @@ const installRenovate: SetupStep = {
  */
 export async function planRenovate(
   call: CommandCall,
-  { files }: SetupState,
+  { files, local }: SetupState,
   layout: SetupLayout,
 ): Promise<RenovatePlan> {
   const path = await findRenovateConfig(files, call);
@@ -43,10 +46,18 @@ export async function planRenovate(
   const answer = await chooseRenovate(call, current);
   if (answer === "none" && current === "none") return { answer, files: [], steps: [] };
 
-  const versions = findVersionPatterns(layout);
+  const versions = findVersionPatterns({ nodes: layout.nodes, used: await readPublished(layout, local) });
   const text = withRules(config, renovateRules(answer, versions));
   const steps = [...(path === undefined ? [installRenovate] : []), ...(answer === "none" ? [] : planUnfound(versions))];
   return { answer: readAnswer({ ...config, text }), files: [[config.path, text]], steps };
+}
+
+/** Reads the files as Git has them, because a pattern quotes its file, and the working tree can have a decrypted copy. */
+async function readPublished(layout: SetupLayout, local: SetupState["local"]): Promise<SetupLayout["used"]> {
+  const published = withNewFiles(await onlyTracked(local.root, local.files), layout);
+  return new Map(
+    await Promise.all([...layout.used.keys()].sort().map(async (path) => [path, await published.read(path)] as const)),
+  );
 }
 
 function planUnfound(versions: readonly VersionPattern[]): readonly SetupStep[] {

@@ -1,0 +1,87 @@
+import { evaluate } from "@humanwhocodes/momoa";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { readAnswer, withRules } from "../../../src/cli/setup/renovate/edit-config.ts";
+import { parseJson } from "../../../src/cli/setup/renovate/edit-json.ts";
+import { renovateRules } from "../../../src/cli/setup/renovate/renovate-rules.ts";
+import { renovateTo } from "../../support/renovate-to.ts";
+import { cloneExample } from "../../support/setup-scene.ts";
+import { withoutConfigs } from "../../support/terraform-versions.ts";
+import { base, files, settings, setUp } from "./protection-scene.ts";
+
+const flags = "--reviewers none --renovate merge";
+
+test("Renovate finds every image of Talos and Kubernetes, also after an update", async () => {
+  const { merge, setup, output } = await setUp({}, flags);
+  const updated = { ...merge(), ...renovateTo(merge(), "siderolabs/talos", "1.11.6") };
+
+  expect(renovateTo(updated, "siderolabs/talos", "1.11.7")).toEqual({
+    [base]: files[base].replace("v1.11.5", "v1.11.7"),
+  });
+  expect(renovateTo(merge(), "ghcr.io/siderolabs/kubelet", "1.34.9")).toEqual({
+    [base]: files[base].replace(/v1\.34\.\d/g, "v1.34.9"),
+  });
+  expect(output).toContain("github.com/apps/renovate");
+  expect(await setup("--dry-run")).not.toContain("renovate");
+});
+
+test("in Terraform, Renovate changes only the key that the settings name", async () => {
+  const variables = (version: string) =>
+    `variable "talos_image_version" {\n  default = "v1.11.5"\n}\nvariable "talos_version" {\n  type    = string\n  default = "v${version}"\n}\n`;
+  const versions = withoutConfigs(files[settings]).replace(
+    /^ {4}versions:.*\n( {6}.*\n)*/m,
+    "    versions: { talos: { file: main.tf, key: talos_version } }\n",
+  );
+  const { merge, output } = await setUp({ [settings]: versions, "main.tf": variables("1.11.5") }, flags);
+
+  expect(renovateTo(merge(), "siderolabs/talos", "1.11.6")).toEqual({ "main.tf": variables("1.11.6") });
+  expect(output).toMatch(/Kubernetes version.*docs\/guides\/renovate\.md/s);
+});
+
+test("no pattern quotes a text that isn't in Git", async () => {
+  const { setup, merge, write } = await cloneExample();
+  await write(base, files[base].replace("image: ghcr.io/", "image: hunter2.example.com/"));
+  await setup(`${flags} --yes`);
+
+  expect(merge()["renovate.json"]).not.toContain("hunter2");
+});
+
+test.each(["{\n  oops\n}", "{\n\n  packageRules: {} }"])(
+  "a broken configuration is named with its line: %j",
+  (text) => {
+    expect(() => withRules({ path: "renovate.json", text }, renovateRules("merge", []))).toThrow(
+      expect.objectContaining({ code: "input_invalid", location: { file: "renovate.json", line: 3 } }),
+    );
+  },
+);
+
+test("any series of answers keeps the owner's rules and comments, and ours come last", () => {
+  const own = '{ "matchManagers": ["github-actions"], "automerge": true }';
+  const configs = fc.constantFrom(
+    "{}",
+    `{"packageRules":[${own}]}`,
+    `// one\n{\n  extends: ['🙂'], // two\n  packageRules: [\n    // three\n    ${own}, // four\n  ],\n}\n`,
+    `{\r\n\t"packageRules": [${own} // one\r\n\t]\r\n}`,
+  );
+  const answers = fc.array(fc.constantFrom("merge", "propose", "none"), { minLength: 1, maxLength: 4 });
+  const versions = [{ product: "Talos", file: "a.yaml", pattern: "v(?<currentValue>.+)" }] as const;
+  const read = (text: string) => Object(evaluate(parseJson(text)));
+
+  fc.assert(
+    fc.property(configs, answers, (original, series) => {
+      const file: { path: string; text: string } = { path: "renovate.json5", text: original };
+      for (const answer of series) {
+        const rules = renovateRules(answer, versions);
+        file.text = withRules(file, rules);
+
+        const packageRules = [...(read(original).packageRules ?? []), ...rules.packageRules];
+        expect(read(file.text)).toEqual(
+          answer === "none" ? read(original) : { ...read(original), ...rules, packageRules },
+        );
+        expect(file.text.match(/\/\/.*/g)).toEqual(original.match(/\/\/.*/g));
+        expect([readAnswer(file), withRules(file, rules)]).toEqual([answer, file.text]);
+        if (!original.includes("//")) JSON.parse(file.text);
+      }
+    }),
+  );
+});

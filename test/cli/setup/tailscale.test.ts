@@ -1,0 +1,62 @@
+/** GitHub's own runner, through the owner's Tailscale network. */
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { cloneExample } from "../../support/setup-scene.ts";
+import { files, settings, setUp } from "./protection-scene.ts";
+
+const client = { TS_OAUTH_CLIENT_ID: "k123", TS_OAUTH_SECRET: "tskey-client-k123" };
+const chatops = ".github/workflows/talos-chatops.yaml";
+const workflowsIn = (texts: Record<string, string>) =>
+  Object.entries(texts).flatMap(([path, text]) => (path.includes("/workflows/") ? [parse(text)] : []));
+
+test("only the jobs with the talosconfig join the network, and its secrets are in the same environments", async () => {
+  const { setup, merge, repository } = await cloneExample();
+  const output = await setup("--runner tailscale --reviewers me --on-merge sync --yes", client);
+  const jobs = workflowsIn(merge()).flatMap(({ jobs }) => Object.entries(jobs));
+  const jobsWith = (pattern: RegExp) =>
+    jobs.flatMap(([name, job]) => (pattern.test(JSON.stringify(job)) ? name : [])).sort();
+
+  expect(jobsWith(/tailscale|TS_OAUTH|TALOSCONFIG/)).toEqual(["drift", "operate", "plan", "snapshot"]);
+  expect(jobsWith(/"environment".*ubuntu.*tailscale\/github-action@\w{40}.*192\.168\.5\.201.*TALOSCONFIG/)).toEqual(
+    jobsWith(/TALOSCONFIG/),
+  );
+  expect(jobsWith(/["']talos["']|"watch"|"env":.*TS_OAUTH/)).toEqual([]);
+  expect([...repository.environments.values()].map(({ secrets }) => secrets)).toEqual([client, client]);
+  expect(repository.secrets).toEqual({});
+  expect(output).toMatch(/outside\s+Kubernetes/);
+  expect(output).not.toMatch(/fork|tskey/);
+  expect(await setup("--dry-run")).not.toContain(".github/workflows");
+});
+
+test("a repository can move to Tailscale and back, and strangers never reach its runner", async () => {
+  const { setup, merge, world, repository } = await setUp({}, "--reviewers none --on-merge sync");
+  const before = merge();
+  world.push(repository, "main", {
+    [chatops]: before[chatops]?.replace("runs-on: talos", "runs-on: [self-hosted, talos]") ?? "",
+  });
+
+  await setup("--runner tailscale --yes");
+  expect(parse(merge()[chatops] ?? "").jobs.plan).toMatchObject({
+    "runs-on": "ubuntu-24.04",
+    steps: [{ id: "talos-tailscale" }, { id: "plan" }],
+  });
+
+  await setup("--runner talos --yes");
+  expect(workflowsIn(merge())).toEqual(workflowsIn(before));
+});
+
+test("a single node may reboot unattended only after a yes", async () => {
+  const single = parse(files[settings]);
+  single.clusters.main.nodes = { "talos-m02": {} };
+  const { setup, merge } = await setUp(
+    { [settings]: JSON.stringify(single) },
+    "--runner tailscale --reviewers none --on-merge sync",
+  );
+  const isAccepted = () => parse(merge()[settings] ?? "").clusters.main.acceptDowntime;
+  expect(isAccepted()).toBeUndefined();
+
+  await setup("--no-secrets", {}, ["", "", "", "", "yes", "", "", "yes"]);
+  expect(isAccepted()).toBe(true);
+  await setup("--downtime no --yes");
+  expect(isAccepted()).toBe(false);
+});
