@@ -25,12 +25,18 @@ export async function judgeWorkflow(path: string, text: string): Promise<string[
   // The service caches by address, so each text needs its own.
   judged += 1;
   const document = TextDocument.create(`file:///${judged}/${path}`, "yaml", 1, text);
-  const diagnostics = await service.validate(document, { actionsMetadataProvider: { fetchActionMetadata } });
+  const diagnostics = await service.validate(document, { actionsMetadataProvider: { fetchActionMetadata }, fileProvider: { getFileContent } });
 
   const isProblem = (severity = 1) => severity <= 2;
   return diagnostics
     .filter(({ severity }) => isProblem(severity))
     .map(({ range: { start }, message }) => `${path}:${start.line + 1}:${start.character + 1}: ${message}`);
+}
+
+/** The only workflow that ours call is the one for commands. */
+async function getFileContent() {
+  const name = "examples/workflows/chatops.yaml";
+  return { name, content: readFileSync(new URL(`../${name}`, import.meta.url), "utf8") };
 }
 
 /** The inputs of other actions are unknown without the network. */

@@ -51,7 +51,7 @@ describe.each(["chatops", "bot", "schedule", "sync"])("examples/workflows/%s.yam
 
   it("has no concurrency group that an unapproved job could hold", () => {
     expect(workflow).not.toHaveProperty("concurrency");
-    expect(workflow.jobs["operate"]).not.toHaveProperty("concurrency");
+    expect(workflow.jobs["operate"] ?? {}).not.toHaveProperty("concurrency");
   });
 
   it("grants only the permissions that its jobs declare, and documents each", () => {

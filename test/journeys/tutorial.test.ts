@@ -45,9 +45,9 @@ test.each([...furtherCases("Docker"), "Tailscale"])(
     await mergeAs(day, "renovate[bot]", issue);
     expect(versionsOf(day)).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
     const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
-    expect(waits, "only a runner that costs nothing waits for hours").toBe(runner === "Docker");
+    expect(waits, "only a runner that costs nothing waits so long").toBe(runner === "Docker");
 
-    await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs: 5 * hourMs });
+    await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs: 7 * hourMs });
     expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
     expect(dashboardsOf(day).map(({ comments }) => comments)).toEqual([[]]);
     expect(day.phone.requests, "only the test message").toHaveLength(1);
@@ -162,10 +162,10 @@ async function setUpTailscale(day: FirstDay, phoneUrl: string): Promise<void> {
   expect(output).not.toMatch(/tskey-1|\/topic/);
 }
 
-/** Returns the page's answers, but with a window that opens in four hours. */
+/** Returns the page's answers, but with a window that opens in six hours. */
 function shownAnswers(): readonly string[] {
   const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
-  const shown = step(4).text.replace(/sat,sun .*/, `${clockIn(4)}-${clockIn(7)} UTC`);
+  const shown = step(4).text.replace(/sat,sun .*/, `${clockIn(6)}-${clockIn(9)} UTC`);
   return [...shown.matchAll(/\]:(.*)/g)].map(([, answer = ""]) => answer);
 }
 

@@ -11,7 +11,7 @@ type Windows = Pick<Cluster, "windows">;
 export const maxWaitMs = (leadHours + 1) * 3_600_000;
 
 /** On GitHub's runners, a private repository pays for each minute. When its minutes are used up, backups stop too. */
-export const maxPaidWaitMs = 2 * 3_600_000;
+export const maxPaidWaitMs = 4 * 3_600_000;
 
 const retryEveryMs = 30 * 60_000;
 

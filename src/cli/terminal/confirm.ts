@@ -67,7 +67,6 @@ function readLine(
   return new Promise((resolve, reject) => {
     // With `terminal`, readline turns off the echo, and Ctrl-C closes it.
     const lines = createInterface({ input: stdin, terminal: isHidden });
-    output.draw([question]);
     const end = (settle: () => void) => {
       // Settle first: close() emits "close" synchronously.
       settle();
@@ -85,5 +84,6 @@ function readLine(
     signal.addEventListener("abort", interrupted, { once: true });
     lines.once("line", (line) => end(() => resolve(line)));
     lines.once("close", () => reject(notConfirmed()));
+    output.draw([question]);
   });
 }

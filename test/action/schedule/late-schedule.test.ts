@@ -103,12 +103,12 @@ describe.each(Object.entries(settings))("syncSchedule() for the window: %s", (_,
     expect(share).toBeGreaterThanOrEqual(0.95);
   });
 
-  it.for(Object.entries(models))("uses 4 of 5 windows on a paid runner: %s", async ([, deliver], { annotate }) => {
+  it.for(Object.entries(models))("uses 17 of 20 windows on a paid runner: %s", async ([, deliver], { annotate }) => {
     const runs = deliver(due, seededRandom());
     const used = openings.filter((opensAt) => runs.some((runAt) => usesWindow(runAt, opensAt, cluster, maxPaidWaitMs)));
 
     await annotate(`${used.length} of ${openings.length} used`);
-    expect(used.length / openings.length).toBeGreaterThanOrEqual(0.8);
+    expect(used.length / openings.length).toBeGreaterThanOrEqual(0.85);
   });
 
   it("fits its own settings, also beside the owner's entries, and no others", () => {
