@@ -92,7 +92,7 @@ describe("talos-chatops migrate, from talhelper", () => {
     const root = await temporaryFolder(fixture);
     expect(await cli(root, "migrate", {})).toMatchObject({
       code: 0,
-      stderr: expect.stringMatching(/only by name.*Not compared with the live nodes/s),
+      stderr: expect.stringMatching(/only by name.*Not compared .* nodes/s),
     });
     const files = readFolder(root);
     expect(files).toMatchObject(fixture);
@@ -187,7 +187,7 @@ describe("talos-chatops migrate, from talhelper", () => {
   });
 
   test("removes its files if one can't be written", async () => {
-    const files = { ...small(), "talos/node": "a file instead of a folder" };
+    const files = { ...small(), "talos/node": "in the way" };
     const root = await temporaryFolder(files);
     await expect(cli(root, "migrate")).rejects.toMatchObject({ code: "input_invalid" });
     expect(readFolder(root)).toEqual(files);

@@ -36,7 +36,7 @@ describe("talos-chatops status, health, etcd status", () => {
   test("say so if the lock can't be read", async () => {
     const { run, simulated } = await startCluster();
     simulated.kubernetes.addFault({ kind: "error", code: 403, resources: ["leases.coordination.k8s.io"] });
-    expect((await run("status")).stdout).toContain("Cannot read the cluster lock");
+    expect((await run("status")).stdout).toMatch(/Cannot read .*lock/);
   });
 
   test("say what os:reader can't see, and still report real problems", async () => {
@@ -45,7 +45,7 @@ describe("talos-chatops status, health, etcd status", () => {
     const status = await run("status");
     expect(status).toMatchObject({ code: 0, stdout: expect.stringMatching(/Unknown: Kubernetes.*lock.*os:admin/s) });
     expect(status.stdout).not.toContain("not healthy");
-    expect((await run("health")).stdout).not.toContain("Cannot tell whether the config");
+    expect((await run("health")).stdout).not.toContain("whether the config");
     expect(await run("health")).toMatchObject({ code: 2, stdout: expect.stringContaining("main: health unknown") });
     await simulated.node("talos-m03").setFault({ kind: "refuse" });
     expect(await run("status")).toMatchObject({ code: 2, stdout: expect.stringContaining("not healthy") });

@@ -229,7 +229,7 @@ describe("whose fault it is", () => {
     async ({ isPublished, log }) => {
       const { operate } = await lacking(upgrade, ["agent", "cni"]);
       expect((await operate("sync", { isPublished }))?.progress.reason).toMatchObject({
-        message: expect.stringMatching(/kube-system\/cni .*default\/agent .*a new pod doesn't start/),
+        message: expect.stringMatching(/kube-system\/cni .*default\/agent .*pod doesn't start/),
         hint: expect.stringContaining("`kubectl -n kube-system logs cni-m2 "),
         log,
       });

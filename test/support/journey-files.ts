@@ -13,14 +13,17 @@ export const journeyFiles = [
   "adapters/clock/create-diff-limit",
   "cli/{command-line,completion,diff,download-image,jobs,kubeconfig,operate*}",
   "cli/{process,proxy,redact,render,schematic,talosconfig,untrusted-files}",
+  "cli/{etcd-states,migrate,status}",
+  "{cli/setup,cli/uninstall,scripts,simulators}/**/*",
 
   // They take many seconds.
   "action/command/{require-approval,verify-request}",
-  "adapters/{kubernetes/contract,talos/{connect-talos,long-calls,read-simulated-nodes,response-bursts}}",
-  "bot/{commands/record-approval,requests/any-order}",
-  "cli/setup/owned-files",
-  "operations/bootstrap/helmfile",
-  "simulators/{{invariants,talos}/**/*,runner/start-runner}",
+  "action/schedule/late-schedule",
+  "adapters/kubernetes/{connect-kubernetes,contract}",
+  "adapters/talos/{connect-talos,long-calls,{observe,read}-simulated-nodes,response-bursts}",
+  "bot/{commands/*,deliveries/polling,requests/any-order}",
+  "operations/{on-merge,sync}/*",
+  "operations/{bootstrap/{helmfile,objects},new-pods,time-limit}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
 /** The slow files that `npm run quick` runs: the main path, each other way to a node, approval, a revert, redaction and setup. */
@@ -28,6 +31,8 @@ export const journeySample = [
   "main-path",
   "journeys/{chatops,merge,operate,bad-change,plan-hides-secrets,setup}",
   "action/command/{require-approval,verify-request}",
+  "bot/commands/on-comment",
+  "operations/on-merge/on-merge",
   "cli/diff",
 ].map((pattern) => `test/${pattern}.test.ts`);
 

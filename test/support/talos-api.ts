@@ -37,7 +37,7 @@ class Sessions extends Http2SessionManager {
 /** Generated clients over one connection, without retries: the test sees what is on the wire. */
 export function openTalosApi(cluster: SimulatedCluster, options: RawTalosOptions = {}): RawTalosApi {
   const node = options.endpoint === undefined ? cluster.nodes[0] : cluster.node(options.endpoint);
-  if (node === undefined) throw new RangeError("The cluster has no nodes");
+  if (node === undefined) throw new Error("The cluster has no nodes");
   const pair = options.client ?? cluster.authority.issueClient({ roles: options.roles ?? ["os:admin"] });
   const baseUrl = `https://${node.endpoint}`;
   const credentials =

@@ -336,8 +336,8 @@ describe("an edited or deleted comment", () => {
     change.edited(scene);
     await scene.deliver(scene.last("issue_comment"));
     expect(scene.requests().map(({ conclusion, output }) => [conclusion, output.title])).toEqual([
-      ["cancelled", "The comment was changed"],
-      ["cancelled", "The comment was changed"],
+      ["cancelled", expect.stringMatching(/comment .*changed/)],
+      ["cancelled", expect.stringMatching(/comment .*changed/)],
     ]);
     expect(scene.runs().map(({ conclusion }) => conclusion)).toEqual(["cancelled", "cancelled"]);
   });

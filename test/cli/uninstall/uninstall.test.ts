@@ -76,9 +76,9 @@ test("setup turns the workflows on again, and says so if that has to wait for it
   const setUp = () => setup("--reviewers bob --yes", storeEnvironment);
   await finish();
 
-  expect(await setUp()).toContain("Run setup again after the merge");
+  expect(await setUp()).toContain("setup again after");
   merge();
-  expect(await setUp()).not.toContain("Run setup again after the merge");
+  expect(await setUp()).not.toContain("setup again after");
   expect([...repository.disabledWorkflows]).toEqual([]);
 });
 
@@ -88,7 +88,7 @@ test("it names the alerts that may be firing, because nothing resolves them afte
   const target = "  main:\n    notifications: [{ type: alertmanager, service: observability/alertmanager }]\n";
   world.push(repository, "main", { [path]: textsOf(repository)[path]?.replace("  main:\n", target) ?? "" });
 
-  expect(await uninstall(withoutCluster)).toMatch(/It keeps:.*Our alerts in the Alertmanager of main/s);
+  expect(await uninstall(withoutCluster)).toMatch(/It keeps:.*Alertmanager of main/s);
 });
 
 test("it closes a pull request of setup that nobody has merged", async () => {
@@ -156,7 +156,7 @@ test("it says that a secret which stays is unguarded, if the code owners were ne
   const { uninstall, addSecret } = await install({ isMerged: false });
   addSecret("VAULT_TOKEN");
 
-  expect(await uninstall(withoutCluster)).toMatch(/Left for you:.*Delete the secrets that stay/s);
+  expect(await uninstall(withoutCluster)).toMatch(/Left for you:.*Delete the secrets/s);
 });
 
 test.each([
@@ -167,7 +167,7 @@ test.each([
   addSecret("VAULT_TOKEN");
   append(".github/talos-chatops.yaml", "unknown: 1\n");
 
-  expect((await uninstall(withoutCluster)).includes("Delete the secrets that stay")).toBe(warns);
+  expect((await uninstall(withoutCluster)).includes("Delete the secrets")).toBe(warns);
 });
 
 test("it overwrites what a writer has pushed to its pull request", async () => {

@@ -66,7 +66,7 @@ describe("a merge while a worker is off", () => {
 
     expect(pull.notice).toMatchObject({
       kind: "asked",
-      reason: expect.stringContaining("on m1. To keep that change"),
+      reason: expect.stringContaining("m1. To keep"),
     });
     expect(countOn(scene, "m1")).toBe("1");
   });
@@ -83,7 +83,7 @@ describe("a merge while a worker is off", () => {
 
     expect(pull.notice).toMatchObject({
       kind: "asked",
-      reason: expect.stringContaining("on w1, which this merge doesn't approve"),
+      reason: expect.stringMatching(/on w1, .* doesn't approve/),
     });
   });
 

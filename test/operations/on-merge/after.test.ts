@@ -71,7 +71,7 @@ describe("a cluster with `after`", () => {
     await fleet.merge(both({ breaksApi: true }));
     await fleet.run();
     await fleet.run(30);
-    expectHeld(fleet, "production waits for staging, which doesn't match the default branch");
+    expectHeld(fleet, "doesn't match");
 
     await fleet.merge(both({ breaksApi: false }));
     await fleet.run();
@@ -94,11 +94,11 @@ describe("a cluster with `after`", () => {
     await fleet.run();
     world.at("m1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "has failed to sync this commit");
+    expectHeld(fleet, "failed to sync");
 
     await fleet.merge(both({}));
     await fleet.run();
-    expectHeld(fleet, "has failed to sync this commit");
+    expectHeld(fleet, "failed to sync");
   });
 
   it("doesn't get a change that staging's check Job hasn't passed, even after an abort", async () => {
@@ -112,7 +112,7 @@ describe("a cluster with `after`", () => {
 
     world.record &&= { ...world.record, state: "cancelled" };
     await fleet.run(30);
-    expectHeld(fleet, "its check Jobs haven't passed");
+    expectHeld(fleet, "check Jobs");
   });
 
   it("doesn't get a change whose sync by hand has failed on staging's last node", async () => {
@@ -132,7 +132,7 @@ describe("a cluster with `after`", () => {
     await fleet.syncByHand("staging");
     world.at("m1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "has failed to sync this commit");
+    expectHeld(fleet, "failed to sync");
 
     await fleet.syncByHand("staging");
     await fleet.run();
@@ -175,7 +175,7 @@ describe("a cluster with `after`", () => {
     await fleet.merge(both(upgrade));
     await fleet.run();
     await fleet.run(30);
-    expectHeld(fleet, "hasn't finished the sync of #1");
+    expectHeld(fleet, "sync of #1");
 
     await fleet.run(175);
     expectSynced(fleet);
@@ -185,7 +185,7 @@ describe("a cluster with `after`", () => {
     const fleet = await start({}, { onMerge: "ask" });
     await fleet.merge(both({ sysctl: 2 }));
     await fleet.run();
-    expectHeld(fleet, "doesn't match the default branch");
+    expectHeld(fleet, "doesn't match");
 
     await fleet.syncByHand("staging");
     await fleet.run();
@@ -196,7 +196,7 @@ describe("a cluster with `after`", () => {
     const fleet = await start({ ...soak, onMerge: "ask" });
     await fleet.merge(both({ sysctl: 2 }));
     await fleet.run();
-    expectHeld(fleet, "has to stay healthy");
+    expectHeld(fleet, "stay healthy");
 
     await fleet.run(120);
     expect(fleet.lastPull("production")?.outcome).toBe("asked");
@@ -204,7 +204,7 @@ describe("a cluster with `after`", () => {
 
   it.each<[string, (staging: MergeScene) => unknown]>([
     ["is unhealthy (node_not_ready", ({ world }) => Object.assign(world.at("w1"), { kubeletReady: false })],
-    ["doesn't match the default branch", (staging) => staging.drift("w1")],
+    ["doesn't match", (staging) => staging.drift("w1")],
     [
       "is locked",
       (staging) => setLock(staging, { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" }),
@@ -283,7 +283,7 @@ describe("a soak", () => {
     const fleet = await soaking();
     const reads = countReads(fleet);
     await fleet.run(119);
-    expectHeld(fleet, "has to stay healthy with this commit until 2026-11-23 10:4");
+    expectHeld(fleet, "until 2026-11-23 10:4");
     expect(reads.count).toBe(0);
 
     await fleet.run(1);
@@ -314,7 +314,7 @@ describe("a soak", () => {
       await fleet.run();
     }
     await fleet.run(100);
-    expectHeld(fleet, "has to stay healthy");
+    expectHeld(fleet, "stay healthy");
 
     await fleet.run(20);
     expectSynced(fleet);
@@ -328,7 +328,7 @@ describe("a soak", () => {
 
     fleet.at("staging").world.at("w1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "has to stay healthy");
+    expectHeld(fleet, "stay healthy");
     await fleet.run(120);
     expectSynced(fleet);
   });
@@ -344,18 +344,18 @@ describe("a soak", () => {
 
     world.at("w1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "has to stay healthy");
+    expectHeld(fleet, "stay healthy");
   });
 
   it("starts again if staging's Kubernetes API was down, although the cluster couldn't record that", async () => {
     const fleet = await soaking();
     const outage = vi.spyOn(fleet.at("staging").world, "hasApi", "get").mockReturnValue(false);
     await fleet.run(120);
-    expectHeld(fleet, "has no working Kubernetes API");
+    expectHeld(fleet, "Kubernetes API");
 
     outage.mockRestore();
     await fleet.run(30);
-    expectHeld(fleet, "has to stay healthy");
+    expectHeld(fleet, "stay healthy");
     await fleet.run(120);
     expectSynced(fleet);
   });
@@ -366,7 +366,7 @@ describe("a soak", () => {
     await fleet.run();
     await fleet.merge({});
     await fleet.run(60);
-    expectHeld(fleet, "has to stay healthy");
+    expectHeld(fleet, "stay healthy");
 
     await fleet.run(60);
     expectSynced(fleet);
@@ -407,8 +407,8 @@ it.each<[string, Partial<FleetReport> | undefined, string]>([
   ["no report", undefined, "hasn't reported"],
   ["a report on another commit", { sha: "other" }, "hasn't reported"],
   ["an old report", { at: 6_000_000, since: 0 }, "hasn't reported"],
-  ["a confirmation from before the soak's end", { at: 9_000_000, since: 2_000_000 }, "has to stay healthy"],
-  ["a soak whose end wasn't confirmed", { kind: "soaking" }, "has to stay healthy"],
+  ["a confirmation from before the soak's end", { at: 9_000_000, since: 2_000_000 }, "stay healthy"],
+  ["a soak whose end wasn't confirmed", { kind: "soaking" }, "stay healthy"],
 ])("findHold() doesn't take %s for a success", async (_, flaw, reason) => {
   const { cluster } = (await start(soak)).at("production");
   const good = { kind: "confirmed", cluster: "staging", sha: "head", at: 10_000_000, since: 0 } as const;

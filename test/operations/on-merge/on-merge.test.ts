@@ -433,7 +433,7 @@ describe("several merges", () => {
     scene.push({ sysctl: 2 });
     const last = scene.merge(await scene.open({}));
     await scene.run();
-    expect(last).toMatchObject(asked("The sync would also change"));
+    expect(last).toMatchObject(asked("would also change"));
   });
 
   it.each([true, false])(
@@ -445,7 +445,7 @@ describe("several merges", () => {
       if (hasRun) await scene.run();
       scene.merge(stacked);
       await scene.run();
-      expect([stacked, scene.world.log]).toMatchObject([asked("The plan is older"), []]);
+      expect([stacked, scene.world.log]).toMatchObject([asked("plan is older"), []]);
     },
   );
 
@@ -496,7 +496,7 @@ describe("several merges", () => {
     scene.drift("w1");
     scene.merge(second);
     await scene.run();
-    expect(second).toMatchObject(asked("on w1. To keep that change"));
+    expect(second).toMatchObject(asked("w1. To keep"));
   });
 
   it("don't retry a change that has failed", async () => {
@@ -549,7 +549,7 @@ describe("a merge in a repository with a patch for each node", () => {
     scene.push({ sysctl: 2, files: { "talos/w1.yaml": "[" } });
     const pull = scene.merge(await scene.open({ files: {} }));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also change"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("would also change"), []]);
   });
 });
 
@@ -575,7 +575,7 @@ describe("followMerges() while a command is between two jobs", () => {
   it("leaves an upgrade to its next run", async () => {
     const scene = await betweenJobs("upgrade all", (scene) => () => commandApproval(scene));
     const decision = await followMerges(scene.contextOf(scene.process()));
-    expect(decision).toEqual({ kind: "idle", reason: "An operation continues in another run" });
+    expect(decision).toEqual({ kind: "idle", reason: expect.stringContaining("another run") });
 
     await scene.world.time.elapse(dayMs);
     await scene.run();

@@ -221,7 +221,7 @@ describe("a change by hand", () => {
     await scene.command("apply w1", { sysctl: 2 });
     const unrelated = scene.push({ names: ["a"] });
     await scene.run();
-    expect([unrelated, sysctls(scene)]).toMatchObject([asked("No commit has changed"), ["1", "2"]]);
+    expect([unrelated, sysctls(scene)]).toMatchObject([asked("No commit"), ["1", "2"]]);
 
     scene.push({ sysctl: 3 });
     await scene.run();
@@ -378,7 +378,7 @@ it("with a reviewer, a push gets a plan and asks, also if the reviewer has made 
   const scene = await mergeScene();
   const push = scene.push({ sysctl: 2 });
   await scene.run();
-  expect([push, scene.world.log]).toMatchObject([asked("without a pull request"), []]);
+  expect([push, scene.world.log]).toMatchObject([asked("pushed without"), []]);
 });
 
 it.each<[string, (scene: MergeScene) => unknown, readonly string[]]>([

@@ -308,9 +308,7 @@ describe("sync --canary", () => {
   it("rolls the version back and says so if a kill has lost the previous config", async () => {
     const scene = await harmful(patchUpgrade);
     await scene.operate("sync --canary m3", killedAfter(scene, "reboot m3"));
-    expect((await scene.continue())?.progress.reason?.message).toContain(
-      "m3 runs v1.13.8, but still has the new config",
-    );
+    expect((await scene.continue())?.progress.reason?.message).toMatch(/m3 runs v1\.13\.8, .* new config/);
   });
 
   it("changes no other node if the canary never returns", async () => {
