@@ -71,6 +71,10 @@ describe("publishStickyComment()", () => {
     server.faults.add({ method: "POST", path: /comments$/, fault: { kind: "drop-answer" } });
     await publish(["one"]);
     expect(bodies()).toEqual(["one"]);
+    // A second post would notify everyone again, even though its comment is then deleted as a duplicate.
+    expect(server.requests.filter(({ method, path }) => method === "POST" && path.endsWith("/comments"))).toHaveLength(
+      1,
+    );
   });
 
   it("removes the newer of two duplicates", async () => {

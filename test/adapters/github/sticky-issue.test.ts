@@ -25,6 +25,21 @@ describe("publishStickyIssue()", () => {
     expect(repository.issues.get(2)).toMatchObject({ state: "open", body: expect.stringContaining("m03 differs") });
   });
 
+  it("opens no second issue if the answer is lost", async () => {
+    const { publish, repository, server } = await start();
+    server.faults.add({ method: "POST", path: /issues$/, fault: { kind: "drop-answer" } });
+    await expect(publish("m01 differs")).rejects.toMatchObject({ code: "github_failed" });
+    expect(repository.issues.size).toBe(1);
+  });
+
+  it("posts no second comment if the answer is lost", async () => {
+    const { publish, repository, server } = await start();
+    await publish("m01 differs");
+    server.faults.add({ method: "POST", path: /comments$/, fault: { kind: "drop-answer" } });
+    await expect(publish(undefined)).rejects.toMatchObject({ code: "github_failed" });
+    expect(repository.issues.get(1)?.comments).toHaveLength(1);
+  });
+
   it("finds an issue without its label, comments despite a lock, and leaves the lock as it was", async () => {
     const { publish, repository } = await start();
     await publish("m01 differs");

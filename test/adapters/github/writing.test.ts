@@ -191,6 +191,14 @@ describe("createDeployment()", () => {
       },
     ]);
   });
+
+  it("records no second deployment if the answer is lost", async () => {
+    const { repository, github, issue, server } = await start();
+    const fields = { sha: issue.pull?.headSha ?? "", environment: "talos-main", description: "", payload: {} };
+    server.faults.add({ method: "POST", path: /deployments$/, fault: { kind: "drop-answer" } });
+    await expect(createDeployment(github, fields, calm)).rejects.toMatchObject({ code: "github_failed" });
+    expect(repository.deployments.size).toBe(1);
+  });
 });
 
 describe("openLiveComment()", () => {

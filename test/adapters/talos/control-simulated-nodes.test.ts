@@ -35,6 +35,27 @@ async function outcome(run: () => Promise<unknown>): Promise<unknown> {
   }
 }
 
+describe("a write whose response is lost", () => {
+  type Write = (control: TalosConnection["control"], node: ReturnType<typeof nodeOf>) => Promise<unknown>;
+  const applyIn =
+    (mode: ApplyRequest["mode"]): Write =>
+    (control, node) =>
+      control.apply(node, { config: Buffer.from(minimalConfig("controlplane")), mode }, { signal });
+
+  test.each<{ name: string; method: string; write: Write }>([
+    { name: "apply() in the mode auto", method: "ApplyConfiguration", write: applyIn("auto") },
+    { name: "apply() in the mode try", method: "ApplyConfiguration", write: applyIn("try") },
+    { name: "defragment()", method: "EtcdDefragment", write: (control, node) => control.defragment(node, { signal }) },
+  ])("isn't sent again by $name", async ({ method, write }) => {
+    const cluster = await startFreeCluster({ nodes: [{ name: "talos-m01", role: "controlplane" }] });
+    const { control } = await connectNodes(cluster);
+    await cluster.node("talos-m01").setFault({ kind: "cut", messages: 0 });
+
+    await expect(write(control, nodeOf(cluster, "talos-m01"))).rejects.toMatchObject({ code: "unreachable" });
+    expect(callsOf(cluster).filter((call) => call.method.endsWith(`/${method}`))).toHaveLength(1);
+  });
+});
+
 describe("sequences", () => {
   test.each(versions)("reboot() sends one request and resolves once a Talos %s node goes down", async (version) => {
     const cluster = await startFreeCluster({ nodes: three(version) });

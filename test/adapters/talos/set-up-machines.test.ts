@@ -85,3 +85,13 @@ test("a restore brings back the Kubernetes objects of the snapshot", async () =>
   await pass(60_000);
   expect(["before", "after"].filter((name) => cluster.kubernetes.get("namespaces", name))).toEqual(["before"]);
 });
+
+test("bootstrap() isn't sent again if its answer is lost", async () => {
+  const { cluster, control, node, pass, apply } = await start();
+  await apply();
+  await pass(60_000);
+  await cluster.node("m1").setFault({ kind: "cut", messages: 0 });
+
+  await expect(control.bootstrap(node, { recover: false }, abortable)).rejects.toMatchObject({ code: "unreachable" });
+  expect(cluster.node("m1").calls.filter(({ method }) => method.endsWith("/Bootstrap"))).toHaveLength(1);
+});
