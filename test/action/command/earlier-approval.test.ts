@@ -56,6 +56,8 @@ describe("verifyEarlierApproval() for a command", () => {
     ["nothing has changed", () => undefined],
     ["it paused for the time limit", ({ edit }) => edit({ pausedFor: "time_limit" })],
     ["an abort came before the approval", ({ facts }) => Object.assign(facts, { abortedAt: Date.now() - 2 * dayMs })],
+    ["the sync of a merge has ended", ({ facts }) => Object.assign(facts, { hasEnded: true })],
+    ["merges wait for another cluster", ({ facts }) => Object.assign(facts, { after: ["staging"] })],
     ["its pull request was merged", ({ world, issue }) => world.mergePullRequest(issue, "alice", "squash")],
     ["other files have changed", ({ world, repository }) => world.push(repository, "main", { "apps/a.yaml": "1" })],
   ])("keeps the approval if %s", async (_, change) => {
@@ -84,6 +86,12 @@ describe("verifyEarlierApproval() for a command", () => {
     expect(await scene.verify()).toContain(reason);
   });
 
+  it("ends the approval of a join if its commit has files that the default branch lacks", async () => {
+    const { edit, verify } = await paused();
+    edit({ command: "join talos-m02" });
+    expect(await verify()).toContain(`changes to ${patch}`);
+  });
+
   it("ends the approval if its pull request was merged and then reverted", async () => {
     const { world, repository, issue, verify } = await paused();
     world.mergePullRequest(issue, "alice", "squash");
@@ -105,6 +113,13 @@ describe("verifyEarlierApproval() for a merge", () => {
     merge("branch");
     world.setRole(repository, "alice", "read");
     expect(await verify()).toBeUndefined();
+  });
+
+  it("ends the approval of the default branch if `onMerge` was turned off", async () => {
+    const { merge, settle, verify } = await paused();
+    merge("branch");
+    settle(clusterSettings);
+    expect(await verify()).toContain("`onMerge` has changed");
   });
 
   it("keeps a review, also if the person who merged has no permission", async () => {

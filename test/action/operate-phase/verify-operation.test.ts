@@ -18,7 +18,7 @@ async function planned(command = reboot, { change = "none", keepsApproval = fals
   const event = { author: comment.user, lines: [command], pullRequest: issue.number };
   const verify = (pullRequest = issue.number) =>
     verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run().repository));
-  return { ...scene, sha, verify };
+  return { ...scene, sha, operation, verify };
 }
 
 describe("verifyOperation()", () => {
@@ -39,6 +39,18 @@ describe("verifyOperation()", () => {
   it("lets no other command than continue skip its review with keepsApproval", async () => {
     const { verify } = await planned(reboot, { change: "environment", keepsApproval: true });
     await expect(verify()).rejects.toMatchObject({ code: "plan_changed" });
+  });
+
+  it("refuses a plan for another cluster", async () => {
+    const { operation, verify } = await planned();
+    operation.cluster = "staging";
+    await expect(verify()).rejects.toMatchObject({ code: "plan_changed" });
+  });
+
+  it.each(["continue", "unlock"])("accepts %s after a push, because it doesn't apply the head", async (name) => {
+    const { world, repository, verify } = await planned(name);
+    world.push(repository, "change", { "x.yaml": "1" });
+    await expect(verify()).resolves.toMatchObject({ command: { name } });
   });
 
   it("refuses a pull request from a fork", async () => {
@@ -69,6 +81,14 @@ describe("verifyResume()", () => {
     const { sha, verify } = await planned("continue", { change: "environment", keepsApproval: true });
     const resuming = verifyResume({ kind: "free", record: { ...record, revision: sha } }, await verify(), noMerges);
     await expect(resuming).rejects.toMatchObject({ code: "approval_missing" });
+  });
+
+  it("doesn't resume a destructive command under the rules for a change", async () => {
+    const { world, repository, sha, verify } = await planned("continue");
+    world.setRole(repository, "alice", "admin");
+    const reset = { ...record, command: "reset talos-m02 --confirm talos-m02", revision: sha };
+    const resuming = verifyResume({ kind: "free", record: reset }, await verify(), noMerges);
+    await expect(resuming).rejects.toMatchObject({ code: "plan_changed" });
   });
 
   it("resumes only an operation on the planned commit", async () => {

@@ -229,6 +229,14 @@ describe("the people behind a merge", () => {
     { change: "comment", pusher: "carol", merger: "alice", approver: "alice" },
     { change: "comment", pusher: "carol", reviewer: "alice", merger: "carol", approver: "alice" },
     { change: "comment", pusher: "renovate", merger: "carol", approver: "carol" },
+    {
+      change: "environment",
+      preventsSelfReview: true,
+      pusher: "bob",
+      reviewer: "carol",
+      merger: "bob",
+      approver: "bob",
+    },
   ])("approve it: %j", async ({ approver, ...people }) => {
     const { scene } = await mergeWith(people);
     const decision = await followMerges(scene.contextOf(scene.process()));
@@ -247,6 +255,22 @@ describe("the people behind a merge", () => {
     const { scene, pull } = await mergeWith(people);
     await scene.run();
     expect([pull, scene.world.log]).toMatchObject([asked(reason), []]);
+  });
+
+  it.each([
+    { name: "the environment is missing", reason: "no environment", answers: { readReviewers: async () => undefined } },
+    { name: "anyone may have pushed", reason: "may have pushed", answers: { listPushers: async () => [undefined] } },
+  ])("don't approve it if $name", async ({ answers, reason }) => {
+    const { scene, pull } = await mergeWith({
+      change: "environment",
+      preventsSelfReview: true,
+      pusher: "carol",
+      merger: "bob",
+    });
+    const context = scene.contextOf(scene.process());
+    const history = { ...context.history, ...answers };
+    await followMerges({ ...context, history });
+    expect(pull).toMatchObject(asked(reason));
   });
 
   it.each([
