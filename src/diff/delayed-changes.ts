@@ -20,6 +20,8 @@ export function findDelays(
   talosVersion: string,
   etcdAddresses?: readonly string[],
 ): readonly Delay[] {
+  if (documents.length === 0) return [];
+
   const transition = { live: sideOf(documents, "live"), desired: sideOf(documents, "desired"), etcdAddresses };
   const rules = delayRules
     .filter(({ until }) => until === undefined || !hasFeature(talosVersion, until))

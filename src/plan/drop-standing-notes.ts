@@ -2,6 +2,7 @@
 
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
+import { blankCode } from "../desired/config/watch-blanks.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import type { Change, NodeDiff } from "../diff/node-diff.ts";
 import { isOldWarning } from "../diff/offline/note-changes.ts";
@@ -38,6 +39,9 @@ export function dropStandingNotes(
     const inBase = bases ? (bases.get(node.configs.name)?.notes ?? []) : rendered;
     const candidates = rendered.filter((note) => isOldWarning(note, inBase));
     if (candidates.length === 0 || isPatch || (bases && isStepFromBase)) return candidates;
+
+    // Validating is slow, and a live config has no variables to warn of.
+    if (candidates.every(({ code }) => code === blankCode)) return [];
 
     const onNode = await validateLive(node);
     return candidates.filter((note) => isOldWarning(note, onNode));

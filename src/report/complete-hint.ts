@@ -9,6 +9,7 @@ import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../desired/cluster/neighbors.ts";
+import { memoize } from "../shared/memoize.ts";
 import { codeBlock } from "./text/markdown.ts";
 import { shellQuote } from "./text/shell-quote.ts";
 
@@ -170,12 +171,15 @@ const hintHolders = new Set(["error", "findings", "nodes", "notes", "plan", "rea
 
 /** Copies a plan, a progress, a report or an error, with every `hint` completed as by `completeHint`. */
 export function completeHints<Data>(data: Data, subject: HintSubject, reader: Reader): Data {
+  // Many nodes have the same hint.
+  const complete = memoize((hint) => completeHint(hint, subject, reader));
+
   const visit = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(visit);
     if (typeof value !== "object" || value === null) return value;
 
     const fields = Object.entries(value).map(([key, field]) => {
-      if (key === "hint" && typeof field === "string") return [key, completeHint(field, subject, reader)];
+      if (key === "hint" && typeof field === "string") return [key, complete(field)];
       return [key, hintHolders.has(key) ? visit(field) : field];
     });
     return Object.fromEntries(fields);

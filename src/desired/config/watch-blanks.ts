@@ -7,6 +7,9 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { Blank } from "../templates/jinja/index.ts";
 import type { RenderContext } from "./open-render-context.ts";
 
+/** The code of the warning about an undefined variable. */
+export const blankCode = "variable_undefined";
+
 /**
  * Returns a context that remembers what its templates leave blank, and functions that add this to their problems.
  *
@@ -14,8 +17,10 @@ import type { RenderContext } from "./open-render-context.ts";
  * A variable that only some nodes have, such as IS_NVIDIA, is meant to be undefined in an `if` of the others.
  */
 export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nodes">) {
-  const isNodeFlag = ({ name, use }: Blank) =>
-    use !== "printed" && nodes.some(({ variables }) => Object.hasOwn(variables, name.replace(/^ENV\./, "")));
+  const isNodeFlag = ({ name, use }: Blank) => {
+    const variable = name.replace(/^ENV\./, "");
+    return use !== "printed" && nodes.some(({ variables }) => Object.hasOwn(variables, variable));
+  };
 
   const found = new Map<string, Blank>();
   const render: RenderContext["render"] = async (file, values) => {
@@ -94,7 +99,7 @@ function explainByConditions({ message, hint }: FileProblem, blanks: readonly Bl
 function toWarning({ name, location, use }: Blank): Note {
   const effect = use === "printed" ? "the template prints nothing for it" : "an `if` takes it for empty";
   const message = `${name} is undefined, so ${effect}`;
-  return { code: "variable_undefined", severity: "warning", message, hint: hintFor(name), location };
+  return { code: blankCode, severity: "warning", message, hint: hintFor(name), location };
 }
 
 function isAt(blank: Blank, location: SourceLocation | undefined): boolean {
