@@ -5,8 +5,14 @@ import { formPairs } from "./effective-config.ts";
 const moves = formPairs.flatMap(({ kinds: [document], moves = [] }) =>
   moves.flatMap((move) => (move.kind === "implied" ? [] : { ...move, to: `${document}.${move.to}` })),
 );
+const directions = moves.flatMap(({ from, to }) => [
+  { from, to },
+  { from: to, to: from },
+]);
 
-const isWithin = (field: string, parent: string) => field === parent || field.startsWith(`${parent}.`);
+const isWithin = (field: string, parent: string) =>
+  field === parent || (field[parent.length] === "." && field.startsWith(parent));
+const overlaps = (one: string, other: string) => isWithin(one, other) || isWithin(other, one);
 
 /**
  * Adds the places that a rule's fields, and all fields below them, have in the other form.
@@ -16,15 +22,14 @@ const isWithin = (field: string, parent: string) => field === parent || field.st
 export function withBothForms<Rule extends { readonly fields: readonly string[] }>(rule: Rule): Rule {
   const { fields } = rule;
   const others = fields.flatMap((field) =>
-    moves.flatMap(({ from, to }) => [...translate(field, from, to), ...translate(field, to, from)]),
+    directions.filter(({ from }) => overlaps(field, from)).map(({ from, to }) => translate(field, from, to)),
   );
   const missing = others.filter((other) => !fields.some((field) => isWithin(other, field)));
   return { ...rule, fields: [...fields, ...new Set(missing)] };
 }
 
-function translate(field: string, from: string, to: string): readonly string[] {
-  if (isWithin(field, from)) return [to + field.slice(from.length)];
-  return isWithin(from, field) ? [to] : [];
+function translate(field: string, from: string, to: string): string {
+  return isWithin(field, from) ? to + field.slice(from.length) : to;
 }
 
 /** Finds where a document has the very same value as this field of the root document: `KubeletConfig.config.maxPods`. */

@@ -47,9 +47,12 @@ function* readTokens(text: string, lineCounter: LineCounter, overruns: YAMLParse
   let count = 0;
 
   for (const lexeme of new Lexer().lex(text)) {
-    const tokens = [...parser.next(lexeme)];
-    yield* tokens;
-    if (tokens.some(({ type }) => type === "error")) break;
+    let hasError = false;
+    for (const token of parser.next(lexeme)) {
+      hasError ||= token.type === "error";
+      yield token;
+    }
+    if (hasError) break;
 
     if (++count > maxTokens || parser.stack.length > maxOpenTokens) {
       overruns.push(new YAMLParseError([parser.offset, parser.offset], "RESOURCE_EXHAUSTION", "too large"));

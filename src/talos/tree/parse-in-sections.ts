@@ -78,10 +78,10 @@ function splitAtKeys(lines: Section, indent: string): readonly Section[] {
 
 function splitBefore(lines: Section, startsSection: (text: string, index: number) => boolean): readonly Section[] {
   const sections: Line[][] = [];
-  for (const [index, line] of lines.entries()) {
+  lines.forEach((line, index) => {
     if (index === 0 || startsSection(line.text, index)) sections.push([]);
     sections.at(-1)?.push(line);
-  }
+  });
   return sections;
 }
 
