@@ -14,6 +14,12 @@ const action = join(dist, "action", "index.mjs");
 const cli = join(dist, "cli", "index.mjs");
 const runs = 25;
 
+/**
+ * What the start of the diff's watchdog thread costs, in baselines: 89 ms of CPU where bare Node took 58 ms.
+ * It can't start later, because the first file of a pull request may already block the main thread.
+ */
+const watchdogCost = 1.5;
+
 /** Alternates with the baseline, so that both see the same load. */
 export async function benchStartup(): Promise<boolean> {
   const setup = await prepare();
@@ -28,7 +34,7 @@ export async function benchStartup(): Promise<boolean> {
     for (let run = 0; run < runs; run++) {
       times.node.push(await timeToEnd(["-e", "0"], {}));
       times.ignored.push(await timeToEnd([action], setup.ignored));
-      times.template.push(await timeToEnd([cli, "schematic", setup.template], {}));
+      times.template.push(await timeToEnd([cli, "schematic", setup.template], setup.user));
       times.rendered.push(await timeToRendered(setup.planned));
       times.dialled.push(await timeToDial(setup.planned, setup.node));
     }
@@ -38,12 +44,17 @@ export async function benchStartup(): Promise<boolean> {
   const node = summarise(times.node).p50;
   console.log(`\nstart of the action's bundle (baseline: node -e 0, ${node.toFixed(1)} ms, medians of ${runs})`);
   printSizes();
-  const check = (name: string, values: readonly number[], ratio: number) =>
-    report({ name, value: summarise(values).p50, unit: "ms", budget: { times: ratio, of: node } });
+  const check = (name: string, values: readonly number[], ratio: number, detail?: string) =>
+    report({ name, value: summarise(values).p50, unit: "ms", budget: { times: ratio, of: node }, detail });
   return [
     check("an unrelated event", times.ignored, 3),
     check("one template with the CLI", times.template, 6),
-    check("until the first node is rendered", times.rendered, 9),
+    check(
+      "until the first node is rendered",
+      times.rendered,
+      9 + watchdogCost,
+      `${watchdogCost} of the budget is for the diff's watchdog`,
+    ),
     check("until the first connection to a node", times.dialled, 13),
   ].every(Boolean);
 }
@@ -51,6 +62,8 @@ export async function benchStartup(): Promise<boolean> {
 interface Setup {
   readonly ignored: NodeJS.ProcessEnv;
   readonly planned: NodeJS.ProcessEnv;
+  /** The CLI keeps its compile cache below `HOME`. The first run fills the cache. The action has none. */
+  readonly user: NodeJS.ProcessEnv;
   /** A schematic's template, which the CLI renders without any settings. */
   readonly template: string;
   /** A fake node that accepts connections and never responds. */
@@ -97,6 +110,7 @@ async function prepare(): Promise<Setup> {
   return {
     ignored: event("issue_comment", comment),
     planned,
+    user: { HOME: root },
     template: join(root, "talos", "schematic.yaml.j2"),
     node,
     close,
