@@ -49,7 +49,7 @@ export interface Measurement {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** The value may be at most `times` the baseline `of`, which comes from the same run. */
+  /** The value may be at most `times` the baseline `of`. For a real time, the baseline must come from the same run. */
   readonly budget?: { readonly times: number; readonly of: number };
   readonly detail?: string;
 }

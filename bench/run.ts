@@ -1,4 +1,4 @@
-/** `npm run bench [name…]`. Every budget is a ratio to a baseline from the same run. Exits with 1 if one is exceeded. */
+/** `npm run bench [name…]`. Each budget is a ratio to a baseline. Exits with 1 if one is exceeded. */
 
 import { benchBot } from "./bot.ts";
 import { benchMerge } from "./merge.ts";

@@ -9,8 +9,14 @@ export interface Served {
   readonly servers: readonly string[];
 }
 
-/** Milliseconds by node. */
-export type OwnTimes = Readonly<Record<string, number>>;
+/** What the machines have done since their start. */
+export interface Totals {
+  /** By node. */
+  readonly ownMs: Readonly<Record<string, number>>;
+  /** A forwarded call counts once. */
+  readonly talosCalls: number;
+  readonly kubernetesCalls: number;
+}
 
 const speed = 200;
 const names = ["talos-m01", "talos-m02", "talos-m03"];
@@ -48,6 +54,11 @@ const served: Served = {
   speed,
   servers: cluster.kubernetes.servers,
 };
-process.on("message", () => process.send?.(own));
+const readTotals = (): Totals => ({
+  ownMs: own,
+  talosCalls: cluster.nodes.flatMap(({ calls }) => calls).length,
+  kubernetesCalls: cluster.kubernetes.log.all.length,
+});
+process.on("message", () => process.send?.(readTotals()));
 process.on("disconnect", () => process.exit(0));
 process.send?.(served);
