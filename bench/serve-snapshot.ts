@@ -32,6 +32,7 @@ function hashOf(count: number): Buffer {
   return hash.digest();
 }
 
+const emptyMessage = Buffer.alloc(5);
 const tail = messageOf(hashOf(pages));
 
 function sendSnapshot(stream: ServerHttp2Stream, left: number): void {
@@ -51,11 +52,13 @@ const server = createSecureServer({
   ...{ cert: certificate.certificate, key: certificate.key, ca: authority.certificate },
   ...{ requestCert: true, rejectUnauthorized: true },
 });
-server.on("stream", (stream) => {
+server.on("stream", (stream, headers) => {
   stream.on("error", () => undefined);
   stream.respond({ ":status": 200, "content-type": "application/grpc" }, { waitForTrailers: true });
   stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
-  sendSnapshot(stream, pages);
+  // The other call is the client's heartbeat. Without a valid response, the client gives the node up after a minute.
+  if (headers[":path"]?.endsWith("/EtcdSnapshot")) sendSnapshot(stream, pages);
+  else stream.end(emptyMessage);
 });
 
 /** Passes bytes on in order, each of them late by the same time. */
