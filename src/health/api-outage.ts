@@ -13,6 +13,17 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
   return kubernetes.kind === "problem" && controlPlanes.length > 0 && controlPlanes.every(lacksApiServer);
 }
 
+/**
+ * Checks whether the runner has lost its own connection, because nothing answers.
+ *
+ * That can't be known with a single control plane node. If that node is dead, nothing answers either.
+ */
+export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation): boolean {
+  const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
+  const isAllSilent = kubernetes.kind === "problem" && nodes.every(({ reading }) => reading.kind === "problem");
+  return isAllSilent && controlPlanes.length > 1;
+}
+
 /** Checks that the node is known to have no working API server. A pod whose state is unknown may be one. */
 export function lacksApiServer({ reading }: ObservedNode): boolean {
   if (reading.kind !== "read") return false;

@@ -59,11 +59,10 @@ describe("operate() when a read fails", () => {
     expect((await scene.continue())?.progress.state).toBe("succeeded");
   });
 
-  it("pauses if a try has never reached the node", async () => {
+  it("applies the config again if a try has never reached the node", async () => {
     const scene = await operateScene({ config, desired });
     const fault = atStep("apply", () => scene.world.cutOff("m2", 4_000));
-    expect((await scene.operate("apply m2", fault))?.progress.state).toBe("paused");
-    expect((await scene.continue())?.progress.state).toBe("succeeded");
+    expect((await scene.operate("apply m2", fault))?.progress.state).toBe("succeeded");
   });
 
   it("doesn't claim that a silent node runs another config", async () => {

@@ -3,8 +3,15 @@ import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { hasFeature } from "../../talos/releases.ts";
-import { type ExecutionPorts, factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
+import {
+  type ExecutionPorts,
+  factsOf,
+  type NodeContext,
+  type NodeTask,
+  type NodeView,
+} from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
+import { hasStarted } from "../state/operation-record.ts";
 import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
@@ -26,6 +33,8 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
   const isActivated = !change.unchanged && options.mode !== "staged";
+  /** What is left of the change, as `status` has last seen it. */
+  let rest = change;
   return {
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer },
     unchanged: change.unchanged && !change.unsaved,
@@ -36,12 +45,12 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {
-      await checkLive(node, change, ports, abortable);
-      if (isUnconfirmed(view, change)) return "started";
-      return change.unchanged ? "done" : "pending";
+      rest = await readRest(view, change, ports, abortable);
+      if (isUnconfirmed(view, rest)) return "started";
+      return rest.unchanged ? "done" : "pending";
     },
     run: async (context) => {
-      if (isUnconfirmed(context, change)) return resumeTry(context, change);
+      if (isUnconfirmed(context, rest)) return resumeTry(context, rest);
       if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(context, change, "staged");
 
@@ -56,6 +65,24 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       await context.verify({ config: change.config });
     },
   };
+}
+
+/**
+ * Reads what is left of the change. The node may have got the config before the connection was lost.
+ * @throws as `checkLive`
+ */
+async function readRest(
+  { node, started }: NodeView,
+  change: ConfigChange,
+  ports: ExecutionPorts,
+  abortable: Abortable,
+) {
+  const active = await readActive(node, ports, abortable);
+  if (Buffer.compare(active, change.live) === 0) return change;
+
+  const isOwnWrite = hasStarted(started, "apply") && Buffer.compare(active, change.config) === 0;
+  if (!isOwnWrite) throw changedSincePlan(node);
+  return { ...change, live: active, unchanged: true };
 }
 
 /** Checks whether the planned reboot is needed. The forecast stands if the node can't be asked. */
@@ -88,16 +115,22 @@ export async function checkLive(
   node: Node,
   { live }: ConfigChange,
   ports: ExecutionPorts,
-  { signal }: Abortable,
+  abortable: Abortable,
 ): Promise<void> {
+  if (Buffer.compare(await readActive(node, ports, abortable), live) !== 0) throw changedSincePlan(node);
+}
+
+async function readActive(node: Node, ports: ExecutionPorts, { signal }: Abortable): Promise<Uint8Array> {
   const reading = await ports.liveNodes.read(node, { signal });
   if (reading.kind === "problem") {
     const { message, hint } = reading.problem;
     throw new UserError(`Cannot apply to ${node.name}: ${message}`, { code: "unreachable", hint });
   }
+  return reading.live.config;
+}
 
-  if (Buffer.compare(reading.live.config, live) === 0) return;
-  throw new UserError(`Cannot apply to ${node.name}: its config has changed since the plan`, {
+function changedSincePlan(node: Node): UserError {
+  return new UserError(`Cannot apply to ${node.name}: its config has changed since the plan`, {
     code: "plan_changed",
     hint: "Run `<command>` and approve the new plan.",
   });

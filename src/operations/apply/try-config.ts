@@ -45,7 +45,7 @@ export async function tryConfig(
 
   context.noteTry(revertsAt);
   await context.write("apply", async (detail) => {
-    const warnings = await sendTry(context, config, revertAfterSeconds);
+    const warnings = await sendTry(context, config, { revertAfterSeconds, endsAt });
     detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
   });
 
@@ -73,12 +73,12 @@ async function requireWayIn(context: NodeContext): Promise<void> {
  * Starts the try, and returns the node's warnings.
  *
  * A config can drop the connection before the answer, so the verification decides then.
- * @throws UserError `unreachable` or `timeout` if the node answers again soon, and has never got the config
+ * @throws UserError `unreachable` or `timeout` if the node answers again before `endsAt`, and has never got the config
  */
 async function sendTry(
   context: NodeContext,
   config: Uint8Array,
-  revertAfterSeconds: number,
+  { revertAfterSeconds, endsAt }: { readonly revertAfterSeconds: number; readonly endsAt: number },
 ): Promise<readonly string[]> {
   const { node, ports, signal } = context;
   try {
@@ -88,7 +88,7 @@ async function sendTry(
     if (!isUnanswered) throw error;
 
     // After the end of the try, the old config wouldn't prove anything.
-    const seconds = Math.min(apiSeconds, revertAfterSeconds / 2);
+    const seconds = (endsAt - context.clock.now()) / 1000;
     if ((await poll(() => compareActive(context, config), context, seconds)) === "different") throw error;
     return ["the node didn't answer"];
   }

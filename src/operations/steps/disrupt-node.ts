@@ -179,7 +179,11 @@ async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | unde
 
   const facts = (await read()) ?? (await readAgain());
   if (facts !== undefined) return facts.etcd;
-  throw new UserError(`Cannot check whether ${node.name} leads etcd: it doesn't answer`, {
+  throw leaderUnknown(node.name);
+}
+
+function leaderUnknown(name: string): UserError {
+  return new UserError(`Cannot check whether ${name} leads etcd: it doesn't answer`, {
     code: "unreachable",
     hint: "Run `continue` when it answers again.",
   });
@@ -187,13 +191,17 @@ async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | unde
 
 async function waitForLeader(context: NodeContext, detail: Detail): Promise<void> {
   const { node, ports, signal } = context;
+  let isSilent = false;
   const read = async () => {
-    const etcd = etcdOf({ node, reading: await ports.probes.nodes.observe(node, { signal }) });
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    isSilent = reading.kind === "problem";
+    const etcd = etcdOf({ node, reading });
     const hasMoved = etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd);
     return hasMoved ? etcd : undefined;
   };
 
   const moved = await poll(read, context, electionSeconds);
+  if (isSilent) throw leaderUnknown(node.name);
   if (moved === undefined) {
     const message = `${node.name} still leads etcd after ${electionSeconds} seconds`;
     throw new UserError(message, { code: "node_timeout", hint: "Run `etcd status` to check the other members." });

@@ -68,6 +68,13 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
     effects: change.unchanged ? undefined : change.effects,
     restarts: change.unchanged ? undefined : change.restarts,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
+    status: async (view, ports, abortable) => {
+      const status = await upgrade.status(view, ports, abortable);
+      // While the connection was lost, the node may have booted the new image before it got the config.
+      const needsConfig = status === "done" && stagesConfig && view.started !== undefined;
+      if (needsConfig) await checkLive(node, { ...change, live: change.config }, ports, abortable);
+      return status;
+    },
     run: async (context) => {
       await retryNode(() => checkLive(node, change, context.ports, context), context);
       if (stagesConfig) await checkAccepted(context, change);

@@ -25,6 +25,7 @@ import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { readFailureLog } from "../../steps/verify-node.ts";
 import { awaitWorkloads } from "../../steps/verify-workloads.ts";
 import { waitUntilBack } from "../../steps/wait-for-node.ts";
+import { awaitResumption, canResume } from "./await-resumption.ts";
 import { readBaseline, readBoot } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
 import { keepLateRevert } from "./late-revert.ts";
@@ -38,6 +39,8 @@ export interface NodeChange extends ChangeAction {
   readonly awaitCordons: NodeContext["awaitCordons"];
   /** The nodes whose work has gone back to `decide` after its preparation. That happens once, so that the work ends. */
   readonly prepared: Set<string>;
+  /** The nodes whose work has been resumed. That happens once too, because the change itself may cut the connection. */
+  readonly resumed: Set<string>;
 }
 
 /** Ends a node's work before it has disturbed the node. */
@@ -71,13 +74,20 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     if (isVerified && hasRebootedFor(execution.journal.entry(name))) await awaitWorkloads(context, execution);
     return () => noteEnd(change, { verified: isVerified, verifiedBoot }, execution);
   } catch (error) {
-    if (!(error instanceof StaleDecision)) throw error;
+    if (!(error instanceof StaleDecision)) await resumeOrThrow(error, change, execution);
     hasWorked = false;
     return () => progress.node(name, "waiting");
   } finally {
     endWork(hasWorked);
     observer.noteChange(task.intent.node);
   }
+}
+
+async function resumeOrThrow(error: unknown, { node: name, task, resumed }: NodeChange, execution: Execution) {
+  if (resumed.has(name) || !(await canResume(error, task, execution))) throw error;
+
+  resumed.add(name);
+  await awaitResumption(task.intent.node, execution);
 }
 
 /** Creates `NodeContext.endPreparation`. */

@@ -22,6 +22,7 @@ export class RunningActions {
   /** An observation must not be older than what the journal says, so the results wait here until the next one begins. */
   readonly #ended = new Map<string, Achievement>();
   readonly #prepared = new Set<string>();
+  readonly #resumed = new Set<string>();
   #hasUncollectedFailure = false;
 
   constructor(tasks: readonly NodeTask[], execution: Execution) {
@@ -99,7 +100,7 @@ export class RunningActions {
     switch (action.kind) {
       case "change":
         return changeNode(
-          { ...action, task: this.task(name), view, awaitCordons, prepared: this.#prepared },
+          { ...action, task: this.task(name), view, awaitCordons, prepared: this.#prepared, resumed: this.#resumed },
           execution,
         );
       case "watch":
