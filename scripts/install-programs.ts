@@ -27,7 +27,7 @@ const installers: readonly Installer[] = [
   {
     source: "debian",
     probe: ["apt-get", "--version"],
-    need: "apt-get, to download containerd, busybox and Alertmanager. Use Debian or Ubuntu, for example in a virtual machine.",
+    need: "apt-get, to download containerd, busybox, Alertmanager and WireGuard. Use Debian or Ubuntu, for example in a virtual machine.",
     install: unpackFromDebian,
   },
   {

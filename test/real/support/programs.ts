@@ -20,7 +20,7 @@ export const packages = {
     "zizmor=1.23.1",
   ],
   // The release of Debian or Ubuntu decides their versions: it withdraws a version as soon as it has a fix for it.
-  debian: ["busybox-static", "containerd", "prometheus-alertmanager"],
+  debian: ["busybox-static", "containerd", "prometheus-alertmanager", "wireguard-go"],
   // The version whose output our templates promise.
   python: ["minijinja==2.24.0"],
 } as const;
