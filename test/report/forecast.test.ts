@@ -43,7 +43,7 @@ it("renderComment() names a reviewer only if there is one, and below the diff", 
 
   expect(above).not.toContain("review");
   expect(above).toContain("Merging requests approval");
-  expect(below).toMatch(/unless a reviewer of prod approves.*merge doesn't approve the pending changes/);
+  expect(below).toMatch(/unless a reviewer of prod approves.*still pending after the merge.*separate approval/);
   expect(commentOf({ onMerge: "sync" }, { base })).not.toMatch(/review|approv/);
   expect(commentOf({ onMerge: "sync", approver: "a reviewer of prod" })).not.toContain("pending");
 });

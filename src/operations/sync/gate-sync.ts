@@ -127,6 +127,9 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
 
 /**
  * Reports that the maintenance windows are closed. That is the plan's warning, and the reason why the operation pauses.
+ *
+ * The hint doesn't say whether the sync goes on by itself, because a plan may still need its approval. `explainPause`
+ * adds that once the operation has paused.
  * @returns undefined if nothing has to wait
  */
 export function gateWindow({ windows }: Cluster, now: number) {
@@ -137,6 +140,6 @@ export function gateWindow({ windows }: Cluster, now: number) {
   return {
     code: "outside_window",
     message,
-    hint: "Wait for the sync workflow, or run `continue` in that window. To start earlier, run `<command> --now`.",
+    hint: "To start before that window, run `<command> --now`.",
   } as const;
 }

@@ -106,7 +106,9 @@ export function describeApproval(
   return [
     `The sync asks for approval first, unless ${escapeMarkdown(approver)} approves or merges this commit.`,
     ...(hasPending
-      ? ["The merge doesn't approve the pending changes, so the sync also asks while the nodes lack those."]
+      ? [
+          "The nodes also lack changes from earlier commits. If those changes are still pending after the merge, the sync needs a separate approval in any case.",
+        ]
       : []),
     `Before you approve, compare this comment with ${link("the job summary", runUrl)}, which nobody can edit.`,
   ].join(" ");
