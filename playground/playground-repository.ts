@@ -13,7 +13,9 @@ export interface RepositoryOptions {
   readonly files?: Readonly<Record<string, string>>;
   /** A private repository can take etcd snapshots without encrypting them. Default: true. */
   readonly isPrivate?: boolean;
-  /** Protection of the environment `talos-main`. Default: bob is its reviewer. */
+  /** The cluster's environment in the settings. Default: `talos-main`. */
+  readonly environmentName?: string;
+  /** Protection of that environment. Default: bob is its reviewer. */
   readonly environment?: (world: World) => EnvironmentSettings;
   /** What the pull request proposes. Default: larger receive buffers. */
   readonly change?: ProposedChange;
@@ -58,6 +60,7 @@ export async function addPlaygroundRepository(
   options: RepositoryOptions = {},
 ): Promise<PlaygroundRepository> {
   const { settings = (text) => text, files: more = {}, isPrivate = true, environment = reviewedByBob } = options;
+  const { environmentName = "talos-main" } = options;
   const { login: owner } = world.addUser("acme", { type: "Organization" });
   const app = addApp(world, owner);
   const files = await readFiles(root);
@@ -68,7 +71,7 @@ export async function addPlaygroundRepository(
   });
   const roles = { alice: "write", bob: "admin", carol: "write", mallory: "read" } as const;
   for (const [login, role] of Object.entries(roles)) world.setRole(repository, login, role);
-  world.addEnvironment(repository, "talos-main", { branches: "protected", ...environment(world) });
+  world.addEnvironment(repository, environmentName, { branches: "protected", ...environment(world) });
   world.install(app, repository);
   const people = Object.keys(roles).map((login) => world.addUser(login));
   const issue = openPullRequest(world, repository, options.change ?? raiseBuffers);

@@ -25,7 +25,7 @@ if (missing.length > 0) {
 }
 
 console.log("Starting nodes, Kubernetes, GitHub, runners and the bot …");
-const scenario = values.empty ? "empty" : "plan";
+const scenario = values.empty ? "empty" : "update";
 const page = await startDemo({ bundles, timeLapse, port, scenario }).catch(giveUp);
 
 console.log(`

@@ -7,8 +7,9 @@ export interface Scene extends Playground {
   readonly isEmpty: boolean;
   readonly hasBadFlag: boolean;
   readonly hasWorkers: boolean;
+  readonly hasConfigChange: boolean;
   readonly accident: Accident | undefined;
-  /** The node that runs an older version. */
+  /** The node that the visitor upgrades first. */
   readonly node: SimulatedNode;
   readonly jobs: Jobs;
   /** Gets the messages for the phone. */

@@ -11,8 +11,9 @@ import { runExampleWorkflow } from "../example-workflow.ts";
 import { recordNodes } from "../record-nodes.ts";
 import { type Playground, type PlaygroundOptions, runnerEnvironment, startPlayground } from "../start-playground.ts";
 import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
+import { clusterName, renameCluster } from "./rename-cluster.ts";
 import type { Accident, Scene } from "./scene.ts";
-import { undoUpdate, updateTalos } from "./tutorial.ts";
+import { undoUpdate, updateTalos } from "./update-talos.ts";
 import { watchJobs } from "./watch-jobs.ts";
 import { addWorkers, workerDrift } from "./workers.ts";
 
@@ -40,28 +41,38 @@ const addBadFlag = {
   edit: (template: string) => template.replace(/^( +)enable-aggregator-routing:.*$/m, '$&\n$1no-such-flag: "true"'),
 };
 
-/** How the scenarios differ from `plan`. */
+/** The start of `update` and of the accidents: the nodes match the default branch, and the pull request updates Talos. */
+const updateStart: Partial<PlaygroundOptions> = { drift: {}, editExample: undoUpdate, change: updateTalos };
+
+/** How the other scenarios start. */
 const starts: Readonly<Record<string, Partial<PlaygroundOptions>>> = {
   empty: { empty: true, drift: {} },
   workers: { drift: workerDrift, editExample: addWorkers },
-  tutorial: { drift: {}, editExample: undoUpdate, change: updateTalos },
+  config: { drift: {} },
   [badFlag.name]: { drift: {}, change: addBadFlag },
 };
 
-/** @param scenario `plan`, `empty`, `workers`, `tutorial`, or the name of an accident */
+/** @param scenario `update`, `config`, `empty`, `workers`, or the name of an accident */
 export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
   const { bundles, timeLapse = 1, speed = 1 } = options;
   const accident = new Map(Object.entries(accidents)).get(scenario);
   const isEmpty = scenario === "empty";
   const hasBadFlag = scenario === badFlag.name;
   const hasWorkers = scenario === "workers";
+  const hasConfigChange = scenario === "config";
+  const start = starts[scenario] ?? updateStart;
   const settings = [syncSettings, phoneSettings, accident ? accidentSettings : ""];
   const pace = (text: string, names: readonly string[]) => withPace(text, names, timeLapse);
   const jobs = watchJobs();
   const { signal } = new AbortController();
   const ntfy = await startHttpService(() => ({ status: 200 }));
   const playground = await startPlayground({
-    ...{ bundles, speed, ...starts[scenario] },
+    ...{ bundles, speed, ...start },
+    async editExample(root) {
+      await renameCluster(root);
+      await start.editExample?.(root);
+    },
+    environmentName: `talos-${clusterName}`,
     clock: timeLapse === 1 ? systemClock : accelerate(systemClock, timeLapse),
     settings: (text) => `${pace(text, hasBadFlag ? ["rebootTimeout"] : [])}${settings.join("")}`,
     environments: {
@@ -75,13 +86,13 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     throw error;
   });
   const scene: Scene = {
-    ...{ ...playground, isEmpty, hasBadFlag, hasWorkers, accident, jobs, ntfy },
+    ...{ ...playground, isEmpty, hasBadFlag, hasWorkers, hasConfigChange, accident, jobs, ntfy },
     stop: () => playground.stop().finally(ntfy.close),
     node: playground.cluster.node("talos-m02"),
     shortenTimeouts: (...names) => editSettings(playground, (text) => pace(text, names)),
     merge: (person) => merge(playground, person),
   };
-  if (!isEmpty) await recordNodes(scene);
+  if (!isEmpty) await recordNodes(scene, { name: clusterName });
   if (isEmpty) prepareBootstrap(scene);
   else if (accident) prepareAccident(scene, accident, signal);
   else await postPlan(scene, bundles);

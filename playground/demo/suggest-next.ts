@@ -1,6 +1,7 @@
 /** Tells a visitor what is happening, and what to try next. */
 import type { PageGuide } from "../page/page-model.ts";
 import { badFlag, upgradeCommand } from "./accidents.ts";
+import { clusterName } from "./rename-cluster.ts";
 import type { Scene } from "./scene.ts";
 
 export interface Suggestion extends PageGuide {
@@ -44,7 +45,7 @@ function suggestBootstrap({ jobs }: Scene): Suggestion {
     title: "Three empty machines",
     text: "One command installs Talos, starts etcd and deploys the first apps.",
     button: "Bootstrap the cluster",
-    act: () => "/talos bootstrap --confirm main",
+    act: () => `/talos bootstrap --confirm ${clusterName}`,
   };
 }
 
@@ -87,16 +88,24 @@ function suggestChange(scene: Scene): Suggestion {
     const text = "A merge syncs the cluster with the default branch. A new diff shows if anything is left.";
     return { title: "Merged", text, button: "Compare Git and the nodes", act: () => "/talos diff" };
   }
+  if (scene.hasConfigChange) {
+    return {
+      title: "A config change",
+      text: "The plan shows what changes on the live nodes. bob is a reviewer, so his merge approves the plan.",
+      button: "Merge as bob",
+      act: () => void scene.merge("bob"),
+    };
+  }
   if (isUpgraded(scene) && scene.accident && !scene.issue.comments.some(({ body }) => body === historyCommand)) {
     const text = "The cluster keeps a record of each operation that has started, and of how it ended.";
     return { title: "talos-m02 is upgraded", text, button: "Show its history", act: () => historyCommand };
   }
   if (isUpgraded(scene)) {
-    return { title: "talos-m02 is upgraded", text: "Merge to apply the config changes, or try an accident." };
+    return { title: "talos-m02 is upgraded", text: "Merge to upgrade the other nodes, or try an accident." };
   }
   return {
     title: "Try it",
-    text: "The plan compares this pull request with the live nodes. talos-m02 runs an older Talos version.",
+    text: "This pull request updates Talos. Try the new version on one node before you merge.",
     ...upgrade,
   };
 }

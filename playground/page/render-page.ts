@@ -31,7 +31,7 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <a href="/dashboard">Open the cluster's dashboard issue</a>
 <details class="menu"><summary>Try an accident</summary>${accidents.map(({ name, title }) => button(title, "/restart", { scenario: name })).join("")}</details>
 <details class="menu"><summary>Add a label</summary>${labels.map((label) => button(label, "/labels", { label })).join("")}</details>
-<details class="menu"><summary>Start over</summary>${button("With a running cluster", "/restart", { scenario: "plan" })}${button("With the tutorial's Talos update", "/restart", { scenario: "tutorial" })}${button("With three empty machines", "/restart", { scenario: "empty" })}${button("With 18 workers in three zones", "/restart", { scenario: "workers" })}</details>
+<details class="menu"><summary>Start over</summary>${button("With a Talos update", "/restart", { scenario: "update" })}${button("With a config change", "/restart", { scenario: "config" })}${button("With three empty machines", "/restart", { scenario: "empty" })}${button("With 18 workers in three zones", "/restart", { scenario: "workers" })}</details>
 </section>
 <div id="phone" aria-live="polite">${parts.phone}</div>
 <section id="checks" aria-label="Checks and runs" tabindex="-1">${parts.checks}</section>

@@ -27,10 +27,12 @@ async function start({ port = "0", from = bundles }: { readonly port?: string; r
 }
 
 describe("npm start", () => {
-  it("opens with the plan, and cleans up when it is stopped", async () => {
+  it("opens with the plan of one version bump, and cleans up when it is stopped", async () => {
     const run = await start();
     const page = await run.url;
-    expect(await (await fetch(page)).text()).toContain("134217728");
+    const html = await (await fetch(page)).text();
+    expect(html).toMatch(/homelab.*1\.11\.4 → 1\.11\.5/);
+    expect(html).not.toMatch(/pending|old secret/i);
     run.child.kill("SIGINT");
     expect(await run.ended).toBe(0);
     expect(await run.leftovers()).toEqual([]);

@@ -23,7 +23,7 @@ describe("the demo page", () => {
     const camera = openCamera(page);
     const node = page.getByRole("group", { name: "talos-m02" });
     const comment = page.getByRole("article").last();
-    expect(await comment.textContent()).toContain("134217728");
+    expect(await comment.textContent()).toContain("1.11.4 → 1.11.5");
     expect(await page.locator(".check").count()).toBe(1);
     expect(await node.innerText()).toContain("v1.11.4");
 
@@ -56,8 +56,8 @@ describe("the demo page", () => {
 
   it("merges, and builds a cluster from empty machines, on a phone in dark mode", async () => {
     const phone = { viewport: { width: 375, height: 667 }, isMobile: true, hasTouch: true };
-    const { page, button, scene } = await open({ ...phone, colorScheme: "dark" });
-    await expectInView(button("Upgrade talos-m02"));
+    const { page, button, scene } = await open({ ...phone, colorScheme: "dark" }, "config");
+    await expectInView(button("Merge as bob"));
     await page.getByLabel("Act as").selectOption("mallory");
     await button("Merge").tap();
     await page.getByRole("alert").getByText("mallory needs write access").waitFor();
@@ -118,7 +118,7 @@ describe.runIf(takesPictures)("the pictures", () => {
   const tall = { viewport: { width: 1200, height: 2600 }, deviceScaleFactor: 2, bypassCSP: true };
 
   it("of the tutorial", async () => {
-    const { page, button, scene } = await open(tall, "tutorial");
+    const { page, button, scene } = await open(tall);
     const { savePicture } = openCamera(page);
     const comment = page.getByRole("article").last();
     await savePicture("update-plan.png", comment);
@@ -147,7 +147,7 @@ describe.runIf(takesPictures)("the pictures", () => {
     await savePicture("failure.png", page.getByRole("article").last());
 
     await page.getByText("Start over").click();
-    await Promise.all([page.waitForEvent("load"), button("With a running cluster").click()]);
+    await Promise.all([page.waitForEvent("load"), button("With a config change").click()]);
     await savePicture("plan.png", page.getByRole("article").last());
 
     const { issue, repository, server } = scene();
@@ -159,7 +159,7 @@ describe.runIf(takesPictures)("the pictures", () => {
   });
 });
 
-async function open(options: BrowserContextOptions, scenario = "plan") {
+async function open(options: BrowserContextOptions, scenario = "update") {
   const executablePath = findBrowser() ?? expect.fail("There is no browser. Install Chromium, or set CHROMIUM.");
   const demo = await startDemo({ bundles, ...(takesPictures ? { timeLapse: 6 } : { speed: 100 }), scenario, port: 0 });
   atEnd(demo.close);

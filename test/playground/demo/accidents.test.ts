@@ -24,7 +24,7 @@ describe.concurrent("the demo's accidents", () => {
     const approve = async () => {
       const waiting = () => [...repository.runs.values()].find(({ status }) => status === "waiting")?.id;
       await expect.poll(waiting).toBeDefined();
-      await post("/reviews", { run: waiting(), environment: "talos-main", person: "bob", state: "approved" });
+      await post("/reviews", { run: waiting(), environment: "talos-homelab", person: "bob", state: "approved" });
     };
 
     await approve();
@@ -32,8 +32,10 @@ describe.concurrent("the demo's accidents", () => {
     const checks = [...repository.checkRuns.values()].map(({ output }) => output.summary);
     const [progress, notice] = issue.comments.slice(-2).map(({ body }) => body);
     expect([progress, ...checks].join()).toMatch(shows);
-    expect(notice).toMatch(new RegExp(`${sign} @alice @bob \\*\\*.*upgrade talos-m02 .*main`));
-    expect(await (await fetch(demo.url)).text()).toMatch(new RegExp(`<figure>.*<b>${sign} .*upgrade talos-m02 .*main`));
+    expect(notice).toMatch(new RegExp(`${sign} @alice @bob \\*\\*.*upgrade talos-m02 .*homelab`));
+    expect(await (await fetch(demo.url)).text()).toMatch(
+      new RegExp(`<figure>.*<b>${sign} .*upgrade talos-m02 .*homelab`),
+    );
     expect(jobs.stepsOf(node.name).flatMap(({ name, state }) => (state === "done" ? [] : [name]))).toEqual(failed);
 
     await post("/next", { author: "alice" });

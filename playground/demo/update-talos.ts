@@ -1,4 +1,4 @@
-/** The pull request of docs/tutorial.md, which updates Talos. */
+/** The pull request that the demo opens with. It updates Talos, as the one in the tutorial does. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
