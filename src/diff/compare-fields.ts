@@ -169,7 +169,13 @@ function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): b
   return part === "config" ? /\W/.test(value.text) : live.some((image) => withoutTag(image) !== withoutTag(wanted));
 }
 
-/** If a document's name changes in its store, all its fields look new. This field shows that Git hasn't done that. */
+/**
+ * Adds a field for a document's name, if that name comes from a secret store.
+ *
+ * For example, a RegistryAuthConfig has `name: ak://talos/REGISTRY`, and someone changes that secret. The ids of the
+ * document's fields contain the name, so they all look as if a commit had added them. The id of this extra field has
+ * only the reference. So the field differs from the node without a commit, and the sync asks.
+ */
 function secretName(document: ConfigDocument, configs: readonly MachineConfig[]): readonly ComparedField[] {
   const name = scalarAt(document.root, "name");
   if (!(name?.value instanceof Secret) || !name.value.references.some(isFromStore)) return [];

@@ -65,7 +65,13 @@ export function compareSettings(desired: MachineConfig, live: MachineConfig): re
   return compareConfigs(effectiveConfig(desired, pairs), effectiveConfig(live, pairs)).flatMap(listDifferences);
 }
 
-/** Rewrites a diff as if the settings that only change their form had stayed where they are. */
+/**
+ * Rewrites a diff as if the settings that only change their form had stayed where they are.
+ *
+ * A move is *pure* if Talos reads the same settings before and after it. For example, a commit moves `machine.sysctls`
+ * to a SysctlConfig with the same values. The diff has a removed field and a new document, but the result has neither,
+ * so they cause no warning. If one of the values changes too, the whole move stays in the result.
+ */
 export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly DocumentDiff[] {
   const { out, back } = countMoved(documents);
   if (out + back === 0) return documents;

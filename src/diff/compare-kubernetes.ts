@@ -66,10 +66,11 @@ export function readVersion(image: ScalarNode | undefined): string | undefined {
 }
 
 /**
- * Reads the tag of an image with secrets. It is either written in Git, or comes from a single secret.
+ * Reads the tag of an image that contains secrets, if the tag is all written in Git, or all from one secret.
  *
- * Parsing the whole image would tell whether a secret fits into it, and so its characters and length.
- * `:v1.34.` before a reference would print the first digits of that secret.
+ * With `<A>` for a reference, it reads `<A>/kubelet:v1.34.3`, `kubelet:<A>`, `kubelet:v<A>`, and an image that is only
+ * `<A>`. It doesn't read `kubelet:v1.34.<A>`, because a pull request could print the first digits of any secret that
+ * way. Nor does it parse the resolved image, because success or failure would tell which characters the secret has.
  */
 function tagAround(image: Secret): string | undefined {
   const pieces = image.revealPieces();

@@ -39,8 +39,12 @@ interface Matching<Item> {
 }
 
 /**
- * Maps desired items to the live items with the same key.
- * Each live item that no trusted item matches allows one proposed item to be compared. The others count as new.
+ * Maps desired items to the live items with the same key, but lets a pull request test only one guess for each.
+ *
+ * For example, a node has one document with a secret name, and a pull request adds 1,000 documents with guessed names.
+ * If all were compared, the one that the diff doesn't show as new would give the name away. So the items from the
+ * default branch are matched first. For each live item that is left, one of the pull request's items is compared, in
+ * their order. The others count as new, even if they are right.
  */
 export function matchItems<Item>(
   desired: readonly Item[],

@@ -39,9 +39,11 @@ function isEncrypted({ desired }: Change): boolean {
 }
 
 /**
- * Checks whether two changes may touch the same value.
+ * Checks whether two changes may touch the same value: one path leads into the other, or both lead into one list.
  *
- * A list counts as one value, because its items can have other positions on the node.
+ * For example, `machine.sysctls` overlaps `machine.sysctls.a`, which doesn't overlap `machine.sysctls.b`.
+ * `machine.files[0]` overlaps `machine.files[2]`, because the items can have other positions on the node. A key that is
+ * a secret reference may stand for any key.
  */
 function overlaps({ path }: Change, { path: other }: Change): boolean {
   const fork = path.findIndex((step, index) => typeof step === "number" || step !== other[index]);

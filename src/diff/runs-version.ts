@@ -7,6 +7,10 @@ import { type BootFacts, isInstallOf } from "./install-record.ts";
  *
  * A custom build need not report its tag: `v1.13.9` can report `v1.13.9-2-gabc1234`, and `v1.13.9-rpi` can report
  * `v1.13.9`.
+ *
+ * If the tag is a plain release, any build of that release counts. If the tag names a build, such as `v1.13.9-rpi2`,
+ * the node may report the same version with `-rpi1`. Then our record has to show that this very image was installed
+ * before the current boot, and the node must not show the boot entry or the build that it had before.
  */
 export function runsVersion(
   node: BootFacts & { readonly version: string },

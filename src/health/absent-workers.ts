@@ -16,7 +16,8 @@ export interface Absence {
 /**
  * Checks that both Talos and Kubernetes have lost the node, and that no operation has left it cordoned.
  *
- * Silence alone may be the runner's own network. During a confirmed outage of the API it counts, or nothing could repair that.
+ * For example, if w03 doesn't answer us but its Node is Ready, only the runner's route is broken, and w03 isn't off.
+ * While the Kubernetes API is down for everyone, silence is enough, or a worker that is off would block the repair.
  */
 export function isOff(observed: ObservedNode, observation: ClusterObservation): boolean {
   const { reading } = observed;
@@ -57,7 +58,12 @@ export function withoutAbsent(observation: ClusterObservation, absent: readonly 
   return { ...observation, nodes: presentIn(observation.nodes, absent), kubernetes };
 }
 
-/** Drops these Nodes and their pods. One that is down holds up the rollout of kube-proxy, so all of its pods go then. */
+/**
+ * Drops these Nodes and their pods from a reading.
+ *
+ * If one of the Nodes isn't Ready, it also drops the kube-proxy pods of all other nodes. Kubernetes doesn't update
+ * those while a node is down, so their old version would keep an upgrade from ever being done.
+ */
 export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly KubernetesNode[]): KubernetesReading {
   if (kubernetes.kind === "problem") return kubernetes;
 

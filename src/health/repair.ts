@@ -81,7 +81,12 @@ export function isOnlyEtcdDown(observation: ClusterObservation): boolean {
   return etcd?.healthy === false && observation.kubernetes.kind === "problem";
 }
 
-/** Keeps a config from a healthy member that etcd can't spare. The same config may have cut off the missing one. */
+/**
+ * Requires consent for a new config on a healthy etcd member that the quorum can't do without.
+ *
+ * For example, m01 hasn't answered since it got a new config. The same config needs no reboot on m02, so the usual
+ * gates would only warn. But if it cuts off m02 as well, only one of three members is left.
+ */
 export function gateLastMembers(
   { nodes }: ClusterObservation,
   node: Node,

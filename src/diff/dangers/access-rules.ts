@@ -180,7 +180,11 @@ function showing(find: ConfigRule["find"], show: (node: ConfigNode | undefined) 
 /**
  * Finds the new values whose host the node doesn't use for this purpose yet.
  *
- * A new host is compared with those of the live values that go away, and with those that are plain in Git.
+ * For example, a new tag for `registry.example.net/kubelet` grants nothing, because the value that it replaces has the
+ * same host. Nor does a second image from that host. The first image from `ghcr.io/mallory` is reported.
+ *
+ * Of the values that stay, only the text in Git counts. If their resolved secrets counted too, a missing warning would
+ * confirm a guess at a secret host.
  */
 function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   const writtenHost = ({ node }: WatchedValue) => hostOf(maskedText(node));

@@ -219,7 +219,13 @@ function audiences(config: MachineConfig): readonly WatchedValue[] {
   );
 }
 
-/** A pod's token has the audiences from the time when it was issued. Older ones may have only the endpoint. */
+/**
+ * Finds the lost audiences for which the API server would reject the tokens of running pods.
+ *
+ * A token has all audiences from the time when it was issued, and one of them has to be accepted. So going from `a,b`
+ * to `a` is safe, and going to `c` isn't. Losing the endpoint is always reported: it is Talos' default, so an older
+ * token may have no other audience.
+ */
 function findLostAudiences(pair: ConfigPair): readonly WatchedValue[] {
   const gone = lost(audiences)(pair);
   return gone.length === audiences(pair.live).length ? gone : gone.filter(({ text }) => text === theEndpoint);

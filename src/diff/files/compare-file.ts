@@ -1,4 +1,9 @@
-/** Compares the two revisions of one Talos file. Each value counts as written, because a patch may override with it. */
+/**
+ * Compares the two revisions of one Talos file, without building any node's config.
+ *
+ * Unlike `compareConfigs`, it doesn't drop a value that equals Talos' default. For example, a new `wipe: false` in a
+ * patch is a change, because it may override `wipe: true` in another file.
+ */
 
 import { posix } from "node:path";
 import { diffArrays } from "diff";
@@ -32,7 +37,12 @@ export interface FileChange {
 
 const absent: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
 
-/** Compares a file field by field if it can, and otherwise by counting lines. */
+/**
+ * Compares a file field by field if it can, and otherwise by counting lines.
+ *
+ * If SOPS has encrypted the whole file again, every value looks changed. So the base first gets the head's ciphertexts
+ * from `alignCiphertext`. A file that holds secrets gets no notes on versions or access, because those quote values.
+ */
 export async function compareFile(change: FileChange): Promise<FileDiff> {
   const { head, base, program } = change;
   const aligned = head && base && alignCiphertext(head.path, base.text, head.text);
@@ -121,7 +131,12 @@ function kindOf({ head, base }: FileChange): FileDiff["kind"] {
   return head.path === base.path ? "changed" : "renamed";
 }
 
-/** Recognises a secrets bundle, and a file that should be encrypted but isn't. */
+/**
+ * Checks whether no value of this revision may be shown: it is a secrets bundle, or should be encrypted but isn't.
+ *
+ * For example, someone commits `talenv.sops.yaml` after decrypting it. Its name shows the mistake, and so does the
+ * other revision, which is encrypted.
+ */
 function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, other: WrittenFile): boolean {
   if (version === undefined || version.kind === "job") return false;
   const shouldBeEncrypted = other.isEncrypted || /secret|\bsops\b|\benc\b/i.test(posix.basename(version.path));
@@ -156,6 +171,13 @@ interface Findings extends WrittenChanges {
   readonly isReencrypted: boolean;
 }
 
+/**
+ * Chooses how the report shows a file's change. `FileDiff.content` explains the results, and the first match wins.
+ *
+ * `same` tells a reviewer that there is nothing to read, so equal fields aren't always enough. For example, a line that
+ * moves across `{% endif %}` changes no field, but now reaches other nodes. The order of a JSON patch's operations
+ * matters too. Such a file gets `lines`, unless only comments and whitespace differ.
+ */
 function describeContent({ head, base, program }: FileChange, findings: Findings): FileDiff["content"] {
   const { documents, logic, now, isBump, isReencrypted } = findings;
   if (documents === undefined && program !== undefined) return "unevaluated";
@@ -165,7 +187,6 @@ function describeContent({ head, base, program }: FileChange, findings: Findings
   if (documents.length > 0 || logic) return "fields";
   if (isReencrypted) return "encrypted";
 
-  // Moving a line across `{% endif %}` changes no field and no statement. Nor does the order of a JSON patch.
   const dependsOnOrder = now.logic !== undefined || /\bop["']?:/.test(head?.text ?? "");
   return dependsOnOrder && withoutComments(head) !== withoutComments(base) ? "lines" : "same";
 }

@@ -43,9 +43,11 @@ const startsValue = /(["'`(,]|:[-=]|\becho) *$/;
 const comparison = /([<>]=?|[=!]=) *["']$/;
 
 /**
- * The name that a value is assigned to decides, whatever expression stands between them.
+ * Finds the word on a version's own line that says whose version it is.
  *
- * Without such a name, as in an image or a command, the words right before the number decide.
+ * If the number is assigned to a name, that name decides, whatever expression stands between them. So
+ * `talos_version = coalesce(var.override, "v1.13.8")` gives `talos`. Otherwise the words right before the number
+ * decide, so `image: ghcr.io/siderolabs/kubelet:v1.34.3` gives `kubelet`.
  */
 function subjectOfLine({ before, label }: VersionContext): string | undefined {
   const assignments = startsValue.test(before) && !comparison.test(before) ? listOpenAssignments(before) : [];

@@ -104,7 +104,15 @@ function textsOf(documents: Edit["now"]): ReadonlySet<string> {
   return once(texts, documents, () => new Set(list()));
 }
 
-/** Lists the dangers that rest only on values that the file has, and that no move explains. */
+/**
+ * Lists the dangers that one file shows for certain. The rules expect whole configs, so they are run in several ways:
+ * - `replaced` has the fields of both revisions, and the named documents that are removed. A `clusterName` that goes
+ *   from `a` to `b` is a danger. One that only leaves the file isn't, because another file may set it.
+ * - `added` has the new values that are dangerous whatever was there before, such as `wipe: true`. A new `podSubnets`
+ *   isn't among them, because the nodes may have that value already.
+ * - `together` includes the `partners`, the files that exchange values with this one. A volume that only moves to
+ *   another file is no danger there, and so is dropped.
+ */
 function listDangers(edit: Edit, partners: readonly Edit[]): readonly Danger[] {
   const [now, old] = [withKnownValues(edit.now), withKnownValues(edit.old)];
   const all = [edit, ...partners];

@@ -1,10 +1,21 @@
-/** Finds the places of the field table in a file as it is written. */
+/**
+ * Finds out which Talos field a value in a file belongs to, because the field decides whether the value is redacted.
+ *
+ * In a rendered config, the path says that. But a file can hold the same field in many ways. For example,
+ * `machine.token` is just as secret below `patches` in talconfig.yaml, or as `add /machine/token` in a JSON patch. So
+ * the walk through a file starts at `unknownPlace`, and enters the field table where it recognises a config.
+ */
 import { type MapNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
 
 export const unknownPlace: Place = { class: undefined, key: "", path: "", field: undefined };
 export const secretPlace: Place = { ...unknownPlace, class: "secret" };
 
+/**
+ * Checks whether a config can start here. None can inside a known field, an opaque value or a secret.
+ *
+ * Otherwise, a key named `cluster` in a secrets bundle would leave `secretPlace`, and uncover the values below it.
+ */
 const mayStartConfig = (place: Place) => place.field === undefined && place.class !== "opaque" && !isForSecrets(place);
 
 /** Returns the place of a map. A Talos document can start anywhere, such as among the patches in talconfig.yaml. */
@@ -34,7 +45,13 @@ const aliases: ReadonlyMap<string, string> = new Map([
   ["networkInterfaces", "/machine/network/interfaces"],
 ]);
 
-/** Returns the place of a map's key or a list's item. A key may be numbered, or an operation of a JSON patch. */
+/**
+ * Returns the place of a map's key or a list's item.
+ *
+ * `readTalosFile` makes two special kinds of key. `token (2)` is a second `token` in one map, as in the branches of a
+ * template, and has the place of `token`. `add /machine/files/-` is an operation of a JSON patch, and has the place of
+ * an item of `machine.files`.
+ */
 export function placeInFile(place: Place, step: string | number): Place {
   if (typeof step === "number") return placeBelow(place, step);
 

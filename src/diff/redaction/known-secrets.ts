@@ -19,7 +19,14 @@ export interface Scrubber {
   replace(text: string, context: Context, more?: readonly ValueMatch[]): string;
 }
 
-/** The values that must not be shown. A form that is visible in Git isn't one: redacting it would confirm a guess. */
+/**
+ * The values that must not be shown, in all their encodings.
+ *
+ * Text that is visible in Git is never redacted as a known secret. For example, a pull request adds 1,000 labels with
+ * guesses at a password. If the report hid one of them, the author would know the password. Text from a node goes
+ * through `forLive` instead, which hides the password even then. Otherwise its appearance there would confirm the
+ * guess.
+ */
 export class KnownSecrets implements Scrubber {
   readonly sources: ConfigSourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */

@@ -42,7 +42,13 @@ function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undef
   return officialImage.test(image) || image === desired?.text.replace(imageRelease, "");
 }
 
-/** Shows the lines that a trusted revision has. Adjacent other lines share a placeholder, which hides their number. */
+/**
+ * Redacts the old content of a file or a manifest. It shows only the lines that a trusted revision has at this place.
+ *
+ * For example, a node's nfsmount.conf has `nconnect=8`, and the default branch has `nconnect=16`. The old line is shown
+ * as `<old secret>`, because nothing tells it from a password whose reference has left Git. Hidden lines that follow
+ * each other share one placeholder, which hides their number.
+ */
 function redactLines(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
   const { sources } = secrets;
   const desiredLines = splitLines(desired ? piecesOf(desired) : []);

@@ -23,8 +23,12 @@ const shortenedValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
 
 /**
  * Replaces each word from the configs by `<value>`, unless a trusted revision has its value in plain text.
- * What a pull request wrote goes too, so that a wrong guess looks like a right one. Programs change the case of a value,
- * and cut it off.
+ *
+ * Programs change the case of a value and cut it off, so parts count too. For example, with the secret
+ * `Vault7.example.net`, the words `vault7.example.net` and `vault7.exam` both go. Of the passphrase
+ * `correct horse battery`, two words in a row go, but `horse` alone stays.
+ *
+ * The values that a pull request wrote go too, so that a wrong guess looks like a right one.
  */
 export function withoutConfigValues(log: string, configs: LoggedConfigs): string {
   const names = new Set(configs.nodeNames?.map((name) => name.toLowerCase()));

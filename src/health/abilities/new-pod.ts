@@ -53,6 +53,13 @@ async function testWayIn({ runTestPod, server }: AbilitySource, { neighbor, ownD
   return result?.kind === "ran" ? toOutcome(result.passed.length > 0) : { state: "unknown" };
 }
 
+/**
+ * Looks up a name through the DNS Service. It also asks DNS pods directly, because the Service may choose any of them.
+ *
+ * For example, the lookup works on m02, but m02 has a DNS pod of its own and reaches none on other nodes. That was
+ * luck, so the result is unknown. A failed lookup on the witness m03 is unknown too if m03 can't reach the DNS pod on
+ * the changed m02, because the Service may have sent the lookup there.
+ */
 export const clusterNames: Probe = {
   seen: "A new pod resolves `kubernetes.default`",
   use: "change",

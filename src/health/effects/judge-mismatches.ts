@@ -35,6 +35,12 @@ export function toBaseline(
 
 /**
  * Lists what keeps a change from being done: new mismatches, and failing controllers that the change depends on.
+ *
+ * For example, a config has named a missing link for months. The baseline knows that mismatch, so it doesn't count. But
+ * an old failure of the kubelet's controller does count against a new kubelet flag, which can't take effect without it.
+ *
+ * A mismatch in the state `past`, such as the last start of the kubelet, counts only if it differs from `earlier`. The
+ * kubelet has then started again during the stabilization time.
  * @param earlier the mismatches at the start of the stabilization time
  */
 export function judgeMismatches(

@@ -34,7 +34,10 @@ export function gateTalosVersion(
 /**
  * Checks the step from the node's Talos version to `version`.
  *
- * A downgrade needs consent, unless etcd allows it and it undoes the last upgrade: one that Git reverts, or that failed.
+ * A downgrade needs consent, because Git may only be behind the node. It needs none if it takes back the node's last
+ * upgrade, and that upgrade came from Git or went wrong on any node. For example, a sync has taken m01 from v1.13.8 to
+ * v1.13.9, and the commit is reverted. If the older Talos has an etcd that can't read the data, consent is always
+ * needed.
  */
 export function gateTalosPath(
   name: string,

@@ -55,7 +55,9 @@ export async function acquireLock(
 /**
  * Waits until the lock can be read, or until it is clear that the Kubernetes API won't return by itself.
  *
- * A node that has just booted gets the rest of its time to boot: another operation may be waiting for it.
+ * A repair of the API starts without the lock, so it first has to rule out that another operation is running. For
+ * example, an upgrade has just rebooted the only control plane node, and waits for it. So we wait at least a minute,
+ * and until `rebootTimeout` has passed since the latest boot of a control plane node.
  */
 export async function awaitLock(
   { cluster }: OperationSpec,

@@ -140,7 +140,13 @@ const roundParts = {
   kubernetes: ["kubernetes"],
 } as const;
 
-/** If the Talos round of a sync fails, its Kubernetes upgrade hasn't failed. Stopping the round holds back the rest too. */
+/**
+ * Lists the changes that no sync may start again by itself, after this operation has failed or was aborted.
+ *
+ * An abort stops all of them, and a failure only those of the failed round. For example, one commit raises Talos and
+ * Kubernetes, and the Talos round fails. Only Talos is stopped, so a commit that reverts Talos frees the Kubernetes
+ * upgrade. But if the nodes have everything of the failed round, that stop would hold nothing back, so all is stopped.
+ */
 function listStopped(
   { plan, tried }: Attempt,
   after: readonly NodeFields[],

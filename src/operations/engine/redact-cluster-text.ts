@@ -1,6 +1,10 @@
 /**
- * Redacts text from the cluster while it is still known where it came from. Later, a secret that the pull request
- * contains has to stay readable, because redacting the pull request's own text would confirm the guess.
+ * Redacts text from the cluster before it is mixed with text from a pull request.
+ *
+ * For example, a pull request sets a label to `hunter2-prod`, as a guess at a password. If the report hid that label,
+ * the author would know that the guess is right. So the last redaction of a report leaves the pull request's words
+ * alone. An error from Kubernetes that quotes the real password therefore has to be redacted here, where its source is
+ * known.
  */
 
 import { parseLiveConfig } from "../../diff/compare-node.ts";

@@ -1,4 +1,10 @@
-/** Says where each node starts: that is all that tells a first run from `continue` and a takeover. */
+/**
+ * Builds the nodes' entries in the journal that an operation starts with.
+ *
+ * A first run starts with every node pending. `continue` starts from the operation's own stored journal. A new
+ * operation that finds the journal of an unfinished one *takes over*, and inherits a part of it. From then on, the same
+ * rules apply to all three.
+ */
 
 import { apps, resources } from "../../health/abilities/pods.ts";
 import { parseAbilities } from "../../health/abilities/probe-node.ts";
@@ -19,9 +25,13 @@ import { takesBack } from "./planning/plan-takeover.ts";
 
 type Start = Pick<OperationRecord, "nodes" | "knownFailures" | "firstRestartAt" | "formerHosts" | "doubts">;
 
-/** Goes on where the journal has stopped. A node that needed no change is looked at again. */
+/**
+ * Goes on where the operation's own journal has stopped. A node that needed no change is looked at again.
+ *
+ * After a failure, it forgets which boot each node was verified with. For example, Alice reboots m01 while she looks
+ * for the cause, and then runs `continue`. `blameRestart` must not count her reboot as a crash.
+ */
 export function resumeNodes({ intent }: ExecutablePlan, record: OperationRecord): Start {
-  // After a failure, the person who resumes has looked at the nodes that rebooted.
   const forgets = record.state === "failed";
   const forgotten = forgets ? { verifiedBoot: undefined, restarted: undefined } : {};
   const entries = new Map(intent.nodes.map(({ node: { name } }) => [name, pending(name)]));
@@ -39,7 +49,14 @@ export function resumeNodes({ intent }: ExecutablePlan, record: OperationRecord)
 }
 
 /**
- * Starts a new operation. It inherits each change that an unfinished one hasn't seen through, even outside its plan.
+ * Starts a new operation. It inherits each change that an unfinished operation has made, but not verified.
+ *
+ * For example, a runner is killed right after it has applied a config to m02, and Alice then runs `reboot m03`. m02
+ * keeps its baseline, so the new operation verifies m02 before it touches m03.
+ *
+ * Two kinds of node aren't inherited: an unhealthy node outside the plan, which the gates deal with, and a damaged node
+ * that the command accepts with `--allow unhealthy-nodes`.
+ * @param found the journal of the unfinished operation, if there is one
  */
 export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | undefined): Start {
   const entries = new Map(plan.intent.nodes.map(({ node: { name } }) => [name, pending(name)]));
@@ -61,10 +78,13 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
 }
 
 /**
- * Says which probes an unverified node still has to pass: all of them, as long as it keeps its change.
- *
- * For example, a Talos release has left m02 short of memory, and the next push sets a sysctl. That must not clear the
- * release for m03. But if the push reverts the release, an app that has broken by itself must not hold it up.
+ * Says which probes an unverified node still has to pass. For example, a Talos release has left m02 short of memory:
+ * - The next push only sets a sysctl, so m02 keeps the release. m02 has to pass all its probes, or the sysctl would
+ *   clear the bad release for m03.
+ * - The push reverts the release. m02 no longer owes the probes `apps` and `resources`, because an app that has broken
+ *   by itself must not hold up the revert.
+ * - The revert takes several steps, such as a config round and then the downgrade, or one Kubernetes component after
+ *   another. m02 owes no old probe, because it would fail after the first step and never get the step that fixes it.
  */
 function inheritProbes(entry: NodeRecord, { abilities }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
   if (abilities === undefined) return {};
@@ -74,7 +94,6 @@ function inheritProbes(entry: NodeRecord, { abilities }: Baseline, plan: Executa
   const isReplaced = passes.length > 0 && (takesBack(entry, plan, found) || getsOtherKubernetes(entry, plan, found));
   if (!isReplaced) return { abilities: kept };
 
-  // The last of several steps may be the fix, so the first can't be probed.
   if (passes.length > 1 || passes[0]?.isKubernetes) return { abilities: undefined, mustLead: undefined };
 
   const owed = parseAbilities(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
@@ -98,7 +117,11 @@ function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: Execu
   return tried === undefined || (wanted.length > 0 && !wanted.includes(tried));
 }
 
-/** Names the nodes that a rollout can verify without a task for them. The gates deal with those that are unhealthy. */
+/**
+ * Names the nodes that the operation can verify even if its plan doesn't change them: the healthy ones.
+ *
+ * An operation without a rollout, such as `restore`, can verify none.
+ */
 function findWatchable({ passes, prepared: { observation } }: ExecutablePlan): ReadonlySet<string> {
   const healthy = observation.nodes.filter((observed) => findSymptoms(observed, observation.kubernetes).length === 0);
   return new Set(passes === undefined ? [] : healthy.map(({ node }) => node.name));

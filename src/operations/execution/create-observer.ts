@@ -1,7 +1,9 @@
 /**
- * Observes the cluster for the gates of a running operation. A gate reads a few nodes, however many there are.
+ * Observes the cluster for the gates of a running operation, without reading every node each time.
  *
- * The list of Nodes shows most failures of the others. For those that it doesn't show, the nodes take turns.
+ * For example, before w50 of 200 workers changes, it reads the control plane, w50, the first and the last three changed
+ * nodes, and each worker that was unhealthy or whose Node has changed. A Node doesn't show every failure, so it also
+ * reads twelve more workers, those with the oldest readings first. All others keep their last reading.
  */
 
 import pMap from "p-map";

@@ -82,6 +82,13 @@ export async function listStoppings(push: Push, context: SyncContext): Promise<S
 
 const causeOf = (state: "failed" | "cancelled") => (state === "failed" ? state : "aborted");
 
+/**
+ * Records the changes of one commit as stopped, so that no sync starts them by itself.
+ *
+ * For example, Alice aborts a Talos upgrade that waits for Sunday, and then pushes a sysctl. No process was running
+ * that could record the abort. So the next run plans the commit that was the head at the time of the abort, and stops
+ * what the nodes lack of it: the upgrade, but not the sysctl.
+ */
 async function recordStop({ cause, at, sha, isTrial }: Stopping, context: SyncContext): Promise<void> {
   const { lock, ports, recent, stored = {} } = context;
   // If that commit can't be rendered although the head can, everything that waits counts as stopped.

@@ -101,9 +101,11 @@ async function decideNew(context: SyncContext, known?: OperationPlan): Promise<S
 const maxRepairAgeMs = 3_600_000;
 
 /**
- * Decides while the Kubernetes API is down. Only a new push that repairs it can start.
+ * Decides while the Kubernetes API is down. Only a push of the last hour that repairs the API can start.
  *
- * The cluster's record can't be read. What the nodes share with the commit before the push stands in for it.
+ * The record of what we last left on the nodes is in Kubernetes, so the commit before the push stands in for it. For
+ * example, a flag has broken all API servers, and Alice pushes its revert. The nodes have the flag as the previous
+ * commit had it, so the sync may remove it. If a node has a value that neither commit has, the sync asks.
  */
 async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
   const { open, ports } = context;
@@ -168,7 +170,15 @@ async function findApproval(
 
 type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
 
-/** Decides what happens to a sync that was approved, but hasn't finished. */
+/**
+ * Decides what happens to a sync that was approved, but hasn't finished.
+ *
+ * For example, an upgrade has paused after m01 because its window closed. The first run in the next window resumes it,
+ * if its approval still holds, and Git and the other nodes are as they were. A commit that only edits the README
+ * changes nothing about that. After a commit with another Talos version, a new sync takes its place.
+ *
+ * If a lost runner has left m02 drained, m02 is finished with the old commit first, so that it doesn't stay cordoned.
+ */
 async function decideUnfinished(journal: SignedJournal, context: SyncContext): Promise<SyncDecision> {
   const { approval, revision } = journal;
   const { open } = context;

@@ -30,7 +30,14 @@ async function listSince(known: Push | undefined, { history, sha }: Branch): Pro
 export const isOpen = ({ id }: Push, { handled }: MergeState): boolean =>
   id !== handled?.push.id || handled.off?.length !== 0;
 
-/** Returns the time of the latest push that hasn't gone through by itself, counting these earlier ones that still wait. */
+/**
+ * Returns the time of the latest push that hasn't reached the nodes by itself, or 0 if there is none.
+ *
+ * Such a push still waits, had to ask, has failed or was aborted. For example, #12 is merged, and its sync is aborted.
+ * #13 was branched from #12, so its earlier plan shows the aborted change as its own. `verifyMerge` therefore accepts
+ * only a plan of #13 that is newer than the merge of #12.
+ * @param earlier the pushes to look at besides the stored time, newest first
+ */
 export function lastRefusal(earlier: readonly Push[], stored: MergeState): number {
   return earlier.find((push) => isOpen(push, stored))?.at ?? stored.handled?.refusedAt ?? 0;
 }

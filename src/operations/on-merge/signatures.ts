@@ -60,10 +60,12 @@ export interface Receipt {
 }
 
 /**
- * Lists the ids of the pull request's own changes.
+ * Lists the ids of the changes that a merge of this pull request approves: its own, but not the pending ones.
  *
- * A plan folds away what the nodes lack of the default branch already, which a reviewer may have rejected. So those
- * fields are left out, unless the pull request gives them another value. A list or a text may still have the rejected part.
+ * For example, the default branch sets `vm.swappiness` to 20, but a reviewer has rejected that sync. The plan of the
+ * next pull request folds that change away as pending, so its merge must not approve it. If the pull request itself
+ * sets 30, the change is its own. That doesn't hold for a list or a text, whose new value may still contain the
+ * rejected part.
  */
 export function listShown(configs: readonly NodeConfigs[], signer: Signer): readonly string[] {
   const changesOf = (node: NodeConfigs) => compareFields([node], signer.sign)[0]?.fields.filter(isChange) ?? [];

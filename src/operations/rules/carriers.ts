@@ -1,4 +1,10 @@
-/** The other nodes can hide a bad config until the last one has it. So it comes off every node that got it. */
+/**
+ * Finds the *carriers*: the nodes that were verified with a config that has then harmed another node.
+ *
+ * The other nodes can hide a bad config until the last one has it. For example, a flag makes an API server refuse some
+ * client, which then uses another API server. m01 and m02 pass, and the harm shows only with m03. A revert of m03 alone
+ * would leave the cluster with one good API server, so the config comes off m02 and m01 too.
+ */
 
 import { sha256 } from "../../diff/digest-plan.ts";
 import { describeCarrier } from "../state/bad-changes.ts";
@@ -33,9 +39,12 @@ function findCarriers(failures: Failures, { members }: Board): readonly Member[]
 }
 
 /**
- * Names the next node to take the config off: the last one that needs no reboot for it.
+ * Names the next carrier to take the config off: the last one in the plan that needs no reboot for that.
  *
- * @param isProven a revert has helped. It may not, as long as other nodes have the config. So those that are broken go anyway.
+ * If m03 has recovered after its revert, the config is the cause, and comes off every such carrier. If m03 hasn't
+ * recovered, the config comes off only the carriers that are unhealthy themselves, because they may be keeping m03
+ * down.
+ * @param isProven the failed nodes have recovered after their reverts
  */
 export function nextToUndo(failures: Failures, board: Board, isProven: boolean): string | undefined {
   const { plan, seen } = board;

@@ -75,9 +75,11 @@ function hasNewBoot({ entry, observed: { reading } }: Member): boolean {
 const togetherSeconds = 60;
 
 /**
- * Blames the change if nodes reboot by themselves a second time.
+ * Blames the change if verified nodes reboot by themselves a second time.
  *
- * The first time may be a person or a power cut, so those nodes are only verified again.
+ * For example, m01 reboots ten minutes after its upgrade. A person may have done that, so m01 is only verified again.
+ * If m01 reboots once more, or the upgraded m02 reboots later, the new Talos probably crashes. But if m01 and m02 boot
+ * within a minute of each other, that counts once, as a power cut.
  */
 export function blameRestart(board: Board, now: number): Decision | undefined {
   const { firstRestartAt } = board.journal;

@@ -18,7 +18,14 @@ import { windDown } from "./wind-down.ts";
 
 /**
  * Returns the next thing to do. The first rule that has an answer wins.
- *
+ * - `windDown`: after a failure, revert what was harmed, and end.
+ * - `settle`: note the nodes that the checks have passed with.
+ * - If a damaged node is next, only a person's stop comes before its repair.
+ * - `judgeSuspects`: wait for a check that the last change may have broken.
+ * - `cancel`: stop if a person has asked for it.
+ * - `watchChanged`: verify a changed node that is in doubt.
+ * - `returnToService`: uncordon the nodes that were left drained.
+ * - Start the next nodes, or finish if none is left.
  * @param now Unix milliseconds
  */
 export function decide(plan: Rollout, journal: Journaled, seen: Situation, now: number): Decision {
@@ -53,7 +60,12 @@ function settle(board: Board): Decision | undefined {
   return isNews ? { kind: "settle", nodes, knownFailures } : undefined;
 }
 
-/** A check with `onFailure: revert` is part of the latest change. It gets its timeout, and then the change is to blame. */
+/**
+ * Waits for each check with `onFailure: revert` that has passed before the latest change, and fails now.
+ *
+ * For example, a check of the ingress turns false after m02 has got a new config. If the check is still false after its
+ * timeout, m02 is blamed and reverted. A check that can't be read proves nothing, and only pauses the operation.
+ */
 function judgeSuspects(board: Board, now: number): Decision | undefined {
   if (findSuspects(board).length === 0 || isUndoing(board)) return undefined;
 

@@ -48,7 +48,12 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
   return sha256(JSON.stringify([apiVersion, kind, name, namespace, labelSelector, expr])).slice(0, 6);
 }
 
-/** Lists the checks that are worse than when they last let the operation go on. One that can't be read may be. */
+/**
+ * Lists the checks that are worse than when they last let the operation go on. An unreadable check counts as worse.
+ *
+ * For example, Ceph has `HEALTH_WARN` before the operation starts. That is a known failure, and doesn't hold up a new
+ * sysctl. If Ceph has `HEALTH_ERR` after m01 has got the sysctl, the check is worse, and m02 waits.
+ */
 export function findWorseChecks({ journal: { knownFailures }, seen }: Board): readonly FailedCheck[] {
   const isNew = (hash: string) => knownFailures !== undefined && !knownFailures.includes(hash);
   return (seen.checks ?? [])

@@ -30,7 +30,15 @@ const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
   "locked-out": "locked_out",
 };
 
-/** Finds the obstacle behind the symptoms of a node that didn't become healthy after its change. */
+/**
+ * Finds the obstacle behind the symptoms of a node that didn't become healthy after its change.
+ *
+ * A symptom counts against the change only if the node's baseline lacks it. For example, the kubelet on m02 is down
+ * after a new config. If the kubelet ran before, that is `node_broken`, which means harm. If it was down already, that
+ * is `damaged`, which only pauses the operation.
+ *
+ * Silence is `node_lost` while the node's change is unverified, and `no_answer` afterwards.
+ */
 export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
   const open = openChangeOf(entry);
   const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
@@ -62,7 +70,12 @@ export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
   return obstacle !== undefined && obstacles[obstacle].meaning !== "harm";
 }
 
-/** As `isOnlyLate`. Also, no control plane node can be healthy while the other members have taken etcd's quorum away. */
+/**
+ * Checks whether a failure says nothing about the change, so that the operation pauses instead of failing.
+ *
+ * That is so if something has only taken too long, or if other nodes have taken etcd's quorum away. For example, m01
+ * and m03 lose power while m02 is being verified. m02 is then unhealthy with any config.
+ */
 export function isExcused(name: string, failure: Failure, { members, seen }: Board): boolean {
   const entry = members.get(name)?.entry;
   if (isOnlyLate(failure, entry)) return true;
@@ -76,7 +89,16 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
   return controlPlane.length - silent.length < quorumOf(controlPlane.length);
 }
 
-/** Checks whether the change comes off: it is harm or a try, and the settings and the plan allow a revert that can work. */
+/**
+ * Checks whether a failed node is reverted. It has to be unhealthy, and a failed revert is never repeated.
+ *
+ * As a rule, a revert needs `autoRevert`, a failure that isn't excused, and a plan that covers the revert. For example,
+ * m02 is reverted if its kubelet exits with a new config. These cases differ:
+ * - m02 fails after it was verified. It is reverted only if this process still has its way back: see late-revert.ts.
+ * - m02 has the config in try mode. It is always reverted, because Talos would restore the old config anyway.
+ * - Talos has rolled back an upgrade by itself. Only a config that came with the upgrade is left to revert.
+ * - m02 hasn't come back, so it can't be told to revert.
+ */
 export function canRevert(member: Member, failure: Failure, board: Board): boolean {
   const { name, entry } = member;
   const { plan, seen } = board;
@@ -86,11 +108,9 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
   if (failure.action === "watch") return mayRevert && seen.reversible.has(name);
   if (!plansRevert(member) || baselineOf(entry)?.config === undefined) return false;
 
-  // Talos ends a try in any case, also on a node that is cut off.
   if (openChangeOf(entry)?.revertsAt !== undefined) return true;
 
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
-  // Talos has gone back by itself. Only a config that came with the upgrade is left.
   if (obstacle === "rolled_back") return mayRevert && hasStarted(entry, "apply");
   return mayRevert && obstacle !== "node_lost";
 }

@@ -57,7 +57,15 @@ function refusalOf(errors: readonly GateFinding[]): Reason {
   return { code: "gate_refused", message: errors.map(({ message }) => message).join("; and "), hint: errors[0]?.hint };
 }
 
-/** A repair is excused for the damage, and other config changes must not spread it. */
+/**
+ * Runs a node's gates, and adapts them to the damage in the cluster.
+ *
+ * For example, a bad config has broken the kubelets of m01 and m02, and a sync brings the fix. m01 is a repair, so the
+ * errors about both broken nodes become warnings. The healthy m03 has to wait until both have recovered, because
+ * nothing shows before then that the new config is good.
+ *
+ * `intent.repairs` is undefined for a command that applies no config, such as `reboot`, which can't spread damage.
+ */
 function runGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {

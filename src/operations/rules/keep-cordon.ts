@@ -39,9 +39,11 @@ export function keepsCordon({ kind, pod, probe }: Loss, { waiting, hasWaited }: 
 }
 
 /**
- * Returns how long the cordon outlasts the last sign of a cause on the node.
+ * Returns how long the cordon stays after the last sign that the cause of a loss is on the node.
  *
- * If no pod has started there for five minutes, a webhook that is down for one minute must not end the cordon.
+ * The longer there were such signs, the longer it stays: at least 30 seconds, and at most half of `rebootTimeout`. For
+ * example, no pod has started on m02 for five minutes. Then a webhook goes down for one minute, so no pod starts on any
+ * node. That minute hides the fault of m02, and must not end its cordon.
  * @param sureMs for how long there were such signs
  */
 export function graceMs(sureMs: number, { rebootSeconds }: OperationSettings): number {

@@ -30,7 +30,13 @@ export function recordFor(stored: LastApplied | undefined, hash: KeyedHash): Las
   return stored?.key === key ? stored : { key, nodes: {}, stops: [] };
 }
 
-/** Notes what the default branch says now, and which fields of the nodes are equal to it. */
+/**
+ * Notes what the default branch says now, and which fields of the nodes are equal to it.
+ *
+ * A field is *due* from the commit that changes it until the node has the new value. For example, a commit that sets
+ * `vm.swappiness` to 20 makes that field due. A token that changes in its secret store also differs from the node, but
+ * Git has the same reference as before. So the token isn't due, and the sync asks.
+ */
 export function withGit(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
   const noted = updateFields(applied, nodes, (field, { git, left, isDue }) => {
     if (!isChange(field)) return { git: field.written, left: [field.wanted] };
@@ -67,6 +73,8 @@ export function withSent(applied: LastApplied, nodes: readonly NodeFields[]): La
 /**
  * Notes what an operation has left on its nodes.
  *
+ * For example, `withSent` has noted both the old 10 and the new 20 as ours. If the node ends with 20, only 20 stays.
+ * After a revert, only 10 stays. If a person has set 7 meanwhile, 10 stays too, so the next sync sees a change by hand.
  * @param isOurs says whether the operation has set a value that it didn't plan, such as a version on the way
  */
 export function withLeft(

@@ -86,7 +86,17 @@ interface TrialLimits {
   readonly candidates: number;
 }
 
-/** Says what the instance has yet to show. Only a living leader on another node is asked to step down. */
+/**
+ * Says what the changed instance has yet to show, and whether to start an election. An empty result means it has
+ * passed.
+ *
+ * For example, the scheduler on m02 has a new flag, while the one on m01 leads. A scheduler that only waits is ready
+ * whatever its flags are, so we start elections until m02 wins. m02 passes when it has renewed the Lease for 15
+ * seconds. It fails if it stops leading twice, leaves a free Lease alone, or wins none of 18 elections among three
+ * nodes.
+ *
+ * An election starts only while another node renews the Lease. Otherwise one is under way already.
+ */
 export function judgeTrial(trial: Trial, limits: TrialLimits): { loss?: Loss; needsElection?: boolean } {
   const { component: name, term, endedTerms, elections } = trial;
   const lossOf = (text: string, seconds: number): Loss => ({

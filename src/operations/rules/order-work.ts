@@ -9,7 +9,16 @@ import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import type { Board, Glance, Member } from "./board.ts";
 import type { Work } from "./work.ts";
 
-/** Why a node goes before others, from the most urgent reason to none. `leader` goes after all others. */
+/**
+ * Why a node goes before others, the most urgent reason first:
+ * - `repair`: it is damaged, and its change may be the fix.
+ * - `drained`: an earlier run has left it drained.
+ * - `undo`: its work takes back the change of an unfinished operation.
+ * - `unverified`: it has its change already, but wasn't verified.
+ * - `interrupted`: its change has begun, and some of it is left.
+ * - `planned`: there is no reason, so the order of the plan counts.
+ * - `leader`: it leads etcd, so it is defragmented last.
+ */
 const priorities = ["repair", "drained", "undo", "unverified", "interrupted", "planned", "leader"] as const;
 
 export interface Candidate extends Member, Work {
@@ -97,7 +106,13 @@ export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>):
   return { isOneByOne: false, survey, verified, evictions };
 }
 
-/** Keeps the pending nodes that are worth a closer look. A change that no worker has yet goes to its canary first. */
+/**
+ * Chooses the pending nodes that may go next. Only these are read in full, and `fitsBeside` then judges each.
+ *
+ * They are the workers of one zone that are as urgent as the first pending node. For example, w01 to w06 in zone a are
+ * pending, with `maxUnavailable: 3`. As long as no worker is verified with the change, the list has only the canary
+ * w01. Afterwards it has w02 to w04, or more if disruption budgets may rule some of them out.
+ */
 export function shortlist(pending: readonly Candidate[], running: number, capacity: Capacity): readonly Candidate[] {
   const [head] = pending;
   if (head === undefined) return [];
@@ -155,7 +170,12 @@ function hasRoom(together: readonly Candidate[], { survey }: Capacity): boolean 
   return unavailable.length <= survey.allowed && unavailable.every((name) => sharesZone(survey, first, name));
 }
 
-/** A canary goes alone. After it, a change is under way on at most one worker more than it has been verified on. */
+/**
+ * Checks whether a change has been verified often enough to start on one more worker at the same time.
+ *
+ * A change that is verified on n workers may be under way on n + 1. So batches grow as 1, 2, 4, 8. The first worker
+ * with a change is its canary, and no other change runs beside it.
+ */
 function isTrusted({ change }: Candidate, others: readonly Candidate[], { verified }: Capacity): boolean {
   const changing = others.filter(({ unchanged, entry }) => !unchanged || openChangeOf(entry) !== undefined);
   if (changing.length === 0) return true;
@@ -167,9 +187,11 @@ function isTrusted({ change }: Candidate, others: readonly Candidate[], { verifi
 }
 
 /**
- * Checks a node's budgets. A node that has a budget to itself may exceed it: its drain waits, as it would alone.
+ * Checks that the disruption budgets allow a node's drain beside the drains of the others.
  *
- * A budget that lacks pods isn't its own, because the other nodes may have evicted them.
+ * For example, a budget allows one disruption. If w01 and w02 each have one of its pods, they don't go together. If w02
+ * has two of its pods and w01 has none, they do: w02 evicts one pod after the other, as it would alone. That exception
+ * ends while the budget lacks pods, because w01 may have none only since its drain has evicted them.
  */
 function fitsBudgets(candidate: Candidate, others: readonly Candidate[], capacity: Capacity): boolean {
   return [...evictionsOf(candidate, capacity)].every(([budget, own]) => {
@@ -180,9 +202,11 @@ function fitsBudgets(candidate: Candidate, others: readonly Candidate[], capacit
 }
 
 /**
- * Checks whether two nodes each have pods that can leave only when an evicted one runs elsewhere.
+ * Checks whether two drains could wait for each other.
  *
- * That place may be the other node, which stays cordoned until its own drain ends.
+ * For example, w01 has two pods of one app and w02 has two of another, and each budget allows one disruption. The
+ * second pod can leave only when the first one runs elsewhere. If the only free place is the other node, which is
+ * cordoned, neither drain ends.
  */
 function canDeadlock(together: readonly Candidate[], capacity: Capacity): boolean {
   const needsRoom = (candidate: Candidate) =>

@@ -1,4 +1,9 @@
-/** The decision to start a node rests on the checks and the window. A slow pull, snapshot or test pod makes it old news. */
+/**
+ * Says when the decision to start a node is too old to act on.
+ *
+ * For example, the checks pass and m02 starts, but its image takes five minutes to pull. By then, Ceph may be unhealthy
+ * or the maintenance window closed. So `decide` is asked again before m02 is cordoned.
+ */
 
 import { type Cluster, hasChecks } from "../../desired/cluster/cluster.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";

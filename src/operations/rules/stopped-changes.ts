@@ -42,7 +42,13 @@ export function withoutCommanded(stops: readonly Stop[], nodes: readonly NodeFie
   });
 }
 
-/** Forgets the changes that the default branch has wanted, and no longer wants. */
+/**
+ * Forgets the changes that the default branch has wanted, and no longer wants.
+ *
+ * For example, the upgrade to v1.13.9 has failed, and its commit is reverted. The stop is forgotten, so a later commit
+ * can try v1.13.9 again. But if that upgrade has failed on an open pull request, the default branch has never wanted
+ * it. That stop stays, so that the merge doesn't repeat the failure.
+ */
 export function followGit(stops: readonly Stop[], nodes: readonly NodeFields[]): readonly Stop[] {
   return stops.flatMap((stop) => {
     if (!nodes.some(({ node }) => node.address in stop.values)) return stop;
@@ -60,7 +66,11 @@ export function findStopCause(stops: readonly Stop[], nodes: readonly NodeFields
   return ({ id, written }: ComparedField) => causes.get(`${id} ${written}`);
 }
 
-/** A node that wasn't read doesn't show that Git wants something else. */
+/**
+ * Checks whether Git still wants a stopped change: all values of a failed change, or any value of an aborted one.
+ *
+ * If none of the stop's nodes was read, nothing shows that Git wants something else, so the answer is yes.
+ */
 function isWanted(stop: Stop, nodes: readonly NodeFields[]): boolean {
   const answers = nodes.flatMap((node) => compareValues(node, stop));
   return answers.every(Boolean) || (stop.cause === "aborted" && answers.some(Boolean));

@@ -26,6 +26,12 @@ const effectsByCause = new Map<Probe, readonly Probe[]>([
   [podNetwork, [clusterNames, outsideNames]],
 ]);
 
+/**
+ * Checks whether one lost ability is the likely reason for another. `effectsByCause` has most of the pairs.
+ *
+ * For example, if no new pod starts on m02, no new pod can resolve a name there either. A failing network agent, such
+ * as Cilium, explains every test pod and every pod on the pod network. An unknown result never explains a sure failure.
+ */
 function explains(cause: TestedAbility, effect: TestedAbility): boolean {
   if (cause.probe === daemonSets && cause.pod !== undefined && isNetworkAgent(cause.pod)) {
     return effect.probe.podChecks !== undefined || (effect.pod !== undefined && !effect.pod.hostNetwork);
@@ -111,6 +117,16 @@ function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {
   return { kind, text, probe, pod, ...chooseLimit(kind, probe, comparison) };
 }
 
+/**
+ * Says why a failed probe may not be the changed node's fault. Undefined means that the change is to blame.
+ *
+ * For example, m02 can't pull from ghcr.io after its change. If the witness m03 can, the change is to blame. If m03
+ * can't either, the registry may be down. If no witness answers, m02 isn't blamed, because this probe needs an outside
+ * host.
+ *
+ * A witness that is known to have failed since before the change excuses nothing, such as with a DaemonSet's pod that
+ * has crashed there since yesterday.
+ */
 function findOtherCause({ key, probe, isByApiServer }: TestedAbility, { elsewhere, changedAt }: Comparison) {
   const same = elsewhere.filter((other) => other.key === key);
   const worksElsewhere = same.some(({ state }) => state === "works");

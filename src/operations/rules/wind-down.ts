@@ -54,7 +54,13 @@ function startReverts(members: readonly Member[], board: Board): Decision {
   return { kind: "blame", nodes: [own.name], failure: { code: "canary_not_reverted", message, hint } };
 }
 
-/** As long as reverts help, the change is the cause. So it comes off the earlier nodes too, one by one. */
+/**
+ * Decides what happens to the earlier nodes, once the failed ones have had their revert.
+ *
+ * The code `canary_failed` means that a node was reverted and is healthy again, whether or not it was the first node.
+ * For example, m03 has recovered without the new config. That proves the config bad, so it comes off m02 and then m01.
+ * If m03 was reverted for a check, the proof also needs that check to pass again.
+ */
 function followUp(failures: ReadonlyMap<string, Failure>, board: Board): Decision | undefined {
   const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
   const isProven = haveHelped && (![...failures.values()].some(isForCheck) || findBrokenChecks(board).length === 0);

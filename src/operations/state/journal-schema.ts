@@ -102,9 +102,9 @@ export const nodeSchema = storedObject({
 
 /** One pass of a sync over some nodes. */
 export const roundSchema = z.discriminatedUnion("kind", [
-  // `nodes` installs the desired image too.
+  // `config` only applies the config. `nodes` installs the desired Talos, with the config unless that has its own round.
   storedObject({ kind: z.enum(["config", "nodes"]), nodes: texts }),
-  // `talos` is a version on the way.
+  // `talos` installs a version on the way, such as 1.12 between 1.11 and 1.13.
   storedObject({
     kind: z.enum(["kubernetes", "talos"]),
     nodes: texts,

@@ -94,9 +94,11 @@ const describeHealthy = (seconds: number) => (seconds === 0 ? "healthy" : `healt
 const finalSeconds = 30;
 
 /**
- * Returns a function for each attempt of a wait. It throws UnhealthyNodeError once a final symptom has lasted a moment.
+ * Returns a function for each attempt of a wait. It throws UnhealthyNodeError as soon as waiting longer is of no use.
  *
- * A repair gets its full time, because the node still reports the failures from before it.
+ * For example, the kubelet exits at each start because of an unknown flag. The wait then ends after 30 seconds, and not
+ * at its timeout. A static pod that crashes three times ends it too. A symptom that the node had before its change
+ * never does, because a repaired node still reports its earlier failures for a while.
  */
 export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | "before" | "clock">) {
   const finalSince = new Map<string, number>();

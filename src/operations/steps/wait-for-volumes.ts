@@ -72,8 +72,9 @@ export async function waitForVolumes(
 /**
  * Finds the volumes that the drain has released, and that have yet to leave the node.
  *
- * A Node doesn't say which pod uses a volume, so this compares numbers. The pods that stay keep theirs, and no more
- * volumes have to be unmounted than claims have left the node.
+ * A Node doesn't say which pod uses a volume, so this compares numbers. For example, five volumes were mounted, and the
+ * evicted pods had three claims. So two volumes may stay mounted, or more if the remaining pods have more claims. While
+ * too many are mounted, `mounted` lists them all, because we can't tell which ones have to go.
  */
 export function findAwaited(before: NodeVolumes, current: NodeVolumes) {
   const released = before.claims.filter((claim) => !current.claims.includes(claim));

@@ -93,10 +93,12 @@ export function replacesStaged({ desired, facts }: NodeGap): boolean {
 }
 
 /**
- * Checks that a damaged node can get its Kubernetes images without an upgrade, which would need a healthy cluster.
+ * Checks whether a damaged node can get Git's Kubernetes images with its config. An upgrade would need a healthy
+ * cluster.
  *
- * That is safe within a minor version. It is also safe for the version of the node's kubelet if only the API server
- * has another one and has failed with it, because an upgrade starts there.
+ * That is safe within a minor version. Across minor versions, only a failed API server may go back. For example, an
+ * upgrade to 1.35 starts with the API server on m01, which crashes, and Git goes back to 1.34. The kubelet and all else
+ * on m01 still have 1.34, so the API server may return to the kubelet's version.
  */
 function canRestoreImages(node: DesiredNode, config: MachineConfig, observation: ClusterObservation): boolean {
   const kubelet = readVersion(imagePlace(config, "kubelet").node);
@@ -179,7 +181,12 @@ export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange
   };
 }
 
-/** Decides whether the config is applied before, with or after the Talos upgrade. */
+/**
+ * Decides whether the config is applied before, with or after the Talos upgrade.
+ * - `with` is the usual case, as for a sysctl. The config is staged, so that one reboot activates both.
+ * - `after`: the running Talos can't read the config, such as a document that only the new version has.
+ * - `before`: the installer needs the config, such as a registry mirror. That is also so for a downgrade.
+ */
 export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "after"> {
   const { config, desired, documents, facts, live, target } = gap;
   if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";

@@ -45,7 +45,12 @@ const nameOf = ({ desired }: NodeGap) => desired.node.name;
 /**
  * Orders the Talos upgrades, config changes and Kubernetes upgrades into rounds.
  *
- * Talos goes first whenever the support matrix allows it.
+ * Each Talos version supports only some Kubernetes versions, and both move one minor version at a time. The next Talos
+ * round goes first if its version supports the running Kubernetes. Otherwise the next Kubernetes round goes first. If
+ * neither can go, the result has an error.
+ *
+ * For example, a cluster runs Talos 1.11 with Kubernetes 1.30, and Git wants 1.13 with 1.32. Talos 1.13 needs at least
+ * Kubernetes 1.31. So the order is Talos 1.12, Kubernetes 1.31, Talos 1.13, Kubernetes 1.32.
  */
 export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
   const remainingTalos = await talosRounds(gaps);
@@ -60,27 +65,29 @@ export async function planRounds(gaps: readonly NodeGap[], kubernetes: Kubernete
     const next = current.map((gap) => (round ? withVersionAfter(round, gap) : gap));
     const upgraded = next.filter((gap, index) => gap.facts.version !== current[index]?.facts.version);
     const talosConflict = findConflict(upgraded, running);
-    const obstacle = version === undefined ? talosConflict : findConflict(current, [version]);
+    const conflict = version === undefined ? talosConflict : findConflict(current, [version]);
 
     if (round !== undefined && talosConflict === undefined) {
       rounds.push(round);
       remainingTalos.shift();
       current = next;
-    } else if (version !== undefined && obstacle === undefined) {
+    } else if (version !== undefined && conflict === undefined) {
       rounds.push({ kind: "kubernetes", version, nodes: gaps.map(nameOf) });
       remainingKubernetes.shift();
       running = [version];
     } else {
       const ordered = await withOptionRounds([...rounds, ...remainingTalos], gaps);
-      return { rounds: ordered, findings: obstacle ? [obstacle] : [] };
+      return { rounds: ordered, findings: conflict ? [conflict] : [] };
     }
   }
 }
 
 /**
- * Adds config rounds around each Kubernetes round, so that each version reads only flags and feature gates that it has.
+ * Adds config rounds around each Kubernetes round, because a component exits on a flag or feature gate that it lacks.
  *
- * An option that the new version lacks is dropped before the upgrade. One that the old version lacks follows it.
+ * For example, one commit raises Kubernetes from 1.33 to 1.34, and adds a feature gate that is new in 1.34. The nodes
+ * get that gate in a config round after the upgrade. If the commit removes a flag that 1.34 refuses, a node that still
+ * has the flag gets a config round before the upgrade.
  */
 async function withOptionRounds(planned: readonly Round[], start: readonly NodeGap[]): Promise<readonly Round[]> {
   if (planned.every(({ kind }) => kind !== "kubernetes")) return planned;
@@ -132,7 +139,8 @@ async function predictGap(round: Round, gap: NodeGap): Promise<NodeGap> {
 /**
  * Gives some nodes, such as damaged ones or a canary, their own rounds before all others.
  *
- * No work moves ahead of a Kubernetes upgrade.
+ * For example, with `--canary m02`, m02 gets both its config and its new Talos before m01 gets either. The rounds from
+ * the first Kubernetes upgrade on stay as they are, because they may need that upgrade on all nodes.
  */
 export function nodesFirst(rounds: readonly Round[], first: readonly string[] = []): readonly Round[] {
   if (first.length === 0) return rounds;
@@ -171,8 +179,12 @@ async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
 }
 
 /**
- * Counts the upgrades before the node's config round. What the installer needs goes first, once Talos can read it.
- * @returns undefined if the config comes with the last upgrade
+ * Says where a node's config round goes among the Talos upgrades. `timeConfig` has the reasons.
+ *
+ * For example, m02 goes from Talos 1.11 over 1.12 to 1.13. A new registry mirror gives 0, because the first installer
+ * needs it already. A document that only 1.13 can read gives 2. A new sysctl needs no round of its own.
+ * @param steps the upgrades on the way, without the last one
+ * @returns the number of upgrades before the config round, or undefined if the config comes with the last upgrade
  */
 async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<number | undefined> {
   let gap = start;
@@ -190,8 +202,11 @@ async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<num
 /**
  * Lists the Kubernetes versions on the way to the target, one for each minor version.
  *
- * An interrupted upgrade is finished with its own version first. A kubelet that was left behind skips the
- * versions that the control plane has passed.
+ * If some components run a version on the way already, that version is the step. For example, an upgrade from 1.32 to
+ * v1.33.2 was interrupted, and Git now wants 1.34. The first step is then v1.33.2, whatever `kubernetesPatches` says.
+ *
+ * No step is older than the control plane's minor version. So if a worker comes back with kubelet 1.31 while the
+ * control plane runs the target 1.34, the only step is 1.34.
  */
 function kubernetesSteps({ running, target, served }: KubernetesGap): string[] {
   if (target === undefined) return [];

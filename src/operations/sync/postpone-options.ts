@@ -45,7 +45,12 @@ export function stillPostponed(options: readonly PostponedOption[], version: str
   return options.filter(({ needsMinor }) => minorOf(version) < needsMinor);
 }
 
-/** Finds the minor version that adds an option. If the target is newer than our table, any new gate may be from it. */
+/**
+ * Finds the minor version of Kubernetes that adds an option. Undefined if the option needn't wait for any.
+ *
+ * Our table can't know the feature gates of a Kubernetes that is newer than talos-chatops. So if a commit raises
+ * Kubernetes to such a version and adds an unknown gate, we assume that the gate needs the new version.
+ */
 function firstMinorWith(option: ComponentOption, target: string, inUse: readonly ComponentOption[]) {
   const history = historyOf(option);
   if (history.length > 0) return history.find(({ kind }) => kind === "added")?.minor;

@@ -67,6 +67,13 @@ function deploymentStatus({ spec: { replicas: desired = 1 } = {}, status = {} }:
   return available < updated ? waiting(`${available} of ${updated} pods are available`) : { kind: "done" };
 }
 
+/**
+ * Judges a DaemonSet without its pods on absent workers that are down.
+ *
+ * For example, w03 is off, and kube-proxy has `maxUnavailable: 1`. The pod on w03 uses up that limit, so Kubernetes
+ * replaces no other pod until w03 is back. The rollout then counts as done if the other pods are available, even old
+ * ones.
+ */
 function daemonSetStatus(workload: Workload, stranded: readonly KubernetesPod[]): RolloutStatus {
   const { spec, status = {} } = workload;
   const { desiredNumberScheduled: all = 0, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status;

@@ -70,8 +70,8 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
       if (!hasInstallApi(running)) return upgradeAtOnce(context, running, target, options);
       if (stage) return installOnly(context, running, target);
 
-      const obstacle = isStaged(running, target) ? undefined : pendingInstall(running);
-      if (obstacle !== undefined) return rebootFirst(context, obstacle, target, options);
+      const otherInstall = isStaged(running, target) ? undefined : pendingInstall(running);
+      if (otherInstall !== undefined) return rebootFirst(context, otherInstall, target, options);
       return installAndReboot(context, running, target, options);
     },
   };
@@ -159,9 +159,14 @@ async function installAndReboot(
 }
 
 /**
- * Ends the boot of an earlier install, because a second one would delete the running system. The node is drained once.
+ * Upgrades a node that has run an installer since its last boot. It may reboot several times, but is drained once.
  *
- * After a finished install, a rollback selects the running system again. Otherwise only a reboot shows the default entry.
+ * An installer keeps only the default boot entry. For example, m02 runs v1.13.7 and has v1.13.8 staged, which is now
+ * the default. Installing v1.13.9 would delete v1.13.7, the only Talos known to work. So m02 first reboots into v1.13.7
+ * with a rollback, and then gets v1.13.9.
+ *
+ * If the earlier install was interrupted, nobody knows the default entry. m02 then reboots to find out, and goes back
+ * if it has started v1.13.8.
  */
 async function rebootFirst(
   context: NodeContext,

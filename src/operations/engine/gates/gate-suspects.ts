@@ -1,4 +1,10 @@
-/** Without a cordon, only the journal tells a worker that our change has killed from one that is off. */
+/**
+ * Tells a worker that our change may have killed from one that its owner has switched off.
+ *
+ * For example, w03 is under `mayBeOff`, gets a config without a reboot, and never answers again. It has no cordon, so
+ * only the failed operation's journal shows that w03 isn't simply off. A new operation would replace that journal, and
+ * the next sync would then skip w03 and give the same config to w04.
+ */
 import { formatCommand } from "../../../chatops/format-command.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";

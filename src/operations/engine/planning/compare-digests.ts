@@ -42,9 +42,11 @@ const harmless: ReadonlySet<StepName> = new Set([
 ]);
 
 /**
- * Names the digest parts that have changed since an operation started.
+ * Names the digest parts that have changed since an operation started, apart from those that it has changed itself.
  *
- * It ignores the live state of nodes that the operation itself has changed.
+ * For example, a sync has applied a config to m01, and is resumed a day later. `live/m01` differs, but that is the
+ * sync's own work. If `live/m02` differs, someone else has changed m02. A part from Git, such as `desired/m01`, has to
+ * stay the same on every node. A part below `pending/` is work to do, so it may disappear, but not change or appear.
  */
 export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
   const started = changedNodes(nodes);

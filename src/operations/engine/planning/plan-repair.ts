@@ -49,10 +49,13 @@ function findFailedUpgrades({ unfinished, bound }: RepairInputs): readonly strin
 }
 
 /**
- * Checks whether the plan may be the answer to a change that has failed on the node.
+ * Checks whether an unattended sync may be the answer to a change that has damaged the node. One sign is enough:
+ * - The journal shows that the node's change wasn't verified, or that the operation that changed it has failed.
+ * - The Kubernetes API is down for everyone, so no journal can be read.
+ * - The plan is a config without a reboot, so being a repair lets it skip neither a window nor a drain.
  *
- * The journal shows that. There is none to read if Kubernetes is down, or if the node has failed after its operation
- * had ended. A revert has to get in then too. In each case, the operation first waits to see that the damage lasts.
+ * A plain version update counts only if the journal shows an update of that node. For example, a bad kubelet flag has
+ * broken m02. The revert of that flag is a repair, but Renovate's next Talos release isn't.
  */
 function followsFailure(name: string, { unfinished, observation, bound }: RepairInputs): boolean {
   if (unfinished === "unknown") return isApiDown(observation) && !isPlainUpdate(bound.diffs.get(name));

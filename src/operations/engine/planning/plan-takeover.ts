@@ -22,10 +22,13 @@ import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 
 /**
- * Returns what the checks said before the unfinished operation's last changes, if those changes may have broken them.
+ * Returns the `knownFailures` of the unfinished operation, if its last changes may have broken a check.
  *
- * Otherwise such a check would count as failing already, and each new attempt would reach more nodes. A change with a
- * reboot can't spread that way, because it waits for every check. It only needs this to be blamed.
+ * For example, a sysctl on m01 makes Ceph unhealthy, and the sync pauses. A new sync would find Ceph unhealthy at its
+ * start, take that for an old problem, and give the sysctl to m02. With the inherited failures, Ceph counts as worse.
+ *
+ * A change with a reboot can't spread in that way, because it waits for every failing check. So after such a change,
+ * the failures are inherited only if a check has `onFailure: revert`, which needs them to blame the change.
  */
 export function inheritFailures(
   found: OperationRecord | undefined,
@@ -39,9 +42,11 @@ export function inheritFailures(
 /**
  * Names the nodes on which the plan takes back the change of the unfinished operation. They don't wait for the checks.
  *
- * A node counts if it gets the config or the Talos version that it had before. On a node that the checks haven't passed
- * with, any other config without a reboot counts too, because it may be the fix. Only such a node may reboot for it:
- * the checks have to pass before the next one does.
+ * For example, a sync has changed m01 and m02. Ceph has been unhealthy since m02, and may stay so until the change is
+ * gone.
+ * - m02 is a suspect, because the checks have never passed with its change. Any other config without a reboot counts,
+ *   because it may be the fix. Work with a reboot counts only if m02 gets back its old config or its old Talos.
+ * - m01 counts only if it gets back its old config without a reboot.
  */
 export function findUndone(
   { intent, prepared }: ExecutablePlan,

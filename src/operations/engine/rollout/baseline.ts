@@ -25,6 +25,9 @@ import { readCandidates } from "./read-candidates.ts";
 /**
  * Reads how the node is now.
  *
+ * The active config is what a revert goes back to, unless an unverified change has left it on a node that doesn't work.
+ * For example, a bad config has broken m02, and the next sync brings a fix that fails too. A revert would only bring
+ * back the bad config, so this baseline has no `config`.
  * @returns with it, the active config if the work can be reverted. It has secrets, so the baseline has only its hash.
  */
 export async function readBaseline(

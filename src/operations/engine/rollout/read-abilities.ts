@@ -60,7 +60,13 @@ export async function readAbilities(task: NodeTask, view: NodeView, servesApi: b
   return { keys: [...new Set([...owed, ...keys])], at, hasOlderLoss: unchecked.length < lacking.length };
 }
 
-/** Repeats the probes that the node doesn't pass, so that one lost answer leaves nothing unguarded. */
+/**
+ * Repeats the probes that the node doesn't pass, because a probe that fails now isn't asked after the change.
+ *
+ * For example, one lost DNS answer would let a config with a dead nameserver pass. So a failing probe gets two
+ * attempts, and one without an answer gets four while Kubernetes answers. On the operation's first node, a failing test
+ * pod is repeated for 20 seconds, in case a webhook or a DNS pod is just restarting.
+ */
 async function testUntilSure(
   subject: ProbeSubject,
   owed: readonly string[],

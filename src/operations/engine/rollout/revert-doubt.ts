@@ -20,10 +20,13 @@ const healSeconds = 60;
 const backOffSeconds = 300;
 
 /**
- * Takes the config off, and returns the error that ends the operation.
+ * Takes a config in try mode off a node whose problem may have another cause. Returns the error that ends the
+ * operation.
  *
- * The change did it if all is well without it, or if the problem has come with it a second time, on any node.
- * Otherwise the operation pauses, and the node starts again.
+ * For example, an app on m02 stops being ready after a new sysctl. If the app recovers without the sysctl, the change
+ * is to blame. If it doesn't, the operation pauses, and the journal notes a *doubt*. `continue` then tries the sysctl
+ * again, and a second doubt, on any node, blames the change too. Nothing is proven if another node has rebooted
+ * meanwhile.
  */
 export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure, execution: Execution) {
   const { name } = view.node;
