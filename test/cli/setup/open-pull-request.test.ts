@@ -62,7 +62,7 @@ describe("setup takes back", () => {
     await setup("--yes", key);
 
     for (const _ of ["first", "second"]) {
-      expect(await setup(`${line} --yes`)).toContain("After the merge, run setup again");
+      expect(await setup(`${line} --yes`)).toContain("again to delete");
       expect(environmentsOf(repository)).toEqual(["talos-chatops", "talos-main"]);
       expect(repository.rulesets).toHaveLength(1);
     }

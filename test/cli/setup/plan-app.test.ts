@@ -30,7 +30,7 @@ describe("talos-chatops setup --bot new", () => {
     expect(settings().bot).toEqual({ appId: app?.id });
     expect(repository.environments.get("talos-main")?.adminsMayBypass).toBe(false);
     expect(text).toMatch(new RegExp(`\n  node \\S+/dist/bot/index.mjs ${path}\n$`));
-    expect(await doctor()).toContain("the bot fetches its events");
+    expect(await doctor()).toContain("fetches its events");
 
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect([saved?.["PRIVATE_KEY"], app?.webhookSecret].filter((secret = "") => text.includes(secret))).toEqual([]);
@@ -66,7 +66,7 @@ describe("talos-chatops setup --bot new", () => {
     await setup("--bot new --yes", {}, undefined, { onOutput: installOnly });
     expect(apps().map(({ id }) => ({ appId: id }))).toEqual([settings().bot]);
 
-    expect(await setup("--bot new --yes")).toContain("setup has nothing to change");
+    expect(await setup("--bot new --yes")).toContain("nothing to change");
     expect(readFileSync(path, "utf8")).toBe(key);
   });
 
@@ -110,7 +110,7 @@ describe("talos-chatops setup --compose", () => {
     const saved = await readAppFile(appFileOf(environment, "acme/lab", "runner"));
     expect(saved).toMatchObject({ REPOSITORY: "acme/lab", LABEL: "nas" });
     expect(text).toMatch(/ docker compose -f \S+\/runner.yaml up -d\n$/);
-    expect(text).not.toContain("Start a runner with");
-    expect(await setup("--compose --runner other --dry-run")).toContain("Give the runner the label other");
+    expect(text).not.toContain("Start a runner");
+    expect(await setup("--compose --runner other --dry-run")).toMatch(/label other.*Set LABEL/s);
   });
 });

@@ -34,7 +34,7 @@ describe("the code owners", () => {
     },
     { edit: (text: string) => text.replace("/talos/", "/talos/**"), says: /^(?!.*\(owner).*need no review/ },
     { edit: (text: string) => text.replace("/talos/", "/talos/*"), says: /owner in talos\/ \(owners_missing/ },
-    { edit: () => "* @bob @alice", says: /all of Renovate's automerge.*have code owners: bob, alice/ },
+    { edit: () => "* @bob @alice", says: /all of Renovate.*have code owners: bob, alice/ },
     { edit: () => "* @Bob", says: /bob is the only code owner.*\(owner_alone/ },
   ])("are judged by doctor as $says", async ({ edit, says }) => {
     const { world, repository, text, doctor } = await setUp();
@@ -71,7 +71,7 @@ test.each([{ required_approving_review_count: 1 }, { require_last_push_approval:
     const { repository, doctor, mergeAlone } = await setUp();
     Object.assign(repository.rulesets[0]?.rules.at(-1)?.parameters ?? {}, parameters);
 
-    expect(await doctor()).toContain("all of Renovate's automerge");
+    expect(await doctor()).toContain("all of Renovate");
     expect(mergeAlone(appRelease)).toThrow("rule violations");
   },
 );

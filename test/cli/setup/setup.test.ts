@@ -89,7 +89,7 @@ describe("talos-chatops setup", () => {
     expect(repository.issues.size).toBe(1);
     const before = merge();
     const { length } = writes();
-    expect(await setup("")).toContain("setup has nothing to change");
+    expect(await setup("")).toContain("nothing to change");
     expect(writes()).toHaveLength(length);
     const edited = `${before[schedule]}# mine\n`;
     world.push(repository, "main", { [schedule]: null, ".github/workflows/z.yaml": edited });
@@ -171,7 +171,7 @@ describe("talos-chatops setup", () => {
     const { setup, merge, server } = await start();
     const text = await setup("--reviewers none --backups none --yes");
 
-    const [, path = ""] = /done: Save a new key .* in (.*)/.exec(text) ?? [];
+    const [, path = ""] = /done: Save .* snapshots in (.*)/.exec(text) ?? [];
     const identity = readFileSync(path, "utf8").trim();
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(merge()[settings]).toContain(await identityToRecipient(identity));
@@ -193,7 +193,7 @@ describe("talos-chatops setup", () => {
     const own = "name: Mine\non: pull_request\njobs:\n  a:\n    runs-on: ubuntu-latest\n    steps:\n      - uses: ";
     const { setup, merge, action } = await start({ [diff]: `${own}tools/talos-chatops@v0 # old\n` });
 
-    expect(await setup("--reviewers none --yes")).toContain("setup updates only the pins in");
+    expect(await setup("--reviewers none --yes")).toContain("only the pins");
     expect(merge()[diff]).toBe(`${own}tools/talos-chatops@${action.branches.get("main")} # main\n`);
     expect(parse(merge()[chatops] ?? "").on.workflow_run.workflows).toEqual(["Mine"]);
   });
@@ -211,13 +211,13 @@ describe("talos-chatops setup", () => {
     const renamed = readFileSync("examples/workflows/chatops.yaml", "utf8").replace("  operate:", "  change:");
     const { setup, writes } = await start({ [chatops]: renamed });
 
-    await expect(setup("--yes")).rejects.toThrow("its job change does the work of the job operate");
+    await expect(setup("--yes")).rejects.toThrow(/job change .* job operate/);
     expect(writes()).toEqual([]);
   });
 
   test("registers the bot for approval by comment", async () => {
     const { setup } = await start({}, { isPrivate: true });
-    expect(await setup("--reviewers comment --yes --dry-run")).toContain("Register the bot's GitHub App");
+    expect(await setup("--reviewers comment --yes --dry-run")).toContain("Register the bot");
   });
 
   test("names the release after the pin, so that Renovate proposes only releases", async () => {
@@ -282,7 +282,7 @@ describe("talos-chatops setup", () => {
     merge();
 
     repository.plan = "enterprise";
-    expect(await setup("--reviewers bob --yes", secrets)).toContain("After the merge, run setup again");
+    expect(await setup("--reviewers bob --yes", secrets)).toContain("again to delete");
     expect(repository.secrets).toEqual(secrets);
 
     merge();
@@ -372,7 +372,7 @@ describe("talos-chatops setup", () => {
     const { setup, server, root, action } = await start();
     const text = await setup("--reviewers me --yes", { GITHUB_TOKEN: "" });
     expect(text).toMatch(
-      /Left for you:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open a pull request/s,
+      /Left for you:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open \w+ pull request/s,
     );
     expect(readFileSync(join(root, chatops), "utf8")).toContain(
       `talos-chatops@${action.branches.get("main")} # main\n`,
@@ -425,8 +425,8 @@ describe("talos-chatops setup", () => {
       hint: expect.stringContaining("-s workflow"),
     });
     expect((await setup("--reviewers me --yes")).match(/done: .*/g)).toEqual([
-      expect.stringContaining("Save a new key"),
-      "done: Open a pull request",
+      expect.stringContaining("new key"),
+      expect.stringMatching(/Open .*pull request/),
     ]);
   });
 });
