@@ -66,7 +66,8 @@ export class BatchLaws {
     const watchProgress = (progress: OperationProgress) => {
       if (progress.state === "running") this.#executing.add(process);
       else this.#executing.delete(process);
-      mayChange ??= startedAtFailure(progress);
+      const started = startedAtFailure(progress);
+      mayChange = started && (mayChange ?? started);
       onOperation?.(progress);
     };
     return { ...options, onOperation: watchProgress };
@@ -164,8 +165,16 @@ export class BatchLaws {
 
 /** Names the nodes that have started, if a step has failed. */
 function startedAtFailure({ nodes }: OperationProgress): readonly string[] | undefined {
-  if (!nodes.some(({ steps }) => steps.some(({ state }) => state === "failed"))) return undefined;
+  if (!nodes.some(hasFailed)) return undefined;
   const hasStarted = ({ state, steps }: (typeof nodes)[number]) =>
     state !== "waiting" || steps.some(({ name }) => name !== "pull");
   return nodes.filter(hasStarted).map(({ name }) => name);
+}
+
+/** A step that has only lost its connection no longer counts once the wait for that connection has succeeded. */
+function hasFailed({ steps }: OperationProgress["nodes"][number]): boolean {
+  const resumedAt = steps.findLastIndex(
+    ({ name, state, detail }) => name === "wait" && state === "done" && detail?.includes("connection"),
+  );
+  return steps.findLastIndex(({ state }) => state === "failed") > resumedAt;
 }

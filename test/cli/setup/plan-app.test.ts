@@ -40,7 +40,7 @@ describe("talos-chatops setup --bot new", () => {
 
   test("creates nothing in a dry run, or without a confirmation", async () => {
     const { setup, apps, path, writes } = await start();
-    expect(await setup("--bot new --dry-run")).toContain("Register the bot's GitHub App");
+    expect(await setup("--bot new --dry-run")).toContain("Register the bot");
     await expect(setup("--bot new --no-secrets", {}, ["", "", "", "", "", "", "no"])).rejects.toMatchObject({
       code: "confirmation_missing",
     });

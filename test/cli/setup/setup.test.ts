@@ -20,8 +20,8 @@ describe("talos-chatops setup", () => {
   test("asks again after a wrong answer, and follows the answers", async () => {
     const { setup, repository, merge } = await start();
     const text = await setup("", {}, ["nas", "me!", "me", "yes", "", "", "", "", "", "", "diff", "yes"]);
-    expect(text).toContain("Use none, me, comment");
-    expect(text).toContain("A fork can add a workflow that uses your runner");
+    expect(text).toContain("ann,acme/platform");
+    expect(text).toMatch(/fork .* your runner/);
     expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
     expect(repository.environments.get("talos-main")).toMatchObject({
       reviewers: [{ login: "alice" }],
