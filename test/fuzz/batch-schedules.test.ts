@@ -5,7 +5,7 @@ import { runBatchSchedule } from "./run-schedule.ts";
 
 const seeds = seedsUpTo(20);
 
-const pastFailures = [5083, 7116];
+const pastFailures = [5083, 7116, 586328466];
 
 it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no law of batches", async (seed) => {
   expect((await runBatchSchedule(seed)).failure).toBeUndefined();

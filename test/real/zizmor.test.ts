@@ -21,6 +21,9 @@ interface Location {
 /** The live diff runs on the default branch and takes no file from the pull request's run. `admit` stops strangers. */
 const liveDiff = "talos-chatops.yaml on: dangerous-triggers: workflow_run is almost always used insecurely";
 
+/** The scheduled sync calls a workflow of the same commit, which gets the same secrets when a push starts it. */
+const ownCall = expect.stringMatching(/^talos-sync\.yaml jobs\.sync.*: secrets-inherit: /);
+
 /** GitHub Free has no environments for private repositories. `setup` and the workflow's first lines warn of that. */
 const withoutEnvironment = expect.stringContaining(": secrets-outside-env: ");
 
@@ -49,9 +52,9 @@ test.each([
   {
     flags: "--reviewers none --on-merge sync",
     plan: "free",
-    findings: [liveDiff, ...Array(16).fill(withoutEnvironment)],
+    findings: [liveDiff, ...Array(10).fill(withoutEnvironment), ownCall],
   },
-  { flags: "--reviewers comment --bot APP", plan: "team", findings: [liveDiff] },
+  { flags: "--runner tailscale --reviewers comment --bot APP", plan: "team", findings: [liveDiff] },
 ])("the workflows of setup $flags have only the intended findings", async ({ flags, plan, findings }) => {
   const day = await startFirstDay({ isPrivate: true, plan });
   await day.setup(`${flags.replace("APP", String(day.app.id))} --yes`, storeEnvironment);
