@@ -21,14 +21,13 @@ import { settingsTables } from "./settings-tables.ts";
 export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/action-reference.md": () => fillTables("docs/reference/action-reference.md", actionTables()),
   "docs/reference/commands.md": commandsPage,
-  "docs/reference/conditions.md": () => fillTables("docs/reference/conditions.md", conditionTables()),
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
   "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", effectTables()),
   "docs/reference/gates.md": () => fillTables("docs/reference/gates.md", gateTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
   "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", obstacleTables()),
-  "docs/reference/probes.md": () => fillTables("docs/reference/probes.md", probeTables()),
+  "docs/reference/probes.md": () => fillTables("docs/reference/probes.md", { ...conditionTables(), ...probeTables() }),
   "docs/settings.schema.json": settingsJsonSchema,
   ...exampleWorkflows,
 };

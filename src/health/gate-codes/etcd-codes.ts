@@ -139,7 +139,7 @@ export const etcdCodes = {
     areas: [],
     text: "the snapshot has no signature",
     severity: "warning",
-    when: "the snapshot to restore has no [signature](snapshot-storage.md#signatures) of this cluster",
+    when: "the snapshot to restore has no [signature](../guides/snapshots.md#signatures) of this cluster",
     fix: "Check where it comes from.",
   },
   etcd_unreadable: {
