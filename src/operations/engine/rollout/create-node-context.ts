@@ -16,7 +16,7 @@ import {
 import { judgeGates } from "../../rules/judge-gates.ts";
 import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import type { StepName } from "../../state/operation.ts";
-import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
+import { baselineOf, hasStarted, type NodeRecord } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
@@ -46,7 +46,10 @@ export function startOf({ image, intent: { node } }: NodeTask, view: NodeView, s
     steps: known?.cordon && known.unschedulable ? ["cordon"] : [],
     disruptedAt: undefined,
   };
-  return image ? { ...start, image } : start;
+  if (image) return { ...start, image };
+
+  // A resumed sync can apply a config in the round that has upgraded the node. The upgrade stays if the config is reverted.
+  return hasStarted(view.started, "install", "upgrade") ? { ...start, changedEarlier: true } : start;
 }
 
 interface ContextOptions {

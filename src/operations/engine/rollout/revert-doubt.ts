@@ -7,7 +7,7 @@ import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { poll } from "../../execution/poll.ts";
 import type { Failure } from "../../rules/rollout.ts";
 import { hasOtherRebooted } from "../../rules/whose-fault.ts";
-import { type Baseline, baselineOf, hasStarted, type NodeRecord, waitingCode } from "../../state/operation-record.ts";
+import { type Baseline, baselineOf, type NodeRecord, waitingCode } from "../../state/operation-record.ts";
 import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { goBack, verifyRevert } from "./restore-node.ts";
@@ -61,9 +61,7 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
 
   const untouched = { step: undefined, steps: undefined, fields: undefined, bootTime: undefined };
   const sent = entry?.changedEarlier ? journal.entry(name)?.sent : undefined;
-  // A resumed sync can apply a config in the round of the node's upgrade. Reverting the config doesn't undo that upgrade.
-  const keepsUpgrade = hasStarted(entry, "install", "upgrade") && task.intent.target === undefined;
-  journal.note(name, { ...untouched, sent, ...(keepsUpgrade && { changedEarlier: true }), phase: { kind: "pending" } });
+  journal.note(name, { ...untouched, sent, phase: { kind: "pending" } });
   journal.noteDoubt(name);
   const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
   return new UserError(`${back}. Nothing shows that the change is the cause`, { code: waitingCode, hint, log });
