@@ -75,7 +75,7 @@ async function followFirstSteps(runner: string) {
   await (runner === "Docker" ? setUpDocker : setUpTailscale)(day, `${phone.url}/topic`);
 
   const [pull = expect.fail("setup has opened no pull request")] = day.repository.issues.values();
-  expect(step(5).text).toContain(`*${pull.title}*`);
+  expect(step(4).text).toContain(`*${pull.title}*`);
   await mergeAs(day, "alice", pull);
   return { ...day, phone };
 }
@@ -125,7 +125,7 @@ async function startBeforeTutorial(): Promise<FirstDay> {
 }
 
 async function writeSettings(day: FirstDay): Promise<void> {
-  const [init = "", finished = "", , validate = ""] = step(2).blocks;
+  const [init = "", finished = "", , validate = ""] = step("Write").blocks;
   expectShown(init, await day.cli(commandOf(init)));
 
   const simulated = finished.replace("https://api.akeyless.io", day.gateway.url);
@@ -136,7 +136,7 @@ async function writeSettings(day: FirstDay): Promise<void> {
 }
 
 async function setUpDocker(day: FirstDay, phoneUrl: string): Promise<void> {
-  const [shown = "", start] = step(4).blocks;
+  const [shown = "", start] = step(3).blocks;
   const output = await day.setup(commandOf(shown).replace(/^setup /, ""), storeEnvironment, [
     ...shownAnswers(),
     phoneUrl,
@@ -149,7 +149,7 @@ async function setUpDocker(day: FirstDay, phoneUrl: string): Promise<void> {
 }
 
 async function setUpTailscale(day: FirstDay, phoneUrl: string): Promise<void> {
-  const flags = /\| Tailscale \| `setup (.+?)`/.exec(step(3).text)?.[1] ?? "";
+  const flags = /\| Tailscale \| `setup (.+?)`/.exec(step(2).text)?.[1] ?? "";
   const output = await day.setup(flags, storeEnvironment, [
     ...shownAnswers().slice(1),
     phoneUrl,
@@ -165,7 +165,7 @@ async function setUpTailscale(day: FirstDay, phoneUrl: string): Promise<void> {
 /** Returns the page's answers, but with a window that opens in six hours. */
 function shownAnswers(): readonly string[] {
   const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
-  const shown = step(4).text.replace(/sat,sun .*/, `${clockIn(6)}-${clockIn(9)} UTC`);
+  const shown = step(3).text.replace(/sat,sun .*/, `${clockIn(6)}-${clockIn(9)} UTC`);
   return [...shown.matchAll(/\]:(.*)/g)].map(([, answer = ""]) => answer);
 }
 

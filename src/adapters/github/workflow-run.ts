@@ -77,7 +77,7 @@ export async function listJobs(github: GitHub, runId: number, options: GitHubCal
     .map((job) => ({
       id: job.id,
       // In a workflow that another one calls, GitHub names the job `plan` as `sync / plan`.
-      name: job.name.replace(/^.* \/ /, ""),
+      name: job.name.replace(/^[\w-]+ \/ /, ""),
       createdAt: job.created_at,
       startedAt: job.started_at,
       url: job.html_url ?? "",

@@ -66,7 +66,7 @@ export async function planFiles(
       { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
       {
         title: `Merge the files into the branch ${defaultBranch}`,
-        manual: "Commit .github on a new branch, and open a pull request.",
+        manual: "Commit all files that setup has written on a new branch, and open a pull request.",
       },
     ];
     return { steps };

@@ -156,11 +156,19 @@ async function planCredential(
 
   const exported = call.environment[name];
   const asks = canAsk(call) && !call.options.flag("yes") && !call.options.flag("dryRun");
-  const value = exported || (asks && (await askSecret(call, `Paste ${name} (hidden), or press Enter to skip: `)));
+  const value = exported || (asks && (await askForValue(call, name)));
   if (!value) return { ...step, manual: `Set $${name} and run setup again with the same answers, or open ${page}.` };
 
   const verify = () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, clusters);
   return { ...step, title: exported ? `${step.title} from $${name}` : step.title, apply: () => store(value), verify };
+}
+
+async function askForValue(call: CommandCall, name: string): Promise<string> {
+  for (;;) {
+    const value = await askSecret(call, `Paste ${name} (hidden), or press Enter to skip: `);
+    if (value === "" || !name.endsWith("_URL") || /^https?:\/\/./.test(value)) return value;
+    call.output.say("Paste the whole URL, with https:// in front.");
+  }
 }
 
 function planRunnerNeeds(clusters: readonly Cluster[]): readonly SetupStep[] {
@@ -173,7 +181,11 @@ function planRunnerNeeds(clusters: readonly Cluster[]): readonly SetupStep[] {
   if (needs.length === 0) return [];
 
   return [
-    { title: `Check that the runner has ${[...new Set(needs)].join(", ")}`, manual: "See docs/guides/secrets.md." },
+    {
+      title: `Check that the runner has ${[...new Set(needs)].join(", ")}`,
+      manual:
+        "If it doesn't, add a first step that provides them to the jobs plan, operate and drift. See docs/guides/secrets.md.",
+    },
   ];
 }
 

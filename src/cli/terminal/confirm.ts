@@ -54,7 +54,7 @@ export function ask(call: CommandCall, question: string): Promise<string> {
   return readLine(call, question, { isHidden: false });
 }
 
-/** Like `ask`, but the terminal doesn't show the answer. */
+/** Like `ask`, but the terminal doesn't show the answer. It skips comment lines, as at the top of an age key file. */
 export async function askSecret(call: CommandCall, question: string): Promise<string> {
   return (await readLine(call, question, { isHidden: true }).finally(() => call.output.say(""))).trim();
 }
@@ -82,7 +82,9 @@ function readLine(
     };
 
     signal.addEventListener("abort", interrupted, { once: true });
-    lines.once("line", (line) => end(() => resolve(line)));
+    lines.on("line", (line) => {
+      if (!isHidden || !line.startsWith("# ")) end(() => resolve(line));
+    });
     lines.once("close", () => reject(notConfirmed()));
     output.draw([question]);
   });

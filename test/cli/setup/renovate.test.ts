@@ -21,6 +21,11 @@ test("Renovate finds every image of Talos and Kubernetes, also after an update",
   expect(renovateTo(merge(), "ghcr.io/siderolabs/kubelet", "1.34.9")).toEqual({
     [base]: files[base].replace(/v1\.34\.\d/g, "v1.34.9"),
   });
+  expect(JSON.parse(merge()["renovate.json"] ?? "").packageRules.slice(-3)).toMatchObject([
+    { matchPackageNames: expect.arrayContaining(["registry.k8s.io/kube-*"]), enabled: false },
+    { matchUpdateTypes: ["patch"], automerge: true },
+    { matchPackageNames: ["*/talos-chatops", "tailscale/github-action"], automerge: false },
+  ]);
   expect(output).toContain("github.com/apps/renovate");
   expect(await setup("--dry-run")).not.toContain("renovate");
 });
@@ -32,10 +37,13 @@ test("in Terraform, Renovate changes only the key that the settings name", async
     /^ {4}versions:.*\n( {6}.*\n)*/m,
     "    versions: { talos: { file: main.tf, key: talos_version } }\n",
   );
-  const { merge, output } = await setUp({ [settings]: versions, "main.tf": variables("1.11.5") }, flags);
+  const { merge, output } = await setUp(
+    { [settings]: versions, "renovate.json": '{"enabledManagers":["flux"]}', "main.tf": variables("1.11.5") },
+    flags,
+  );
 
   expect(renovateTo(merge(), "siderolabs/talos", "1.11.6")).toEqual({ "main.tf": variables("1.11.6") });
-  expect(output).toMatch(/Kubernetes version.*docs\/guides\/renovate\.md/s);
+  expect(output).toMatch(/custom\.regex.*Kubernetes version.*docs\/guides\/renovate\.md/s);
 });
 
 test("no pattern quotes a text that isn't in Git", async () => {

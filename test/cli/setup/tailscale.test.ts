@@ -60,3 +60,11 @@ test("a single node may reboot unattended only after a yes", async () => {
   await setup("--downtime no --yes");
   expect(isAccepted()).toBe(false);
 });
+
+test("a pasted secret loses its comment lines, and a URL has to be whole", async () => {
+  const { setup, repository } = await cloneExample();
+  const flags = "--runner tailscale --reviewers none --on-merge plan --backups none --phone ntfy --renovate none";
+  await setup(flags, {}, ["", "", "only-a-topic", "", "k123", "# created: today\ntskey-client-k123", "yes"]);
+
+  expect(repository.environments.get("talos-chatops")?.secrets).toEqual(client);
+});

@@ -26,6 +26,12 @@ export function withRules({ path, text }: ConfigFile, rules: RenovateRules): str
   return Object.entries(rules).reduce((text, [key, desired]) => replaceOurs({ path, text }, key, desired), text);
 }
 
+/** Checks whether the file's `enabledManagers` leaves out the manager that finds our versions. */
+export function disablesOurManagers(file: ConfigFile): boolean {
+  const enabled = readList(file, "enabledManagers").entries.map(String);
+  return enabled.length > 0 && !enabled.some((name) => name.endsWith("regex"));
+}
+
 function replaceOurs(file: ConfigFile, key: string, desired: readonly Entry[]): string {
   const { entries } = readList(file, key);
   if (isDeepStrictEqual(entries.filter(isOurs), desired)) return file.text;

@@ -8,7 +8,7 @@ import { chooseRenovate, type RenovateAnswer } from "../choose.ts";
 import type { SetupLayout } from "../plan-settings.ts";
 import type { SetupState } from "../setup-state.ts";
 import type { SetupStep } from "../setup-step.ts";
-import { readAnswer, withRules } from "./edit-config.ts";
+import { disablesOurManagers, readAnswer, withRules } from "./edit-config.ts";
 import { findVersionPatterns, type VersionPattern } from "./find-versions.ts";
 import { renovateRules } from "./renovate-rules.ts";
 
@@ -30,6 +30,11 @@ const installRenovate: SetupStep = {
   manual: "Open https://github.com/apps/renovate.",
 };
 
+const enableManagers: SetupStep = {
+  title: "Add custom.regex to enabledManagers in Renovate's configuration",
+  manual: "Until then, Renovate doesn't find your Talos and Kubernetes versions.",
+};
+
 /**
  * Plans the rules for your answer. They go into the repository's own configuration, because its rules win over a preset's.
  *
@@ -48,8 +53,16 @@ export async function planRenovate(
 
   const versions = findVersionPatterns({ nodes: layout.nodes, used: await readPublished(layout, local) });
   const text = withRules(config, renovateRules(answer, versions));
-  const steps = [...(path === undefined ? [installRenovate] : []), ...(answer === "none" ? [] : planUnfound(versions))];
-  return { answer: readAnswer({ ...config, text }), files: [[config.path, text]], steps };
+  const steps = [
+    ...(path === undefined ? [installRenovate] : []),
+    ...(disablesOurManagers(config) ? [enableManagers] : []),
+    ...planUnfound(versions),
+  ];
+  return {
+    answer: readAnswer({ ...config, text }),
+    files: [[config.path, text]],
+    steps: answer === "none" ? [] : steps,
+  };
 }
 
 /** Reads the files as Git has them, because a pattern quotes its file, and the working tree can have a decrypted copy. */

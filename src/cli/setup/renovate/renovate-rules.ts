@@ -13,13 +13,13 @@ export const marker = "talos-chatops setup: ";
 /** The owner's own managers can find the same versions under these names. All of them belong in one pull request. */
 const packages: Readonly<Record<Product, string[]>> = {
   Talos: ["siderolabs/talos", "ghcr.io/siderolabs/{talos,installer}", "factory.talos.dev/**"],
-  Kubernetes: ["ghcr.io/siderolabs/kubelet", "kubernetes/kubernetes", "registry.k8s.io/kube-*"],
+  Kubernetes: ["ghcr.io/siderolabs/kubelet"],
 };
 
 const ownUpdates: Entry = {
-  description: `${marker}never merge this action unread, because it has admin access to the nodes`,
+  description: `${marker}never merge these actions unread, because they have admin access to the nodes`,
   matchManagers: ["github-actions"],
-  matchPackageNames: ["*/talos-chatops"],
+  matchPackageNames: ["*/talos-chatops", "tailscale/github-action"],
   groupName: "talos-chatops",
   automerge: false,
 };
@@ -32,7 +32,12 @@ export function renovateRules(answer: RenovateAnswer, versions: readonly Version
   const merges = answer === "merge" && versions.length > 0 ? [mergePatches(versions)] : [];
   return {
     customManagers: byProduct.flatMap(([product, found]) => findIn(product, found)),
-    packageRules: [...byProduct.map(([product, found]) => propose(product, found)), ...merges, ownUpdates],
+    packageRules: [
+      ...byProduct.map(([product, found]) => propose(product, found)),
+      ...awaitKubelet(versions),
+      ...merges,
+      ownUpdates,
+    ],
   };
 }
 
@@ -63,11 +68,23 @@ function propose(product: Product, versions: readonly VersionPattern[]): Entry {
     groupName: product,
     automerge: false,
     pinDigests: false,
+    separateMajorMinor: true,
     separateMinorPatch: true,
     separateMultipleMinor: true,
     rebaseWhen: "behind-base-branch",
     minimumGroupSize: 1,
   };
+}
+
+/** The owner's managers would update four of the five images before the kubelet's image is published. */
+function awaitKubelet(versions: readonly VersionPattern[]): readonly Entry[] {
+  const rule = {
+    description: `${marker}let all Kubernetes images follow the kubelet, which is published last`,
+    matchFileNames: filesOf(versions.filter(({ product }) => product === "Kubernetes")),
+    matchPackageNames: ["registry.k8s.io/kube-*", "kubernetes/kubernetes"],
+    enabled: false,
+  };
+  return rule.matchFileNames.length > 0 ? [rule] : [];
 }
 
 function mergePatches(versions: readonly VersionPattern[]): Entry {
