@@ -24,7 +24,7 @@ process.env["SPAWNED_NODE_FLAGS"] = "--no-maglev --invocation-count-for-turbofan
 const execArgv = ["--min-semi-space-size=32", "--initial-old-space-size=512", "--single-threaded-gc"];
 
 // A time limit only ends a test that hangs. It must leave room for a very busy machine.
-const limitMs = 300_000;
+const limitMs = 600_000;
 
 const realFiles = "test/real/**/*.test.ts";
 

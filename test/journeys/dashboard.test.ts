@@ -33,11 +33,7 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
     world.push(repository, "main", { [template]: text.replace(from, to) }, { author });
   };
   const ours = () => [...repository.issues.values()].filter(({ user }) => user.type === "Bot");
-  world.push(repository, "main", {
-    ".github/workflows/schedule.yaml": readExampleWorkflow("schedule"),
-    ".github/workflows/talos-chatops.yaml": readExampleWorkflow("chatops"),
-    ".github/workflows/sync.yaml": readExampleWorkflow("sync"),
-  });
+  world.push(repository, "main", { ".github/workflows/schedule.yaml": readExampleWorkflow("schedule") });
 
   return {
     ...scene,

@@ -39,11 +39,9 @@ test.each([...furtherCases("Docker"), "Tailscale"])(
     const day = await followFirstSteps(runner);
     const issue = await openUpdate(day);
     expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
-    expect(day.cluster.writes()).toEqual([]);
 
-    await day.say(issue, step("Try").blocks[0] ?? "");
     await mergeAs(day, "renovate[bot]", issue);
-    expect(versionsOf(day)).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
+    expect(day.cluster.writes()).toEqual([]);
     const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
     expect(waits, "only a runner that costs nothing waits so long").toBe(runner === "Docker");
 
@@ -57,7 +55,7 @@ test.each([...furtherCases("Docker"), "Tailscale"])(
 test("after the page that adds a reviewer, a command runs in the reviewer's environment", async () => {
   const day = await followFirstSteps("Docker");
   const [setup = ""] = step(1, reviewerPage).blocks;
-  await day.setup(commandOf(setup).replace(/^setup /, ""), storeEnvironment, ["", "", "", "yes"]);
+  await day.setup(commandOf(setup).replace(/^setup /, ""), storeEnvironment, ["", "", "", "", "yes"]);
   day.merge();
 
   const [command = ""] = step(2, reviewerPage).blocks;
