@@ -11276,9 +11276,12 @@ function* readTokens(text3, lineCounter, overruns) {
   lineCounter.addNewLine(0);
   let count = 0;
   for (const lexeme of new Lexer().lex(text3)) {
-    const tokens2 = [...parser2.next(lexeme)];
-    yield* tokens2;
-    if (tokens2.some(({ type }) => type === "error")) break;
+    let hasError = false;
+    for (const token2 of parser2.next(lexeme)) {
+      hasError ||= token2.type === "error";
+      yield token2;
+    }
+    if (hasError) break;
     if (++count > maxTokens || parser2.stack.length > maxOpenTokens) {
       overruns.push(new YAMLParseError([parser2.offset, parser2.offset], "RESOURCE_EXHAUSTION", "too large"));
       yield { type: "document", offset: parser2.offset, start: [] };
@@ -39096,6 +39099,7 @@ var package_default = {
     "@bufbuild/protobuf": "2.17.0",
     "@connectrpc/connect": "2.2.0",
     "@connectrpc/connect-node": "2.2.0",
+    "@humanwhocodes/momoa": "3.3.15",
     "@marcbachmann/cel-js": "8.0.0",
     "@noble/ciphers": "2.4.0",
     "@noble/curves": "2.4.0",
@@ -45809,6 +45813,7 @@ function textOf2(flag) {
 
 // src/report/complete-hint.ts
 init_command_table();
+init_memoize();
 
 // src/shared/publisher.ts
 var publisher = new URL(package_default.repository.url).pathname.replace(/^\/|\.git$/g, "");
@@ -46790,7 +46795,8 @@ async function listJobs(github, runId, options2) {
   const jobs = await awaitApi(call.catch(ignoreStatus(404)), "read the run's jobs", "actions: read");
   return (jobs ?? []).filter(({ run_attempt: attempt = 1 }) => attempt === 1).toSorted((a, b) => a.id - b.id).map((job2) => ({
     id: job2.id,
-    name: job2.name,
+    // In a workflow that another one calls, GitHub names the job `plan` as `sync / plan`.
+    name: job2.name.replace(/^[\w-]+ \/ /, ""),
     createdAt: job2.created_at,
     startedAt: job2.started_at,
     url: job2.html_url ?? "",
@@ -46839,10 +46845,10 @@ async function cancelRun(github, id5, options2) {
   await awaitApi(call, "cancel the workflow run", "actions: write");
 }
 function isPlanJob({ name: name3 }) {
-  return /(^|\/ )plan$/.test(name3);
+  return name3 === "plan";
 }
 function isCloseJob({ name: name3 }) {
-  return /(^|\/ )close( |$)/.test(name3);
+  return /^close( |$)/.test(name3);
 }
 
 // src/report/operation/command-status.ts
@@ -53059,7 +53065,7 @@ var etcdCodes = {
     areas: [],
     text: "the snapshot has no signature",
     severity: "warning",
-    when: "the snapshot to restore has no [signature](snapshot-storage.md#signatures) of this cluster",
+    when: "the snapshot to restore has no [signature](../guides/snapshots.md#signatures) of this cluster",
     fix: "Check where it comes from."
   },
   etcd_unreadable: {
