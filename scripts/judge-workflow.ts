@@ -25,7 +25,10 @@ export async function judgeWorkflow(path: string, text: string): Promise<string[
   // The service caches by address, so each text needs its own.
   judged += 1;
   const document = TextDocument.create(`file:///${judged}/${path}`, "yaml", 1, text);
-  const diagnostics = await service.validate(document, { actionsMetadataProvider: { fetchActionMetadata }, fileProvider: { getFileContent } });
+  const diagnostics = await service.validate(document, {
+    actionsMetadataProvider: { fetchActionMetadata },
+    fileProvider: { getFileContent },
+  });
 
   const isProblem = (severity = 1) => severity <= 2;
   return diagnostics

@@ -90,7 +90,7 @@ async function start(production: object) {
 
 /** The example with a plan job and an operate job for each cluster, as in the guide. */
 function jobForEachCluster({ passesReport }: { readonly passesReport: boolean }): string {
-  const { jobs, ...workflow } = parse(example);
+  const { jobs, ...workflow } = parse(readExampleWorkflow("chatops"));
   const { needs, if: condition, concurrency, ...plan } = jobs.plan;
   const expression = (text: string) => ["$", `{{ ${text} }}`].join("");
   const jobsOf = (cluster: string) => {
