@@ -8,20 +8,17 @@ import { minimalConfig } from "../simulators/talos/state/minimal-config.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
 import { type OperationResult, operate } from "../src/operations/operate.ts";
 import { type Operator, openOperator } from "../test/support/open-operator.ts";
-import { report, summarise } from "./measure.ts";
+import { measureBareNode, report, summarise } from "./measure.ts";
 import type { Served, Totals } from "./serve-machines.ts";
 
 const runs = 4;
 const schematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
 /**
- * What each command needed when its budget was set. Most of its time goes into reading the cluster before and after each
+ * What a sync needed when its budget was set. Most of its time goes into reading the cluster before and after each
  * change, and the number of those calls hardly depends on the machine's speed.
  */
-const recorded = {
-  sync: { talosCalls: 1385, kubernetesCalls: 303 },
-  upgrade: { talosCalls: 1128, kubernetesCalls: 273 },
-};
+const recordedSync = { talosCalls: 1385, kubernetesCalls: 303 };
 
 type Command = "sync" | "upgrade";
 
@@ -34,7 +31,8 @@ interface Measured {
 
 /** Subtracts the time that the nodes need to pull, install and boot. */
 export async function benchUpgrade(command: Command): Promise<boolean> {
-  console.log(`\n${command} of three control plane nodes (baseline: the recorded calls)`);
+  const isSync = command === "sync";
+  console.log(`\n${command} of three control plane nodes (baseline: ${isSync ? "the recorded calls" : "node -e 0"})`);
   const machines = fork(join(import.meta.dirname, "serve-machines.ts"));
   const snapshots = mkdtempSync(join(tmpdir(), "talos-chatops-"));
   try {
@@ -49,8 +47,9 @@ export async function benchUpgrade(command: Command): Promise<boolean> {
     const ours = summarise(nodes.map(({ tookMs, ownMs }) => tookMs - ownMs)).p50;
     const own = summarise(nodes.map(({ ownMs }) => ownMs)).p50;
     const share = summarise(measured.map(({ wholeMs }) => wholeMs)).p50 / served.nodes.length - own;
-    const reportCalls = (name: string, key: "talosCalls" | "kubernetesCalls") => {
-      const budget = { times: 1.1, of: recorded[command][key] };
+    const timeBudget = isSync ? undefined : { times: 10, of: (await measureBareNode()).tookMs };
+    const reportCalls = (name: string, key: keyof typeof recordedSync) => {
+      const budget = isSync ? { times: 1.1, of: recordedSync[key] } : undefined;
       return report({ name, value: summarise(measured.map((one) => one[key])).p50, unit: "calls", budget });
     };
     return [
@@ -62,7 +61,7 @@ export async function benchUpgrade(command: Command): Promise<boolean> {
         value: own,
         unit: "ms",
       }),
-      report({ name: "a node: our overhead", value: ours, unit: "ms" }),
+      report({ name: "a node: our overhead", value: ours, unit: "ms", budget: timeBudget }),
       report({
         name: "a node: our overhead / the node's own time",
         value: (100 * share) / (own * served.speed),
