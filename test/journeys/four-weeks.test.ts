@@ -35,7 +35,12 @@ const jobsThatMatter: Readonly<Record<number, readonly NightlyJob[]>> = {
  * The sign in the dashboard's first line, and what the nodes run, are listed whenever they change.
  */
 const expectedDiary = {
-  1: ["comment on Set up talos-chatops: sync done", "dashboard: ✅", "nodes: v1.11.5 v1.34.3 8192"],
+  1: [
+    "comment on Set up talos-chatops: sync done",
+    "phone: operation test",
+    "dashboard: ✅",
+    "nodes: v1.11.5 v1.34.3 8192",
+  ],
   2: ["comment on Talos patch: plan", "comment on Talos patch: operation scheduled"],
   6: ["edited comment on Talos patch: operation done 3/3", "nodes: v1.11.6 v1.34.3 8192"],
   9: ["nodes: v1.11.6 v1.34.3 16384"],

@@ -45,7 +45,10 @@ test.each([...furtherCases("Docker"), "Tailscale"])(
     const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
     expect(waits, "only a runner that costs nothing waits so long").toBe(runner === "Docker");
 
-    await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs: 7 * hourMs });
+    // A job asks GitHub when it has started, to know how much time is left. So both clocks move.
+    const laterMs = 7 * hourMs;
+    Object.assign(day.world.state, { now: () => new Date(Date.now() + laterMs) });
+    await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs });
     expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
     expect(dashboardsOf(day).map(({ comments }) => comments)).toEqual([[]]);
     expect(day.phone.requests, "only the test message").toHaveLength(1);

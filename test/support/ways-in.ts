@@ -4,7 +4,7 @@ import { appendFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { expect } from "vitest";
-import { runExampleWorkflow } from "../../playground/example-workflow.ts";
+import { readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
 import { recordNodes } from "../../playground/record-nodes.ts";
 import { playgroundStore } from "../../playground/start-playground.ts";
 import {
@@ -95,7 +95,9 @@ export async function startWayScene({ hasBot, patience }: { readonly hasBot: boo
   const check = JSON.stringify({ ...backup, expr: "true", timeout: patience });
   const solo = `    onMerge: sync\n    approvals: { change: none }\n    checks: [${check}]\n    snapshots: { beforeControlPlanes: false }\n`;
   const editExample = (root: string) => appendFile(join(root, ".github", "talos-chatops.yaml"), solo);
-  const scene = await startWhole({ drift: {}, speed: 200, atOnce: 1, editExample });
+  // With a check, `setup` schedules five syncs a day. Without them, the owner would be asked to run it.
+  const files = { ".github/workflows/talos-sync.yaml": readExampleWorkflow("sync").replace("7 4 ", "7 4,9,14,18,23 ") };
+  const scene = await startWhole({ drift: {}, speed: 200, atOnce: 1, editExample, files });
   const { cluster, repository, root, runner, server, world } = scene;
   if (!hasBot) await scene.bot.stop();
   await recordNodes(scene);
