@@ -1,4 +1,5 @@
-/** Carries over what protects the nodes today: the reboot mode of the recipes, and tuppr's health checks. */
+/** Carries over what protects the nodes today: the reboot mode of the recipes, and tuppr's health checks. Ceph gets a check too. */
+
 import { parseExpression } from "../../desired/cluster/check-expression.ts";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
@@ -11,6 +12,7 @@ import type { InlineValue } from "../../desired/templates/jinja/index.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import { tupprObject } from "./find-upgraders.ts";
 import { mergeChecks } from "./merge-checks.ts";
+import { proposeCephCheck } from "./propose-ceph-check.ts";
 
 /** A TalosUpgrade or KubernetesUpgrade. `spec` is undefined if the file isn't plain YAML. */
 interface Upgrade {
@@ -25,17 +27,18 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const powercycleFile = findPowercycle(texts, upgrades);
   const readable = upgrades.filter(({ spec }) => spec !== undefined);
   const merged = mergeChecks(readable.map((upgrade) => ({ ...upgrade, checks: toChecks(upgrade) })));
+  const ceph = proposeCephCheck(texts, merged.checks);
 
   const remarks = [...proposal.remarks];
   if (powercycleFile) remarks.push(`The reboot mode comes from ${powercycleFile}.`);
-  remarks.push(...merged.remarks);
+  remarks.push(...merged.remarks, ...ceph.remarks);
   for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not carried over: ${loss}`));
 
   return {
     ...proposal,
     remarks,
     operations: powercycleFile ? { rebootMode: "powercycle" } : undefined,
-    checks: merged.checks,
+    checks: [...merged.checks, ...ceph.checks],
   };
 }
 

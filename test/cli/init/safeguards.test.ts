@@ -36,6 +36,23 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
     expect((await propose({ [file]: text })).cluster?.operations.rebootMode).toBe(mode);
   });
 
+  test.for([
+    ["kind: CephCluster\n", 1],
+    ["spec:\n  values:\n    cephClusterSpec: {}\n", 1],
+    ["spec:\n  url: oci://ghcr.io/rook/rook-ceph-cluster\n", 1],
+    ["# kind: CephCluster\n", 0],
+    ["dependsOn:\n  - name: rook-ceph-cluster\n", 0],
+  ] as const)("waits for Ceph only if a file installs it: %j", async ([text, count]) => {
+    const { cluster } = await propose({ "apps/storage.yaml": text });
+    expect(cluster?.checks.filter(({ kind }) => kind === "CephCluster")).toHaveLength(count);
+  });
+
+  test("adds no second check for Ceph, because the owner's check may accept a warning", async () => {
+    const own = { apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "status.ceph.health != 'HEALTH_ERR'" };
+    const texts = { "apps/storage.yaml": "kind: CephCluster\n", "apps/os.yaml": tuppr({ healthChecks: [own] }) };
+    expect((await propose(texts)).cluster?.checks).toMatchObject([own]);
+  });
+
   test("copies each of tuppr's checks once. Only one without a name or selector passes without objects", async () => {
     const named = { ...pool, name: "fast" };
     const selected = { ...pool, labelSelector: { matchLabels: { tier: "a" } } };

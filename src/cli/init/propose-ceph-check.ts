@@ -1,0 +1,28 @@
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
+import { withoutComments } from "../../desired/recipes/read-recipes.ts";
+import type { Texts } from "../../desired/recipes/trace.ts";
+
+/** Rook's object, or the Helm chart that creates it. */
+const rookCluster = /^kind: *["']?CephCluster\b|^ *cephClusterSpec:|^ *(chart|url): *\S*\brook-ceph-cluster["']? *$/m;
+
+const cephIsHealthy: HealthCheck = {
+  description: "Ceph is healthy",
+  apiVersion: "ceph.rook.io/v1",
+  kind: "CephCluster",
+  expr: 'has(status.ceph) && status.ceph.health == "HEALTH_OK"',
+  timeout: "30m",
+};
+
+/**
+ * Proposes a check for Rook Ceph, if the cluster's files install it and no check looks at it yet.
+ *
+ * A node is Ready long before Ceph has recovered from its reboot. The owner's own check stays the only one, because
+ * it may accept a warning on purpose.
+ */
+export function proposeCephCheck(texts: Texts, checks: readonly HealthCheck[]) {
+  const [file] = [...texts].find(([, text]) => rookCluster.test(withoutComments(text))) ?? [];
+  if (file === undefined || checks.some(({ kind }) => kind === cephIsHealthy.kind)) return { checks: [], remarks: [] };
+
+  const remark = `${file} installs Ceph, so reboots wait for Ceph. If this cluster doesn't run it, delete that check.`;
+  return { checks: [cephIsHealthy], remarks: [remark] };
+}
