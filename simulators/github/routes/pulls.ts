@@ -21,6 +21,7 @@ export const pullRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/pulls", needs, handle: listPulls },
   { method: "POST", path: "/repos/:owner/:repo/pulls", needs: ["pull_requests=write"], handle: createPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number", needs, handle: readPull },
+  { method: "PATCH", path: "/repos/:owner/:repo/pulls/:number", needs: ["pull_requests=write"], handle: patchPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/files", needs, handle: listFiles },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/reviews", needs, handle: listReviews },
   { method: "GET", path: "/repos/:owner/:repo/commits/:sha/pulls", needs, handle: listMergedPulls },
@@ -71,6 +72,12 @@ function readPull(call: Call): Answer {
   const issue = pullOf(call);
   const place = { apiUrl: call.apiUrl, repository: repositoryOf(call) };
   return { status: 200, body: presentPull(place, issue, issue.pull) };
+}
+
+function patchPull(call: Call): Answer {
+  const { title, body } = pullOf(call);
+  Object.assign(issueOf(call), { title: textOf(call, "title") ?? title, body: textOf(call, "body") ?? body });
+  return readPull(call);
 }
 
 function listFiles(call: Call): Answer {

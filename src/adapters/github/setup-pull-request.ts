@@ -4,6 +4,7 @@ import { awaitApi } from "./github-error.ts";
 
 /** A command's open pull request. Every writer can push to it, so it has no commit to read. */
 export interface OpenProposal {
+  readonly number: number;
   readonly branch: string;
   readonly url: string;
 }
@@ -17,7 +18,7 @@ export interface Proposal {
 export interface ProposedFiles {
   /** Part of the branch name. */
   readonly command: "setup" | "migrate" | "uninstall";
-  /** Its commits are replaced. Default: a new pull request. */
+  /** Its commits and its text are replaced. Default: a new pull request. */
   readonly replaces?: OpenProposal;
   readonly title: string;
   readonly body: string;
@@ -38,7 +39,7 @@ export async function findOpenProposal(
   const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read"))
     .filter(({ head, base }) => head.repo?.id === base.repo.id && base.ref === into)
     .find(({ head, user }) => head.ref.startsWith(branchPrefix(command)) && user?.login === login);
-  return pull && { branch: pull.head.ref, url: pull.html_url };
+  return pull && { number: pull.number, branch: pull.head.ref, url: pull.html_url };
 }
 
 /** Proposes the files as one commit on top of `base`. */
@@ -51,12 +52,17 @@ export async function proposeFiles(
   const { rest, repo, onceFound } = await openApi(github, options);
   const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
 
-  const { replaces } = proposal;
+  const { replaces, title, body } = proposal;
   if (replaces !== undefined) {
     await awaitApi(
       onceFound(() => rest.git.updateRef({ ...repo, ref: `heads/${replaces.branch}`, sha, force: true })),
       "push the commit",
       "workflows: write",
+    );
+    await awaitApi(
+      onceFound(() => rest.pulls.update({ ...repo, pull_number: replaces.number, title, body })),
+      `describe the new commit in ${replaces.url}`,
+      "pull-requests: write",
     );
     return { url: replaces.url, sha };
   }
@@ -69,7 +75,7 @@ export async function proposeFiles(
     "workflows: write",
   );
 
-  const call = rest.pulls.create({ ...repo, head, base: base.name, title: proposal.title, body: proposal.body });
+  const call = rest.pulls.create({ ...repo, head, base: base.name, title, body });
   const { data } = await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write");
   return { url: data.html_url, sha };
 }

@@ -38,7 +38,7 @@ export async function chooseRunner(call: CommandCall, state: SetupState, scaleSe
     ],
     label: "Runner",
     preset: presetRunner(call, state, scaleSets),
-    parse: (text) => /^\w[\w.-]*$/.exec(text)?.[0],
+    parse: (text) => (/^(tailscale|none)$/i.test(text) ? text.toLowerCase() : /^\w[\w.-]*$/.exec(text)?.[0]),
     hint: "Use one label, such as talos. Or use tailscale or none.",
   });
   return answer === "none" ? undefined : answer;

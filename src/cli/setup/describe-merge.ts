@@ -1,25 +1,36 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { checkTitle } from "../../health/gates/run-checks.ts";
+import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
+import { alertBlock } from "../../report/text/markdown.ts";
+import type { Note } from "../../shared/errors.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import type { RenovateAnswer } from "./choose.ts";
 
-/**
- * Says in Markdown what merging the pull request of `setup` turns on.
- *
- * @param clusters those that the workflows can reach. With diffs only, there are none.
- */
-export function describeMerge(clusters: readonly Cluster[], branch: string, renovate: RenovateAnswer = "none"): string {
+interface Merge {
+  /** Those that the workflows can reach. With diffs only, there are none. */
+  readonly clusters: readonly Cluster[];
+  readonly branch: string;
+  readonly renovate: RenovateAnswer | undefined;
+  /** What the owner should settle first, such as a tuppr that still upgrades the nodes. */
+  readonly warnings: readonly Note[];
+}
+
+/** Says in Markdown what merging the pull request of `setup` turns on. */
+export function describeMerge({ clusters, branch, renovate = "none", warnings }: Merge): string {
+  const alerts = warnings.map(({ message, hint = "" }) => alertBlock("WARNING", escapeMarkdown(`${message}. ${hint}`)));
   const diffs = "After you merge this, each push and pull request that changes a machine config gets a diff.";
   const lists = clusters.map((cluster) => {
     const items = [
       describeCommands(cluster),
       ...describeSync(cluster, branch),
+      ...cluster.checks.map((check) => `Each reboot waits for the ${escapeMarkdown(checkTitle(check))}.`),
       describeNights(cluster),
       describeMessages(cluster),
     ];
     return `For the cluster \`${cluster.name}\`:\n\n${items.map((item) => `- ${item}`).join("\n")}`;
   });
-  return [diffs, ...lists, ...updates[renovate]].join("\n\n");
+  return [...alerts, diffs, ...lists, ...updates[renovate]].join("\n\n");
 }
 
 const updates: Readonly<Record<RenovateAnswer, readonly string[]>> = {

@@ -7,7 +7,6 @@ import { plural } from "../../shared/plain-text.ts";
 import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
 import { mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
-import { findUpgraders } from "../init/find-upgraders.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { describeWindows } from "./describe-merge.ts";
 import type { NodeAccess, SetupPlan } from "./plan-setup.ts";
@@ -64,15 +63,14 @@ function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
   return "Changes need no approval, so anyone who can write to that branch controls the nodes, bots included";
 }
 
-async function listRisks({ signal }: CommandCall, state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess) {
-  const { files } = state.local;
+async function listRisks({ signal }: CommandCall, state: SetupState, { settings }: SetupPlan, access: NodeAccess) {
   const warnings = [
     ...(hasEnvironments(state) ? [] : [writersAreAdmins]),
-    ...(await checkRunnerAccess(files, signal)),
-    ...(await findUpgraders(files, signal)),
+    ...(await checkRunnerAccess(state.local.files, signal)),
+    ...access.warnings,
   ];
 
-  const isOpen = hasEnvironments(state) && !needsSecondPerson(settings, reviews);
+  const isOpen = hasEnvironments(state) && !needsSecondPerson(settings, access.reviews);
   const notes = isOpen ? [pushersAreAdmins(state.defaultBranch), mergersAreAdmins] : [mergersAreAdmins];
   const note: Row = ["Note", notes.map(({ message }) => `${message}.`).join(" ")];
   return [note, ...warnings.map(({ message, hint }): Row => ["Warning", `${message}. ${hint}`])];

@@ -3,7 +3,9 @@
 import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
 import { withSettings } from "../../desired/settings/propose-clusters.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
+import type { Note } from "../../shared/errors.ts";
 import type { Reviews } from "../doctor/examine-owners.ts";
+import { findUpgraders } from "../init/find-upgraders.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { hasRunner } from "./choose.ts";
 import { describeMerge } from "./describe-merge.ts";
@@ -18,7 +20,7 @@ import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
 import { planStart, type StartPlan } from "./plan-start.ts";
 import { listCreated, readReceipt, withReceipt } from "./receipt.ts";
 import { planRenovate } from "./renovate/plan-renovate.ts";
-import { findRunner, type Runner } from "./runner.ts";
+import { findRunner, noteHostNames, type Runner } from "./runner.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { planWorkflows } from "./workflows/plan-workflows.ts";
@@ -38,6 +40,8 @@ export interface NodeAccess {
   readonly runner: Runner;
   readonly reviews: Reviews;
   readonly start: StartPlan["start"];
+  /** What to settle before the merge. Both the terminal and the pull request show them. */
+  readonly warnings: readonly Note[];
 }
 
 /** What the workflows need. Undefined for diffs only. */
@@ -92,7 +96,12 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   const others = [access, renovate, unneeded].flatMap((plan) => plan?.files ?? []);
   const files = new Map([[defaultSettingsPath, text], ...newFiles, ...others, ...workflows]);
   const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
-  const effects = describeMerge(access ? settings.clusters : [], state.defaultBranch, renovate?.answer);
+  const effects = describeMerge({
+    clusters: access ? settings.clusters : [],
+    branch: state.defaultBranch,
+    renovate: renovate?.answer,
+    warnings: access?.warnings ?? [],
+  });
   const proposed = await planFiles(call, state, files, { complete: edited?.bot?.complete, effects });
   const steps = [
     ...(access?.steps ?? []),
@@ -137,5 +146,6 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
 
   const key = snapshotKey?.steps ?? [];
   const steps = [...repository.steps, ...secrets, ...key, ...apps.steps];
-  return { ...repository, runner, start: apps.start, steps };
+  const warnings = [...(await findUpgraders(state.local.files, call.signal)), ...noteHostNames(runner, layout)];
+  return { ...repository, runner, start: apps.start, steps, warnings };
 }

@@ -1,6 +1,6 @@
 /** The runner that reaches the nodes. */
 import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
-import { UserError } from "../../shared/errors.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { chooseRunner, currentLabel } from "./choose.ts";
@@ -42,18 +42,34 @@ export async function findRunner(
 
   if (call.options.flag("compose")) {
     const message = `Cannot use --compose with the runner ${label}: GitHub starts that runner`;
-    throw new UserError(message, { code: "input_invalid", hint: "Remove --compose." });
+    throw new UserError(message, {
+      code: "input_invalid",
+      hint: "Remove --compose. To move to your own runner, keep it and pass --runner talos.",
+    });
   }
   return label === "tailscale" ? throughTailscale(state, layout) : { kind: "hosted", label };
 }
 
-function throughTailscale(state: SetupState, { nodes }: SetupLayout): Runner {
+function throughTailscale(state: SetupState, layout: SetupLayout): Runner {
   // Renovate may have moved the jobs to a newer Ubuntu.
   const current = currentLabel(state);
-  const addresses = [...nodes.values()].flat().map(({ node }) => node.address);
   return {
     kind: "tailscale",
     label: isSelfHosted([current]) ? "ubuntu-24.04" : current,
-    pingAddress: addresses.find(isIpAddress),
+    pingAddress: listAddresses(layout).find(isIpAddress),
   };
+}
+
+/** Warns if GitHub's runner has to look up a node's name, which only the DNS server at home may know. */
+export function noteHostNames({ kind }: Runner, layout: SetupLayout): readonly Note[] {
+  const name = listAddresses(layout).find((address) => !isIpAddress(address));
+  if (name === undefined || kind === "own" || kind === "scale-set") return [];
+
+  const message = `GitHub's runner may not find ${name}, because it doesn't ask the DNS server of your network`;
+  const hint = "Use IP addresses in the settings and the talosconfig, or let your tunnel resolve these names.";
+  return [{ code: "unreachable", severity: "warning", message, hint }];
+}
+
+function listAddresses({ nodes }: SetupLayout): readonly string[] {
+  return [...nodes.values()].flat().map(({ node }) => node.address);
 }

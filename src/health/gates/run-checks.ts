@@ -123,12 +123,12 @@ function textsOf(value: unknown): Readonly<Record<string, string>> {
 }
 
 function isFalse(check: HealthCheck, wrong: readonly string[], total: number): GateFinding {
-  const message = `The ${titleOf(check)} doesn't pass${total === 1 ? "" : ` for ${wrong.length} of ${total} objects`}`;
+  const message = `The ${checkTitle(check)} doesn't pass${total === 1 ? "" : ` for ${wrong.length} of ${total} objects`}`;
   return refuse("check_false", message, [check.expr, ...wrong]);
 }
 
 function failed(check: HealthCheck, reasons: readonly string[], hint?: string): GateFinding {
-  const message = `Cannot evaluate the ${titleOf(check)}`;
+  const message = `Cannot evaluate the ${checkTitle(check)}`;
   return refuse(
     "check_error",
     message,
@@ -138,7 +138,7 @@ function failed(check: HealthCheck, reasons: readonly string[], hint?: string): 
 }
 
 function matchesNothing(check: HealthCheck): GateFinding {
-  const message = `The ${titleOf(check)} matches no objects`;
+  const message = `The ${checkTitle(check)} matches no objects`;
   const hint =
     "Compare apiVersion, kind, name, namespace and labels with the cluster. If the check should pass without objects, set allowEmpty.";
   return refuse("check_matches_nothing", message, [`${check.apiVersion} ${check.kind}`], hint);
@@ -152,7 +152,7 @@ function refuse(code: GateCode, message: string, evidence: readonly string[], hi
 }
 
 /** Names a check without its article: `check "Ceph is healthy"`, `CephCluster check`. */
-function titleOf({ description, kind, name, namespace }: HealthCheck): string {
+export function checkTitle({ description, kind, name, namespace }: HealthCheck): string {
   if (description !== undefined) return `check ${JSON.stringify(description)}`;
   const place = [namespace, name].filter((part) => part !== undefined).join("/");
   return place === "" ? `${kind} check` : `check of ${kind} ${place}`;

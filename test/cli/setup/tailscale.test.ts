@@ -68,3 +68,21 @@ test("a pasted secret loses its comment lines, and a URL has to be whole", async
 
   expect(repository.environments.get("talos-chatops")?.secrets).toEqual(client);
 });
+
+test("the pull request describes the latest run, with its checks and its warnings", async () => {
+  const edited = parse(files[settings]);
+  edited.clusters.main.nodes = { "talos-m02": { address: "m02.lan" } };
+  edited.clusters.main.checks = [{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "true" }];
+  const { setup, repository } = await cloneExample({
+    [settings]: JSON.stringify(edited),
+    "apps/os.yaml": "apiVersion: tuppr.home-operations.com/v1alpha1\n",
+  });
+  await setup("--reviewers none --on-merge sync --window 02:00-05:00 --yes");
+  const readText = () => [...repository.issues.values()].map(({ body }) => body).join();
+  expect(readText()).toMatch(/tuppr.*02:00.*CephCluster/s);
+  expect(readText()).not.toContain("m02");
+
+  await setup("--runner Tailscale --reviewers none --on-merge sync --yes");
+  expect(readText()).toContain("m02");
+  expect(readText()).not.toContain("02:00");
+});
