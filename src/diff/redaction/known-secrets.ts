@@ -24,8 +24,8 @@ export interface Scrubber {
  *
  * Text that is visible in Git is never redacted as a known secret. For example, a pull request adds 1,000 labels with
  * guesses at a password. If the report hid one of them, the author would know the password. Text from a node goes
- * through `forLive` instead, which hides the password even then. Otherwise its appearance there would confirm the
- * guess.
+ * through `forLive`, which spares only the text of a trusted revision. Otherwise a right guess would uncover the
+ * password in the node's text.
  */
 export class KnownSecrets implements Scrubber {
   readonly sources: ConfigSourceIndex;

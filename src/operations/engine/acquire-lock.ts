@@ -56,8 +56,8 @@ export async function acquireLock(
  * Waits until the lock can be read, or until it is clear that the Kubernetes API won't return by itself.
  *
  * A repair of the API starts without the lock, so it first has to rule out that another operation is running. For
- * example, an upgrade has just rebooted the only control plane node, and waits for it. So we wait at least a minute,
- * and until `rebootTimeout` has passed since the latest boot of a control plane node.
+ * example, an upgrade has just rebooted the only control plane node, and waits for it. So we give up on the API only
+ * when we have tried for a minute, and `rebootTimeout` has passed since the latest boot of a control plane node.
  */
 export async function awaitLock(
   { cluster }: OperationSpec,

@@ -145,7 +145,8 @@ const roundParts = {
  *
  * An abort stops all of them, and a failure only those of the failed round. For example, one commit raises Talos and
  * Kubernetes, and the Talos round fails. Only Talos is stopped, so a commit that reverts Talos frees the Kubernetes
- * upgrade. But if the nodes have everything of the failed round, that stop would hold nothing back, so all is stopped.
+ * upgrade. But if every node has the new Talos despite the failure, no Talos change is left to stop. The Kubernetes
+ * upgrade is then stopped too, or the next sync would start it.
  */
 function listStopped(
   { plan, tried }: Attempt,

@@ -35,10 +35,10 @@ export async function findApprover(merge: Push & { readonly pull: MergedPull }, 
  * Finds the reviewer whose review or merge counts as the approval, or says why there is none.
  *
  * If self-review is forbidden, a reviewer who may have pushed to the branch needs a second person. For example, Bob
- * pushes a commit to Alice's pull request and merges it. That counts only if another person with permission for `sync`
- * has approved the last commit. After a push by a workflow's token, anyone may have pushed.
+ * pushes a commit to Alice's pull request and merges it. Bob counts as the approver only if another person with
+ * permission for `sync` has approved the last commit. After a push by a workflow's token, anyone may have pushed.
  *
- * `consenting` are the people who have approved or merged, and `permitted` are those who may run `sync`.
+ * `consenting` are the people who have approved, or merged by hand, and `permitted` are those who may run `sync`.
  */
 async function findReviewer(
   pull: MergedPull,

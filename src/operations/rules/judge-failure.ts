@@ -95,7 +95,8 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
  * As a rule, a revert needs `autoRevert`, a failure that isn't excused, and a plan that covers the revert. For example,
  * m02 is reverted if its kubelet exits with a new config. These cases differ:
  * - m02 fails after it was verified. It is reverted only if this process still has its way back: see late-revert.ts.
- * - m02 has the config in try mode. It is always reverted, because Talos would restore the old config anyway.
+ * - m02 has the config in try mode. It is reverted even without `autoRevert` or with an excused failure, because Talos
+ *   would restore the old config anyway. The plan still has to cover the revert, and the baseline needs a config.
  * - Talos has rolled back an upgrade by itself. Only a config that came with the upgrade is left to revert.
  * - m02 hasn't come back, so it can't be told to revert.
  */

@@ -95,7 +95,8 @@ interface TrialLimits {
  * seconds. It fails if it stops leading twice, leaves a free Lease alone, or wins none of 18 elections among three
  * nodes.
  *
- * An election starts only while another node renews the Lease. Otherwise one is under way already.
+ * An election starts only while another node renews the Lease. Otherwise m02 leads already, or an election may be under
+ * way.
  */
 export function judgeTrial(trial: Trial, limits: TrialLimits): { loss?: Loss; needsElection?: boolean } {
   const { component: name, term, endedTerms, elections } = trial;

@@ -109,9 +109,10 @@ export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>):
 /**
  * Chooses the pending nodes that may go next. Only these are read in full, and `fitsBeside` then judges each.
  *
- * They are the workers of one zone that are as urgent as the first pending node. For example, w01 to w06 in zone a are
- * pending, with `maxUnavailable: 3`. As long as no worker is verified with the change, the list has only the canary
- * w01. Afterwards it has w02 to w04, or more if disruption budgets may rule some of them out.
+ * If the first pending node has to go alone, the list has only that node. Otherwise it has workers of one zone that are
+ * as urgent as that node. For example, w01 to w06 in zone a are pending, with `maxUnavailable: 3`. As long as no worker
+ * is verified with the change, the list has only the canary w01. Afterwards it has w02 to w04, or more if disruption
+ * budgets may rule some of them out.
  */
 export function shortlist(pending: readonly Candidate[], running: number, capacity: Capacity): readonly Candidate[] {
   const [head] = pending;

@@ -6,8 +6,9 @@ import type { PlannedTask } from "../state/planned-task.ts";
 /**
  * Checks whether a config in try mode is confirmed before the node is verified, instead of afterwards.
  *
- * That is so for a node that was unhealthy before. For example, a config fixes one of the two faults of m02. m02 would
- * fail its verification, and Talos would take the fix away again. So the config stays if m02 still accepts connections.
+ * That is so for a node that was unhealthy before, unless the command says how long the try lasts. For example, a
+ * config fixes one of the two faults of m02. m02 would fail its verification, and Talos would take the fix away again.
+ * So the config stays if m02 still accepts connections.
  * @param hasOwnTime the command has said how long the try lasts
  */
 export function confirmsFirst(before: Baseline | undefined, hasOwnTime: boolean): boolean {

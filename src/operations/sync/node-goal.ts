@@ -185,7 +185,8 @@ export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange
  * Decides whether the config is applied before, with or after the Talos upgrade.
  * - `with` is the usual case, as for a sysctl. The config is staged, so that one reboot activates both.
  * - `after`: the running Talos can't read the config, such as a document that only the new version has.
- * - `before`: the installer needs the config, such as a registry mirror. That is also so for a downgrade.
+ * - `before`: the installer needs the config, such as a registry mirror. That is also so for a downgrade to an older
+ *   minor version.
  */
 export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "after"> {
   const { config, desired, documents, facts, live, target } = gap;
