@@ -24,6 +24,9 @@ it.each(seedsUpTo(10))("the merge schedule with seed %i breaks no invariant with
   expect((await runVersionsMergeSchedule(seed)).failure).toBeUndefined();
 });
 
-it.each(seeds)("the pushes of one owner with seed %i break no invariant", async (seed) => {
+// Two syncs in a row get a newer commit just after they have started a node.
+const overtakenTwice = 355208819;
+
+it.each([...seeds, overtakenTwice])("the pushes of one owner with seed %i break no invariant", async (seed) => {
   expect((await runSoloSchedule(seed)).failure).toBeUndefined();
 });

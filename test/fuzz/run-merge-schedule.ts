@@ -68,8 +68,8 @@ interface Model {
   readonly approved: Map<string, readonly string[]>;
   /** The config of the default branch when a pull request that stayed open got its plan. */
   readonly bases: Map<Shown, string>;
-  /** The nodes that changed while the default branch had another config. */
-  readonly lateNodes: Set<string>;
+  /** By config, the nodes that got it while the default branch had another. Only the node that had started may. */
+  readonly lateNodes: Map<string, ReadonlySet<string>>;
   readonly cordoned: Set<string>;
   readonly running: Set<Process>;
   readonly failures: string[];
@@ -129,7 +129,7 @@ async function createModel({ window }: Schedule, options: SceneOptions): Promise
     window,
     approved: new Map(),
     bases: new Map(),
-    lateNodes: new Set(),
+    lateNodes: new Map(),
     cordoned: new Set(),
     running: new Set(),
     failures: [],
@@ -286,7 +286,7 @@ function checkWrite(verb: string, node: string, changesKubernetes: boolean, mode
   const { record, time } = scene.world;
   const config = scene.configAt(record?.revision ?? "");
   if (config === scene.configAt(scene.head)) lateNodes.clear();
-  else lateNodes.add(node);
+  else lateNodes.set(config, new Set(lateNodes.get(config)).add(node));
   // A node that was cordoned in the window is finished, and so is its rollback.
   if (scene.world.at(node).runs.version === badRelease) cordoned.add(node);
   const disrupts = changesKubernetes || ((verb === "cordon" || verb === "reboot") && !cordoned.has(node));
@@ -296,7 +296,7 @@ function checkWrite(verb: string, node: string, changesKubernetes: boolean, mode
   const isOpen = minute >= window.from && minute < window.from + window.minutes;
   return [
     ...checkRules(verb, scene.world.at(node), config, model),
-    ...(lateNodes.size > 1 ? ["after a newer commit"] : []),
+    ...((lateNodes.get(config)?.size ?? 0) > 1 ? ["after a newer commit"] : []),
     ...(disrupts && !isOpen ? [`outside the window, at minute ${minute.toFixed(1)}`] : []),
   ];
 }
