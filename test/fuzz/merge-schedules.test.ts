@@ -26,7 +26,12 @@ it.each(seedsUpTo(10))("the merge schedule with seed %i breaks no invariant with
 
 // Two syncs in a row get a newer commit just after they have started a node.
 const overtakenTwice = 355208819;
+// Killed just before the first node gets its new API server.
+const killedBeforeApiServer = 611946394;
 
-it.each([...seeds, overtakenTwice])("the pushes of one owner with seed %i break no invariant", async (seed) => {
-  expect((await runSoloSchedule(seed)).failure).toBeUndefined();
-});
+it.each([...seeds, overtakenTwice, killedBeforeApiServer])(
+  "the pushes of one owner with seed %i break no invariant",
+  async (seed) => {
+    expect((await runSoloSchedule(seed)).failure).toBeUndefined();
+  },
+);

@@ -9,10 +9,11 @@ import { UserError } from "../../shared/errors.ts";
 import { type Component, components } from "../../talos/images/kubernetes-images.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
+import type { NodeTask } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
 import { hasGoneWrong, type NodeState } from "../state/operation.ts";
-import type { NodeRecord } from "../state/operation-record.ts";
+import { isFinished, type NodeRecord } from "../state/operation-record.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { watchSeconds } from "../steps/verify-node.ts";
@@ -105,10 +106,24 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
 
   // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
   execution.waysBack.clear();
+  reopenOutdated(tasks, execution);
   const progress = acrossComponents(component, execution);
   const result = await rollOut(tasks, { ...execution, progress }, { endsRound: false });
   if (result.state === "succeeded") journal.startRound(journal.current().rounds);
   return result;
+}
+
+/**
+ * Gives its task back to each node that counts as finished, but still has the old image.
+ *
+ * For example, a run is killed just before it sends the new API server to m02. The next sync first verifies m02, which
+ * is healthy, and the journal then has m02 as done. Skipping m02 would let the kubelets overtake its API server.
+ */
+function reopenOutdated(tasks: readonly NodeTask[], { journal }: Execution): void {
+  for (const { intent, unchanged } of tasks) {
+    const { name } = intent.node;
+    if (!unchanged && isFinished(journal.entry(name))) journal.note(name, { phase: { kind: "pending" } });
+  }
 }
 
 /** Wraps the progress, so that a node is done only with its last component. */

@@ -3,6 +3,7 @@ import { errorsOf } from "../../../src/health/gate.ts";
 import type { OperationResult } from "../../../src/operations/operate.ts";
 import { operateScene, type Scene, type SceneOptions } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, since112, syncing } from "../../support/world/sync-configs.ts";
+import { threeAndOne } from "../../support/world/world.ts";
 
 const hourMs = 3_600_000;
 const patchUpgrade = syncing({}, { talos: "v1.13.9" });
@@ -158,6 +159,24 @@ describe("sync", () => {
     await scene.operate("sync", killedAfter(scene, "apply-no-reboot m3"));
     scene.world.at("w1").config = Buffer.from(configOf(scene, "w1") + since112);
     expect((await scene.continue())?.progress.reason?.code).toBe("plan_changed");
+  });
+
+  it("skips no Kubernetes component if it was killed just before sending one", async () => {
+    const options = { ...syncing({}, { kubernetes: "v1.35.1" }), nodes: threeAndOne.slice(0, 3) };
+    const whole = await operateScene(options);
+    const process = whole.world.process("laptop");
+    const applies: number[] = [];
+    process.afterWrite = (what) => {
+      if (what.startsWith("apply-no-reboot")) applies.push(process.writes);
+    };
+    await whole.operate("sync", { process });
+    expect(applies.length).toBeGreaterThanOrEqual(12);
+
+    for (const at of applies) {
+      const scene = await operateScene(options);
+      await scene.operate("sync", { process: scene.world.process("killed", { at, after: false }) });
+      await expectInSync(scene, await scene.continue());
+    }
   });
 
   it("doesn't resume with other secrets than the approved ones, also on an upgraded node", async () => {
