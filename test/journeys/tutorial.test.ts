@@ -126,7 +126,7 @@ async function startBeforeTutorial(): Promise<FirstDay> {
 }
 
 async function writeSettings(day: FirstDay): Promise<void> {
-  const [init = "", finished = "", , validate = ""] = step("Write").blocks;
+  const [init = "", finished = "", validate = ""] = step("Write").blocks;
   expectShown(init, await day.cli(commandOf(init)));
 
   const simulated = finished.replace("https://api.akeyless.io", day.gateway.url);
