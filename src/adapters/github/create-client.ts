@@ -4,6 +4,7 @@ import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import { Octokit } from "@octokit/rest";
 import type { GitHubConnection } from "./github-connection.ts";
+import { limitWrites } from "./limit-writes.ts";
 
 const Client = Octokit.plugin(retry, throttling);
 
@@ -42,6 +43,7 @@ export function clientOptions(connection: GitHubConnection) {
     throttle: {
       enabled: paced,
       id: apiUrl,
+      ...limitWrites(1000),
       onRateLimit: pause("primary"),
       onSecondaryRateLimit: pause("secondary"),
     },

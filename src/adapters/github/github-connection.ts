@@ -12,6 +12,6 @@ export interface GitHubConnection {
   readonly log: GitHubLog;
   /** Delay before the first retry (default: 1,000). Later retries wait 4 and 9 times as long. */
   readonly retryUnitMs?: number;
-  /** Space out writes and wait for rate limits (default: true). */
+  /** Limit the writes per minute, and wait for rate limits (default: true). */
   readonly paced?: boolean;
 }

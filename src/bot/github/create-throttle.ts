@@ -1,4 +1,4 @@
-import Bottleneck from "bottleneck";
+import { limitWrites } from "../../adapters/github/limit-writes.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
 export interface ThrottleOptions {
@@ -11,25 +11,8 @@ export interface ThrottleOptions {
 const maxPauseSeconds = 120;
 const maxRetries = 2;
 
-/**
- * Builds the options for Octokit's throttling plugin.
- *
- * By default Octokit waits up to three seconds between writes, which makes a command look stuck. GitHub only limits
- * writes per minute, so this allows a burst and then one write per second.
- * https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
- */
+/** Builds the options for Octokit's throttling plugin. */
 export function createThrottle({ log, secondMs }: ThrottleOptions) {
-  const burst = (id: string, max: number) =>
-    new Bottleneck.Group({
-      id: `talos-chatops-${id}`,
-      maxConcurrent: 1,
-      reservoir: max,
-      reservoirIncreaseInterval: 1_000,
-      reservoirIncreaseAmount: 1,
-      reservoirIncreaseMaximum: max,
-      timeout: 120_000,
-    });
-
   const pause = (kind: string) => (seconds: number, options: unknown, _octokit: unknown, retryCount: number) => {
     const wait = seconds <= maxPauseSeconds && retryCount < maxRetries;
     log.warn("GitHub's rate limit is reached", { kind, seconds, waited: wait, ...routeOf(options) });
@@ -38,8 +21,7 @@ export function createThrottle({ log, secondMs }: ThrottleOptions) {
 
   return {
     enabled: true,
-    write: burst("write", 40),
-    notifications: burst("notifications", 20),
+    ...limitWrites(secondMs),
     onRateLimit: pause("primary"),
     onSecondaryRateLimit: pause("secondary"),
     retryAfterBaseValue: secondMs,

@@ -1,0 +1,31 @@
+import type Bottleneck from "bottleneck";
+
+/** With one more write each second, no minute has more than GitHub's 80. */
+const burst = 20;
+
+/**
+ * Returns the options with which Octokit's throttling plugin allows a burst of writes, and then one per second.
+ *
+ * By default the plugin waits up to three seconds between any two writes, although GitHub only limits writes per minute.
+ * https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
+ * @param secondMs tests use less than 1,000 to wait less
+ */
+export function limitWrites(secondMs: number) {
+  return { write: createTokenBuckets(secondMs), notifications: createTokenBuckets(secondMs) };
+}
+
+/** Bottleneck's own reservoir refills on a timer that doesn't keep a process alive, so a job would end before its write. */
+function createTokenBuckets(refillMs: number): Bottleneck.Group {
+  const buckets = new Map<string, { readonly tokens: number; readonly at: number }>();
+
+  const takeToken = async (id: string) => {
+    const now = Date.now();
+    const last = buckets.get(id) ?? { tokens: burst, at: now };
+    const tokens = Math.min(burst, last.tokens + Math.max(0, now - last.at) / refillMs) - 1;
+    buckets.set(id, { tokens, at: now });
+    if (tokens < 0) await new Promise((resolve) => setTimeout(resolve, -tokens * refillMs));
+  };
+
+  // The plugin only awaits `key(id).schedule()` before it sends a write.
+  return { key: (id: string) => ({ schedule: () => takeToken(id) }) } as unknown as Bottleneck.Group;
+}
