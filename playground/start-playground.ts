@@ -20,7 +20,7 @@ import { type BotProcess, type BotProcessOptions, startBotProcess } from "./star
 
 export interface PlaygroundOptions
   extends RepositoryOptions,
-    Pick<RunnerServiceOptions["action"], "onSpawn">,
+    Pick<RunnerServiceOptions["action"], "onStart" | "newProcesses">,
     Partial<Pick<RunnerServiceOptions, "atOnce" | "cancelTimes">> {
   /** Folder of the bundles: `action/index.mjs`, `action/post.mjs`, `bot/index.mjs`. */
   readonly bundles: string;
@@ -100,7 +100,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
   const runner = startRunner({
     ...{ world, server, repository },
     secrets: { TALOSCONFIG: talosconfig(cluster.talosconfig), ...playgroundStore },
-    action: { ...action, onSpawn: options.onSpawn },
+    action: { ...action, onStart: options.onStart, newProcesses: options.newProcesses },
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
     environment: environments.runner ?? runnerEnvironment,

@@ -23,7 +23,7 @@ const deploymentsOf = ({ deployments }: Repository) =>
 
 describe("/talos upgrade talos-m02", () => {
   it("upgrades the node after a review, and shows its progress on the pull request", async () => {
-    const scene = await startWhole();
+    const scene = await startWhole({ newProcesses: true });
     const { machine } = scene.cluster.node("talos-m02");
     const boot = machine.bootId;
     const comment = scene.say("/talos upgrade talos-m02");

@@ -78,7 +78,8 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     environments: {
       runner: { ...runnerEnvironment, ...timeLapseVariables(timeLapse), TALOS_NTFY_URL: `${ntfy.url}/talos` },
     },
-    onSpawn: jobs.onSpawn,
+    onStart: jobs.onStart,
+    newProcesses: true,
     cancelTimes: { terminateMs: 100, killMs: 200 },
     signal,
   }).catch(async (error: unknown) => {

@@ -4,7 +4,7 @@ import type { ActionRun } from "../../simulators/runner/run-action.ts";
 import type { PageStep } from "../page/page-model.ts";
 
 export interface Jobs {
-  readonly onSpawn: NonNullable<ActionRun["onSpawn"]>;
+  readonly onStart: NonNullable<ActionRun["onStart"]>;
   /** The steps of a node in the latest operation. */
   stepsOf(node: string): readonly PageStep[];
   stage(name: string): PageStep;
@@ -26,10 +26,10 @@ export function watchJobs(): Jobs {
       killed = current?.run;
       current?.kill();
     },
-    onSpawn(child, run) {
+    onStart({ child }, run) {
       const kill = () => void child.kill("SIGKILL");
       if (run === killed) return kill();
-      if (run.inputs["phase"] !== "operate") return;
+      if (run.inputs["phase"] !== "operate" || child.stdout === null) return;
       createInterface({ input: child.stdout }).on("line", (line) => {
         const step = parseStep(line);
         if (step === undefined) return;

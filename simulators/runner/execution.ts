@@ -9,7 +9,7 @@ import type { RunnerPool } from "./runner-pool.ts";
 import type { WorkflowText } from "./workflow-jobs.ts";
 
 /** The one action that steps use: its `main` and `post`, and its inputs' defaults. */
-export interface RunnableAction extends Pick<ActionRun, "onSpawn"> {
+export interface RunnableAction extends Pick<ActionRun, "onStart" | "newProcesses"> {
   readonly main: string;
   readonly post?: string;
   readonly defaults: Readonly<Record<string, string>>;

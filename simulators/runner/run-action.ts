@@ -1,11 +1,10 @@
 /** Runs an action in a separate process, and passes inputs and the event like a real runner. */
 
-import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { EventPayload } from "../github/event-payloads.ts";
-import { spawnNode } from "../process/spawn-node.ts";
+import { type RunningScript, runInNewProcess, runInReusedProcess } from "../process/run-script.ts";
 import { readRunFile } from "./read-run-file.ts";
 import { readStepOutput, type StepOutput } from "./workflow-commands.ts";
 
@@ -25,8 +24,10 @@ export interface ActionRun {
   /** Cancels like the real runner: SIGINT, then SIGTERM, then SIGKILL. */
   readonly signal?: AbortSignal;
   readonly cancelTimes?: CancelTimes;
-  /** Called with the process of the main step, and with that of the post step. */
-  readonly onSpawn?: (child: ChildProcessWithoutNullStreams, run: ActionRun) => void;
+  /** Gives each step a new process, as a real runner does. By default, steps reuse one. */
+  readonly newProcesses?: boolean;
+  /** Called for the main step, and for the post step. */
+  readonly onStart?: (step: RunningScript, run: ActionRun) => void;
 }
 
 /** Delays after cancellation. The real runner uses 7,500 and 10,000 ms. */
@@ -115,31 +116,24 @@ async function runPost(script: string, environment: Record<string, string>, stat
 
 const runnerTimes: CancelTimes = { terminateMs: 7_500, killMs: 10_000 };
 
-function start(
-  script: string,
-  env: Record<string, string>,
-  run: ActionRun,
-  signal?: AbortSignal,
-): Promise<{ readonly exitCode: number | null; readonly output: string }> {
-  const { cancelTimes = runnerTimes, onSpawn } = run;
-  return new Promise((resolve, reject) => {
-    const child = spawnNode([script], { environment: env });
-    onSpawn?.(child, run);
-    const chunks: Buffer[] = [];
-    const timers: NodeJS.Timeout[] = [];
-    child.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
-    child.stderr.on("data", (chunk: Buffer) => chunks.push(chunk));
-    child.on("error", reject);
-    child.on("close", (exitCode) => {
-      for (const timer of timers) clearTimeout(timer);
-      resolve({ exitCode, output: Buffer.concat(chunks).toString("utf8") });
-    });
-    const cancel = () => {
-      child.kill("SIGINT");
-      timers.push(setTimeout(() => child.kill("SIGTERM"), cancelTimes.terminateMs));
-      timers.push(setTimeout(() => child.kill("SIGKILL"), cancelTimes.killMs));
-    };
-    if (signal?.aborted) cancel();
-    else signal?.addEventListener("abort", cancel);
-  });
+async function start(script: string, environment: Record<string, string>, run: ActionRun, signal?: AbortSignal) {
+  const { cancelTimes = runnerTimes, newProcesses, onStart } = run;
+  const step = newProcesses ? runInNewProcess(script, environment) : runInReusedProcess(script, environment);
+  onStart?.(step, run);
+
+  const timers: NodeJS.Timeout[] = [];
+  const cancel = () => {
+    step.child.kill("SIGINT");
+    timers.push(setTimeout(() => step.child.kill("SIGTERM"), cancelTimes.terminateMs));
+    timers.push(setTimeout(() => step.child.kill("SIGKILL"), cancelTimes.killMs));
+  };
+  if (signal?.aborted) cancel();
+  signal?.addEventListener("abort", cancel);
+
+  try {
+    return await step.ended;
+  } finally {
+    signal?.removeEventListener("abort", cancel);
+    for (const timer of timers) clearTimeout(timer);
+  }
 }

@@ -111,7 +111,8 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
   return runAction({
     main: action.main,
     post: action.post,
-    onSpawn: action.onSpawn,
+    onStart: action.onStart,
+    newProcesses: action.newProcesses,
     event,
     repository: fullName(repository),
     apiUrl,

@@ -14,6 +14,7 @@ import {
   workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
+import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { runsAllCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
@@ -68,9 +69,9 @@ async function start(production: object) {
     { workflow, hoursLater = 0 }: { workflow?: string; hoursLater?: number } = {},
   ) {
     const text = workflow ?? example;
-    const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${hoursLater * hourMs}`;
+    const environment = clockAheadVariables(hoursLater * hourMs);
     const files = { text: keepMainJobs(text), path, secrets };
-    const runner = { ...origin, world, action, actor: origin.sender, environment: { NODE_OPTIONS: clock } };
+    const runner = { ...origin, world, action, actor: origin.sender, environment };
     const jobs = await runWorkflow(files, event, runner);
     expect(jobs.filter(({ state }) => state === "failed").map(({ step }) => step?.log)).toEqual([]);
   }

@@ -32,6 +32,7 @@ export interface RunOptions {
   /** False: the run has no talosconfig at all. */
   readonly hasTalosconfig?: boolean;
   readonly signal?: AbortSignal;
+  /** The post step is about how a process has ended, so both steps then get a new one. */
   readonly hasPostStep?: boolean;
 }
 
@@ -79,7 +80,8 @@ export async function startActionScene(
         ...options.inputs,
       },
       environment: { ...storeEnvironment, ...options.environment },
-      ...(options.signal && { signal: options.signal }),
+      signal: options.signal,
+      newProcesses: options.hasPostStep,
     });
   const secrets = [...Object.values(values), accessKey, ...keysOf(simulated.talosconfig)];
   return { ...github, cluster: simulated, gateway, secrets, origin: { repository, apiUrl: server.url }, run };

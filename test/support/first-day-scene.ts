@@ -1,4 +1,5 @@
 /** A repository that has never seen talos-chatops. Its jobs get only the workflows and secrets that `setup` put there. */
+
 import { join } from "node:path";
 import { parse } from "yaml";
 import { addApp } from "../../playground/playground-repository.ts";
@@ -12,6 +13,7 @@ import {
   workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
 import type { Issue, WorkflowRun } from "../../simulators/github/state.ts";
+import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { startRunner } from "../../simulators/runner/start-runner.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
@@ -83,10 +85,8 @@ export async function startFirstDay({
     return jobs.map(({ job, state, environment }) => `${job} ${state} ${environment}`.trim());
   };
 
-  const withClockAhead = (laterMs: number | undefined) => {
-    const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${laterMs}`;
-    return laterMs ? { environment: { ...environment, NODE_OPTIONS: clock } } : {};
-  };
+  const withClockAhead = (laterMs: number | undefined) =>
+    laterMs ? { environment: { ...environment, ...clockAheadVariables(laterMs) } } : {};
 
   /** Runs the branch's workflows that listen to the event. */
   const trigger = async (event: EventPayload, { branch = "main", after, review, laterMs }: TriggerOptions = {}) => {

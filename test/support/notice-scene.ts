@@ -7,6 +7,7 @@ import { expect } from "vitest";
 import type { ExampleOptions } from "../../playground/example-workflow.ts";
 import { letTimePass } from "../../playground/playground-repository.ts";
 import { playgroundStore, readShippedAction } from "../../playground/start-playground.ts";
+import type { RunningScript } from "../../simulators/process/run-script.ts";
 import type { ActionRun } from "../../simulators/runner/run-action.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import type { Notice } from "../../src/operations/ports/notifier.ts";
@@ -50,7 +51,7 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
     speed: 200,
     editExample: (root) => editSettings(root, options),
     environments: { runner: environment },
-    onSpawn: processes.onSpawn,
+    onStart: processes.onStart,
   });
   const { cluster, repository, root, world } = scene;
   const pull = await openRenovatePull(scene, bundles);
@@ -58,7 +59,7 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
   const talosconfig = join(root, "..", "talosconfig");
   await writeFile(talosconfig, cluster.talosconfig);
 
-  const action = { ...(await readShippedAction(bundles)), onSpawn: processes.onSpawn };
+  const action = { ...(await readShippedAction(bundles)), onStart: processes.onStart };
   const review: ExampleOptions["review"] = async (run, name) => void world.review(run, name, "bob", "approved");
   const runner = { action, environment, review, closes: true };
   const reach = ["--root", root, "--talosconfig", talosconfig];
@@ -127,15 +128,16 @@ async function editSettings(root: string, { settings = [], operations, targets =
 
 /** Keeps the processes that execute operations, or take snapshots. */
 function watchProcesses() {
-  const running: ChildProcess[] = [];
+  const running = new Set<ChildProcess>();
   let isLost = false;
   return {
-    add: (child: ChildProcess) => void running.push(child),
-    onSpawn(child: ChildProcess, { inputs }: ActionRun) {
+    add: (child: ChildProcess) => void running.add(child),
+    onStart({ child, ended }: RunningScript, { inputs }: ActionRun) {
       const takesSnapshot = inputs["phase"] === "plan" && inputs["mode"] === "snapshot";
       if (inputs["phase"] !== "operate" && !takesSnapshot) return;
       if (isLost) child.kill("SIGKILL");
-      running.push(child);
+      running.add(child);
+      void ended.then(() => running.delete(child));
     },
     /** @param what a runner that dies doesn't run the post step either */
     kill(what: "process" | "runner") {

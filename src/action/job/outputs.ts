@@ -1,6 +1,7 @@
 /** What the step reports to the workflow (outputs, job summary) and to the bot (a run note). */
 
-import { notice, saveState, setOutput, summary } from "@actions/core";
+import { appendFile } from "node:fs/promises";
+import { notice, saveState, setOutput } from "@actions/core";
 import type { RunNote } from "../../chatops/run-note.ts";
 import { formatRunNote, runNoteTitle } from "../../chatops/run-note.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
@@ -37,8 +38,9 @@ export function writeFailureOutputs(error: ReturnType<Redactor["error"]>): void 
 
 /** Appends Markdown to the job summary. It doesn't redact it. */
 export async function writeSummary(text: string): Promise<void> {
-  // There is no summary file when you run the action locally.
-  if (text !== "" && process.env["GITHUB_STEP_SUMMARY"]) await summary.addRaw(text, true).write();
+  // The toolkit's `summary` would remember the first job's file. There is no file when you run the action locally.
+  const file = process.env["GITHUB_STEP_SUMMARY"];
+  if (text !== "" && file) await appendFile(file, `${text}\n`);
 }
 
 export type RunNoteKey = Pick<RunNote, "request" | "phase">;
