@@ -6,6 +6,7 @@ import { benchNode } from "./node.ts";
 import { benchObserve } from "./observe.ts";
 import { benchOverlap } from "./overlap.ts";
 import { benchPlan, benchRender } from "./plan.ts";
+import { benchRecovery } from "./recovery.ts";
 import { benchScale } from "./scale.ts";
 import { benchSnapshot } from "./snapshot.ts";
 import { benchStartup } from "./startup.ts";
@@ -22,6 +23,7 @@ const benches = new Map(
     snapshot: benchSnapshot,
     upgrade: () => benchUpgrade("upgrade"),
     sync: () => benchUpgrade("sync"),
+    recovery: benchRecovery,
     scale: benchScale,
     overlap: benchOverlap,
     watch: benchWatch,

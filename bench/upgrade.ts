@@ -8,7 +8,7 @@ import { minimalConfig } from "../simulators/talos/state/minimal-config.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
 import { type OperationResult, operate } from "../src/operations/operate.ts";
 import { type Operator, openOperator } from "../test/support/open-operator.ts";
-import { measureBareNode, report, summarise } from "./measure.ts";
+import { report, summarise } from "./measure.ts";
 import type { Served, Totals } from "./serve-machines.ts";
 
 const runs = 4;
@@ -32,7 +32,9 @@ interface Measured {
 /** Subtracts the time that the nodes need to pull, install and boot. */
 export async function benchUpgrade(command: Command): Promise<boolean> {
   const isSync = command === "sync";
-  console.log(`\n${command} of three control plane nodes (baseline: ${isSync ? "the recorded calls" : "node -e 0"})`);
+  console.log(
+    `\n${command} of three control plane nodes (${isSync ? "baseline: the recorded calls" : "see recovery for its budget"})`,
+  );
   const machines = fork(join(import.meta.dirname, "serve-machines.ts"));
   const snapshots = mkdtempSync(join(tmpdir(), "talos-chatops-"));
   try {
@@ -47,7 +49,6 @@ export async function benchUpgrade(command: Command): Promise<boolean> {
     const ours = summarise(nodes.map(({ tookMs, ownMs }) => tookMs - ownMs)).p50;
     const own = summarise(nodes.map(({ ownMs }) => ownMs)).p50;
     const share = summarise(measured.map(({ wholeMs }) => wholeMs)).p50 / served.nodes.length - own;
-    const timeBudget = isSync ? undefined : { times: 10, of: (await measureBareNode()).tookMs };
     const reportCalls = (name: string, key: keyof typeof recordedSync) => {
       const budget = isSync ? { times: 1.1, of: recordedSync[key] } : undefined;
       return report({ name, value: summarise(measured.map((one) => one[key])).p50, unit: "calls", budget });
@@ -61,7 +62,7 @@ export async function benchUpgrade(command: Command): Promise<boolean> {
         value: own,
         unit: "ms",
       }),
-      report({ name: "a node: our overhead", value: ours, unit: "ms", budget: timeBudget }),
+      report({ name: "a node: our overhead", value: ours, unit: "ms" }),
       report({
         name: "a node: our overhead / the node's own time",
         value: (100 * share) / (own * served.speed),

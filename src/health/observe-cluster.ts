@@ -2,6 +2,7 @@ import pMap from "p-map";
 import type { Node } from "../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "./etcd-outage.ts";
 import type { NodeTarget } from "./intent.ts";
+import { isSettled } from "./node-state.ts";
 import type { ClusterObservation, KubernetesReading, NodeFacts, ObservedNode } from "./observation.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope, NodeProbe } from "./probes.ts";
 
@@ -40,7 +41,7 @@ const withoutEtcd: KubernetesReading = {
   problem: { kind: "unreachable", message: "The Kubernetes API is unavailable while etcd is down" },
 };
 
-/** Reads only what Kubernetes says about one node: its Node and, on the control plane, its pods. */
+/** Reads only what Kubernetes says about one node: its Node and, on the control plane, its pods in kube-system. */
 export function observeInKubernetes(
   { node, reading }: ObservedNode,
   { kubernetes }: Pick<ClusterProbes, "kubernetes">,
@@ -48,7 +49,23 @@ export function observeInKubernetes(
 ): Promise<KubernetesReading> {
   const name = reading.kind === "read" ? reading.facts.kubernetesName : undefined;
   if (node.role === "worker") return kubernetes.observe({ signal, node: name, podsOn: [] });
-  return kubernetes.observe({ signal, node: name, podsOn: name === undefined ? undefined : [name] });
+
+  const podsOn = name === undefined ? undefined : [name];
+  return kubernetes.observe({ signal, node: name, podsOn, namespace: "kube-system" });
+}
+
+/** Checks with one call that a node is as it was in its last reading: silent, or at the same stage and not ready. */
+export async function isStillDown(
+  { node, reading }: ObservedNode,
+  { nodes }: Pick<ClusterProbes, "nodes">,
+  { signal }: Abortable,
+): Promise<boolean> {
+  if (isSettled(reading)) return false;
+
+  const status = await nodes.machineStatus(node, { signal });
+  if (reading.kind !== "read") return status === undefined;
+  if (status?.stage !== reading.facts.stage) return false;
+  return status.stage !== "running" || !status.ready;
 }
 
 /** Reads Kubernetes, and asks once more if the answer is lost. */

@@ -1,7 +1,7 @@
 /** The read-only ports for observing a cluster. */
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
-import type { KubernetesPod, KubernetesReading, NodeReading, TalosAccess } from "./observation.ts";
+import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading, TalosAccess } from "./observation.ts";
 
 export interface Abortable {
   readonly signal: AbortSignal;
@@ -11,7 +11,11 @@ export interface NodeProbe {
   readonly access: TalosAccess;
   /** Rejects only if the signal aborts. A node's problem is part of the reading. */
   observe(node: Node, abortable: Abortable): Promise<NodeReading>;
+  /** Takes one call, where `observe` takes twenty. Undefined if the node doesn't tell. Rejects only if the signal aborts. */
+  machineStatus(node: Node, abortable: Abortable): Promise<MachineStatus | undefined>;
 }
+
+export type MachineStatus = Pick<NodeFacts, "stage" | "ready">;
 
 /** Needs the role os:admin. All methods throw UserError `unreachable` or `credential_invalid`. */
 export interface ComponentProbe extends EffectProbe, OutboundProbe {
@@ -98,6 +102,8 @@ export interface KubernetesScope {
   readonly node?: string;
   /** Only the pods on these Nodes. The empty name selects those that have no node yet. Default: all pods. */
   readonly podsOn?: readonly string[];
+  /** Only the pods in this namespace. Default: all namespaces. */
+  readonly namespace?: string;
   /** With `podsOn`: also the pods in kube-system whose label `k8s-app` is one of these, wherever they are. */
   readonly systemApps?: readonly string[];
 }

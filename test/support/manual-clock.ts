@@ -38,6 +38,12 @@ export class ManualClock implements Clock {
     this.#now = end;
   }
 
+  /** Goes to the next timer, but no further than `maxMs`. */
+  advanceToNext(maxMs: number): void {
+    const end = this.#now + maxMs;
+    this.advance((this.#nextBefore(end)?.at ?? end) - this.#now);
+  }
+
   /** Lets time pass in steps until the promise settles. */
   async advanceUntil<Value>(promise: Promise<Value>, stepMs: number): Promise<Value> {
     const timer = setInterval(() => this.advance(stepMs));

@@ -23,6 +23,8 @@ export interface OperatorOptions {
   readonly snapshots: string;
   /** The desired state of every node. */
   readonly desired?: string;
+  /** One more line of the cluster's settings (default: no stabilization time). */
+  readonly settings?: string;
 }
 
 export interface Operator {
@@ -42,7 +44,7 @@ export async function openOperator(
 ): Promise<Operator> {
   const { nodes, servers, snapshots, desired = "machine: {}\n" } = place;
   const files = memoryFiles({ "talos/base.yaml": desired });
-  const cluster = await readCluster(nodes);
+  const cluster = await readCluster(place);
   const talos = await connectTalos({ talosconfig: { text: place.talosconfig }, now: () => new Date() });
   const kubernetes = connectKubernetes({
     kubeconfig: () => readKubeconfig(talos, nodes),
@@ -113,9 +115,12 @@ async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[]): P
   throw failures[0];
 }
 
-async function readCluster(nodes: readonly Node[]): Promise<Cluster> {
+async function readCluster({
+  nodes,
+  settings = "operations: { stabilization: 0s }",
+}: OperatorOptions): Promise<Cluster> {
   const entries = nodes.map(({ name, address, role }) => `      ${name}: { address: ${address}, role: ${role} }\n`);
-  const text = `clusters:\n  main:\n    config:\n      base: talos/base.yaml\n    operations: { stabilization: 0s }\n    nodes:\n${entries.join("")}`;
+  const text = `clusters:\n  main:\n    config:\n      base: talos/base.yaml\n    ${settings}\n    nodes:\n${entries.join("")}`;
   const [cluster] = (await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }))).clusters;
   if (cluster === undefined) throw new Error("the settings have no cluster");
   return cluster;

@@ -118,6 +118,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
         return { endpoints: labels, roles, daysLeft, shortLived };
       },
       observe: async (node, abortable) => (await nodes()).observe(node, abortable),
+      machineStatus: async (node, abortable) => (await nodes()).machineStatus(node, abortable),
       components: async (node, abortable) => (await nodes()).components(node, abortable),
       manifests: async (node, abortable) => (await nodes()).manifests(node, abortable),
       logTail: async (node, source, abortable) => (await nodes()).logTail(node, source, abortable),

@@ -8,7 +8,7 @@ import { type ChannelOptions, createChannel } from "./connection/channel.ts";
 import type { OpenControl } from "./open-control.ts";
 import { createOutboundProbe } from "./reading/call-out.ts";
 import { acceptsConnection, type Dialler, findEndpointsOf } from "./reading/new-connections.ts";
-import { observeNode } from "./reading/observe-node.ts";
+import { observeNode, readMachineStatus } from "./reading/observe-node.ts";
 import {
   queryOrThrow,
   readComponents,
@@ -25,11 +25,7 @@ export interface OpenNodesOptions extends ChannelOptions, Omit<Caller, "channels
   readonly endpoints: readonly Endpoint[];
 }
 
-export interface OpenNodes
-  extends LiveNodes,
-    ComponentProbe,
-    Pick<NodeProbe, "observe">,
-    Pick<MachineProbe, "volumes"> {
+export interface OpenNodes extends LiveNodes, ComponentProbe, Omit<NodeProbe, "access">, Pick<MachineProbe, "volumes"> {
   readonly control: () => Promise<OpenControl>;
   close(): void;
 }
@@ -53,6 +49,7 @@ export function openNodes({ endpoints, ahead, limits, secureContext, roles, head
   return {
     read: (node, { signal }) => readLiveNode(node, { call, nodeMs: limits.nodeMs, signal }),
     observe: (node, { signal }) => observeNode(node, { call, nodeMs: limits.nodeMs, signal, roles: roles() }),
+    machineStatus: (node, { signal }) => readMachineStatus(node, { call, nodeMs: limits.nodeMs, signal }),
     components: (node, { signal }) => readComponents(node, { call, nodeMs: limits.nodeMs, signal }),
     manifests: (node, { signal }) => readManifests(node, { call, nodeMs: limits.nodeMs, signal }),
     logTail: (node, source, { signal }) => readLogTail(node, source, { call, nodeMs: limits.nodeMs, signal }),

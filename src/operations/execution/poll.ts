@@ -9,6 +9,11 @@ export interface Timing extends Abortable {
 const shortestMs = 100;
 const longestMs = 5000;
 
+/** Returns the pause before the next attempt of a wait that has lasted so long. */
+export function backOffMs(waitedMs: number): number {
+  return Math.min(longestMs, Math.max(shortestMs, waitedMs / 4));
+}
+
 /** Names the state that an attempt has found. It must not contain what changes all the time, such as a counter. */
 export type NoteState = (state: string) => void;
 
@@ -40,7 +45,7 @@ export async function poll<T>(
     const now = clock.now();
     const remainingMs = Math.min(advancedAt + seconds * 1000, endsAt) - now;
     if (remainingMs <= 0) return undefined;
-    await clock.sleep(Math.min(remainingMs, longestMs, Math.max(shortestMs, (now - start) / 20)), signal);
+    await clock.sleep(Math.min(remainingMs, backOffMs(now - start)), signal);
   }
 }
 

@@ -5,6 +5,7 @@ import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import { isLoss, isMissingAnswer, type Symptom, stateOf } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading } from "../../health/observation.ts";
+import { isStillDown } from "../../health/observe-cluster.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
 import { type Problem, UserError } from "../../shared/errors.ts";
 import { durationText } from "../../shared/plain-text.ts";
@@ -30,13 +31,16 @@ export interface BackOptions {
  * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` also if it can't come back by itself
  */
 export async function waitUntilBack(context: BasicNodeContext, options: BackOptions): Promise<NodeFacts> {
-  const { node, ports, signal } = context;
+  const { node } = context;
   const seconds = options.seconds ?? context.limits.rebootSeconds;
   const findDeadEnd = watchForDeadEnd((reading: NodeReading) => whyStaysAway(context, reading), context.clock);
   const throwIfFinal = watchForFinal(context);
+  const readNews = watchBoot(context, seconds);
   let symptoms: readonly Symptom[] = [];
   const attempt = async (noteState: NoteState) => {
-    const reading = await ports.probes.nodes.observe(node, { signal });
+    const reading = await readNews();
+    if (reading === undefined) return undefined;
+
     symptoms = await whyNotBack(context, reading, options);
     noteState(stateOf(symptoms));
     throwIfFinal(symptoms);
@@ -64,6 +68,25 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
       symptoms,
     },
   );
+}
+
+/** Within one stage, only the whole node shows progress, or a service that keeps failing. */
+const rereadSeconds = 15;
+
+/** Returns a function that reads the whole node only if that may show something new, and otherwise returns undefined. */
+function watchBoot({ node, ports, clock, signal }: BasicNodeContext, timeoutSeconds: number) {
+  let reading: NodeReading | undefined;
+  let dueAt = 0;
+
+  return async (): Promise<NodeReading | undefined> => {
+    const recent = clock.now() < dueAt ? reading : undefined;
+    if (recent && (await isStillDown({ node, reading: recent }, ports.probes, { signal }))) return undefined;
+
+    reading = await ports.probes.nodes.observe(node, { signal });
+    // With a short timeout, progress must still be seen in time.
+    dueAt = clock.now() + Math.min(rereadSeconds, timeoutSeconds / 10) * 1000;
+    return reading;
+  };
 }
 
 /** Explains why a node can't come back by itself: it has started without its config, or with another address. */

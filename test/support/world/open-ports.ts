@@ -121,6 +121,12 @@ export function openPorts(world: World, process: Process): WorldPorts {
             world.watch.lookedAt(seenBy(process, node.name));
           return reading;
         }),
+      machineStatus: (node) =>
+        readSlowly(node, () => {
+          const isLost = world.isCutOff(node.name, process) || process.failsRead?.(node.name);
+          const reading = isLost ? noAnswer : observe(world, node);
+          return reading.kind === "read" ? { stage: reading.facts.stage, ready: reading.facts.ready } : undefined;
+        }),
       components: (node) => read(() => ({ images: configuredImages(world.at(node.name)) })),
       logTail: (node, { name }) => read(() => [...crashLog(world.at(node.name).config, name), ...world.logLines]),
       controllers: (node) => read(() => failingControllers(world, world.at(node.name))),
@@ -302,7 +308,10 @@ function listensForApi({ node, broken }: WorldNode): boolean {
 }
 
 /** Answers with no more than the scope asks for. */
-function observeKubernetes(world: World, { node: only, podsOn, systemApps }: KubernetesScope): KubernetesReading {
+function observeKubernetes(
+  world: World,
+  { node: only, podsOn, namespace, systemApps }: KubernetesScope,
+): KubernetesReading {
   const nameOf = ({ hostname, node }: WorldNode) => hostname ?? node.name;
   if (!world.hasApi) return { kind: "problem", problem: { kind: "unreachable", message: "no API server answers" } };
   return {
@@ -339,7 +348,7 @@ function observeKubernetes(world: World, { node: only, podsOn, systemApps }: Kub
           .flatMap((one) => [...world.work.podsOn(one), ...componentPods(one, world.proxy.imageOn(one))]),
         ...((podsOn?.includes("") ?? true) ? world.work.waitingPods() : []),
         ...(systemApps ? world.testPods.dnsPods() : []),
-      ],
+      ].filter((pod) => namespace === undefined || pod.namespace === namespace),
       budgets: only === undefined ? world.currentBudgets : [],
       upgraders: only === undefined ? world.upgraders : undefined,
     },

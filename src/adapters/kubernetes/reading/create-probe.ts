@@ -105,8 +105,9 @@ function listNodes(call: CallApi, name: string | undefined, abortable: Abortable
 /** A field selector takes one Node. For more than these, one list of all pods is cheaper than a request for each. */
 const maxPodLists = 32;
 
-async function listPods(call: CallApi, { podsOn: nodes, systemApps }: KubernetesScope, abortable: Abortable) {
-  const path = "/api/v1/pods";
+async function listPods(call: CallApi, scope: KubernetesScope, abortable: Abortable) {
+  const { podsOn: nodes, namespace, systemApps } = scope;
+  const path = namespace === undefined ? "/api/v1/pods" : `/api/v1/namespaces/${namespace}/pods`;
   if (nodes === undefined || nodes.length > maxPodLists) return listAll(call, { path }, readPod, abortable);
 
   const listOn = (node: string) =>

@@ -40,6 +40,13 @@ export async function observeNode(node: Node, { roles, ...options }: ObserveOpti
   return result.problem.kind === "maintenance" ? { kind: "maintenance" } : result;
 }
 
+/** Reads only the node's stage, and whether it is ready. Undefined if the node doesn't tell. */
+export async function readMachineStatus(node: Node, options: Omit<QueryOptions, "neededRole">) {
+  const read = async (callApi: CallTalosApi) => (await ifPresent(callApi(statusCall))) ?? unknownStatus;
+  const result = await queryNode(node, read, { ...options, neededRole: "os:reader" });
+  return result.kind === "read" ? result.value : undefined;
+}
+
 async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boolean): Promise<NodeFacts> {
   const isControlPlane = node.role === "controlplane";
   const readingServices = callApi(servicesCall);

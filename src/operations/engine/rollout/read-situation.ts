@@ -3,7 +3,8 @@
 import pMap from "p-map";
 import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
 import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
-import type { ClusterObservation } from "../../../health/observation.ts";
+import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import { isStillDown } from "../../../health/observe-cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { checkStop, type Execution, reasonOf } from "../../execution/execution.ts";
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
@@ -23,6 +24,8 @@ import type { Waiting } from "./waiting.ts";
 const concurrency = 8;
 /** While workers overlap, one ends every few seconds. GitHub isn't asked for a newer commit that often. */
 const holdValidMs = 30_000;
+/** During a long wait, a changed node may fail, the window may close, or a newer commit may arrive. */
+const rereadMs = 60_000;
 
 /** What goes on between two looks. */
 export interface Activity {
@@ -31,14 +34,27 @@ export interface Activity {
   readonly checkJobs: CheckJobs;
 }
 
-/** Creates the function that takes each new look. It rejects only if the signal aborts, the lock is lost, or for a bug. */
-export function createSituationReader(plan: Rollout, { actions, waiting, checkJobs }: Activity, execution: Execution) {
-  const { journal, clock, waysBack } = execution;
+/** Both methods reject only if the signal aborts, the lock is lost, or for a bug. */
+export interface SituationReader {
+  readAll(): Promise<Situation>;
+  /**
+   * Runs the checks again, and keeps the rest of `last`. The result may only prolong a wait.
+   * @returns undefined if one of the nodes that were down has moved on, or `last` is a minute old
+   */
+  readAwaited(nodes: readonly ObservedNode[], last: Situation): Promise<Situation | undefined>;
+}
+
+/** Creates the reader of one rollout. */
+export function createSituationReader(plan: Rollout, activity: Activity, execution: Execution): SituationReader {
+  const { actions, waiting, checkJobs } = activity;
+  const { journal, ports, clock, waysBack } = execution;
   const startedAt = clock.now();
   const readCluster = createClusterReader(plan, actions, execution);
   const readHold = createHoldReader(execution);
+  let readAllAt = startedAt;
 
-  return async (): Promise<Situation> => {
+  const readAll = async (): Promise<Situation> => {
+    readAllAt = clock.now();
     const running = new Set(actions.running.keys());
     const { cluster, atHand } = await readCluster(running);
     const board = toBoard(plan, journal.current(), { cluster, running });
@@ -62,6 +78,18 @@ export function createSituationReader(plan: Rollout, { actions, waiting, checkJo
       waitingSince: waiting.since,
     };
   };
+
+  const readAwaited = async (nodes: readonly ObservedNode[], last: Situation) => {
+    if (clock.now() - readAllAt >= rereadMs) return undefined;
+
+    const areDown = await pMap(nodes, (observed) => isStillDown(observed, ports.probes, execution), { concurrency });
+    if (areDown.includes(false)) return undefined;
+
+    const checks = await readChecks(toBoard(plan, journal.current(), last), checkJobs, execution);
+    return { ...last, checks, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
+  };
+
+  return { readAll, readAwaited };
 }
 
 /** Reads the nodes that are next, as the last observation has shown them. Before the end, it reads every node once. */

@@ -4,9 +4,10 @@ import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
+import { findAwaitedNodes } from "../../rules/awaited-nodes.ts";
 import { decide } from "../../rules/decide.ts";
 import { outdatesChecks } from "../../rules/judge-checks.ts";
-import type { Decision, Rollout, RolloutEnd, Situation } from "../../rules/rollout.ts";
+import type { Decision, Rollout, RolloutEnd, Situation, Wait } from "../../rules/rollout.ts";
 import { toWork } from "../../rules/work.ts";
 import { hasGoneWrong } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
@@ -14,7 +15,7 @@ import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { changedNodes } from "../planning/compare-digests.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { prepareHandover } from "./hand-over.ts";
-import { type Activity, createSituationReader } from "./read-situation.ts";
+import { type Activity, createSituationReader, type SituationReader } from "./read-situation.ts";
 import { RunningActions } from "./running-actions.ts";
 import { Waiting } from "./waiting.ts";
 
@@ -51,8 +52,8 @@ export async function rollOut(
 async function runUntilEnd(plan: Rollout, activity: Activity, execution: Execution) {
   const { actions, waiting, checkJobs } = activity;
   const { journal, clock, signal } = execution;
-  const observe = createSituationReader(plan, activity, execution);
-  let seen = await observe();
+  const reader = createSituationReader(plan, activity, execution);
+  let seen = await reader.readAll();
 
   for (;;) {
     const next = decide(plan, journal.current(), seen, clock.now());
@@ -66,16 +67,43 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     }
 
     if (outdatesChecks(next, plan, seen)) await checkJobs.reset();
-    else if (next.kind === "wait" && seen.running.size === 0) checkJobs.start();
 
     if (next.kind === "blame") actions.blame(next.nodes, next.failure);
     else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
     else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
-    else await waiting.until(next.waits, actions.whenOneEnds());
+    else await keepWaiting(next.waits, seen, { ...activity, plan, reader }, execution);
 
     signal.throwIfAborted();
     actions.collect();
-    seen = await observe();
+    seen = await reader.readAll();
+  }
+}
+
+/**
+ * Waits, and reads only what it waits for, until `decide` might want something else.
+ * That other decision is dropped, because nothing may start or end on a partial reading.
+ */
+async function keepWaiting(
+  firstWaits: readonly Wait[],
+  seen: Situation,
+  {
+    plan,
+    reader,
+    actions,
+    waiting,
+    checkJobs,
+  }: Activity & { readonly plan: Rollout; readonly reader: SituationReader },
+  { journal, clock }: Execution,
+): Promise<void> {
+  for (let waits = firstWaits; ; ) {
+    if (seen.checks !== undefined && seen.running.size === 0) checkJobs.start();
+    const awaited = findAwaitedNodes(waits, plan, seen);
+    await waiting.until(waits, actions.whenOneEnds(), { readsAll: awaited === undefined });
+
+    const partial = awaited && (await reader.readAwaited(awaited, seen));
+    const next = partial && decide(plan, journal.current(), partial, clock.now());
+    if (next?.kind !== "wait") return;
+    waits = next.waits;
   }
 }
 

@@ -1,13 +1,10 @@
 /** Lets time pass between two decisions, and shows what the operation waits for. */
 
 import type { Execution } from "../../execution/execution.ts";
+import { backOffMs } from "../../execution/poll.ts";
 import type { OpenStep } from "../../execution/record-progress.ts";
 import type { Action, Wait } from "../../rules/rollout.ts";
 import { describeWait, subjectOf } from "../../rules/wait-or-pause.ts";
-
-const shortestMs = 100;
-/** Each look runs the checks, and may ask GitHub for a newer commit. */
-const longestMs = 10_000;
 
 export class Waiting {
   /** For `Situation.waitingSince`. */
@@ -34,8 +31,8 @@ export class Waiting {
     await work();
   }
 
-  /** Waits until another look is worthwhile. The intervals grow with the wait. */
-  async until(waits: readonly Wait[], oneEnds: Promise<void> | undefined): Promise<void> {
+  /** Waits until another look is worthwhile. The intervals grow with the wait, and are longer if the look reads everything. */
+  async until(waits: readonly Wait[], oneEnds: Promise<void> | undefined, { readsAll = true }): Promise<void> {
     const { clock, signal } = this.#execution;
     const [first] = waits;
     if (first === undefined) this.end();
@@ -46,7 +43,7 @@ export class Waiting {
     const keys = waits.flatMap((wait) => [wait.message, subjectOf(wait)]);
     this.since = new Map(keys.map((key) => [key, this.since.get(key) ?? now]));
     const passedMs = now - Math.min(now, ...this.since.values());
-    const ms = Math.min(longestMs, Math.max(shortestMs, passedMs / 20));
+    const ms = backOffMs(passedMs) * (readsAll ? 2 : 1);
 
     const woken = new AbortController();
     const sleeping = clock.sleep(ms, AbortSignal.any([signal, woken.signal]));
