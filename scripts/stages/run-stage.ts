@@ -17,6 +17,8 @@ export interface StageResult {
 
 export interface TestReport {
   readonly passed: number;
+  /** From the start of its first test to the end of its last. Other files run beside it. */
+  readonly files: readonly { readonly file: string; readonly tests: number; readonly tookMs: number }[];
   /** `title` is undefined if the file has failed outside a test, for example in an import. */
   readonly failures: readonly { readonly file: string; readonly title?: string }[];
 }
@@ -59,5 +61,10 @@ function readReport(path: string): TestReport {
       const failed = assertionResults.filter(({ status }) => status === "failed");
       return failed.length === 0 ? [{ file }] : failed.map(({ fullName }) => ({ file, title: fullName }));
     });
-  return { passed: numPassedTests, failures };
+  const files = testResults.map(({ name, assertionResults, startTime, endTime }) => ({
+    file: relative(".", name),
+    tests: assertionResults.length,
+    tookMs: endTime - startTime,
+  }));
+  return { passed: numPassedTests, files, failures };
 }

@@ -1,17 +1,28 @@
-/** Writes the end of a run: the time of each stage, every failure, and the command that repeats only those. */
-import { durationText } from "../../src/shared/plain-text.ts";
+/** Writes the end of a run: the costliest files, the time of each stage, every failure, and the command that repeats only those. */
+import { durationText, plural } from "../../src/shared/plain-text.ts";
 import type { StageResult } from "./run-stage.ts";
 
 /** Summarizes the stages that took `tookMs` together. */
 export function summarizeStages(results: readonly StageResult[], tookMs: number): string {
   const failed = results.filter(({ passed }) => !passed);
   const times = results.map(({ stage, passed, tookMs }) => row(passed ? "✓" : "✗", stage.name, tookMs));
-  const sections = [[...times, row(" ", "in all", tookMs)], countTests(results)];
+  const sections = [listCostliest(results), [...times, row(" ", "in all", tookMs)], countTests(results)];
   if (failed.length > 0) {
     sections.push(["Failures:", ...failed.flatMap(listFailures).map((line) => `  ${line}`)]);
     sections.push(["To repeat only these, run:", `  .ci/run ${failed.flatMap(wordsToRepeat).join(" ")}`]);
   }
   return sections.flatMap((lines) => (lines.length === 0 ? [] : lines.join("\n"))).join("\n\n");
+}
+
+const maxCostliest = 20;
+
+function listCostliest(results: readonly StageResult[]): readonly string[] {
+  const lines = results
+    .flatMap(({ tests }) => tests?.files ?? [])
+    .toSorted((a, b) => b.tookMs - a.tookMs)
+    .slice(0, maxCostliest)
+    .map(({ file, tests, tookMs }) => `  ${durationText(tookMs).padEnd(17)}${file} (${plural(tests, "test")})`);
+  return lines.length === 0 ? [] : ["The costliest files:", ...lines];
 }
 
 function row(mark: string, name: string, tookMs: number): string {

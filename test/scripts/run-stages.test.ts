@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { chooseStages } from "../../scripts/stages/choose-stages.ts";
+import { summarizeStages } from "../../scripts/stages/summarize-stages.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const scripts = Object.keys(JSON.parse(readFileSync("package.json", "utf8")).scripts);
@@ -36,6 +37,21 @@ test("the workflow CI has every stage of .ci/run, and every shard", () => {
 
   const shards = lines.flatMap((line) => /--shard=(.*)/.exec(line)?.[1] ?? []);
   expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
+});
+
+test("summarizeStages() lists the 20 costliest files of all stages", () => {
+  const resultOf = (name: string, offsetMs: number) => {
+    const files = Array.from({ length: 15 }, (_, n) => ({
+      file: `${name}/${n}`,
+      tests: 2,
+      tookMs: n * 1000 + offsetMs,
+    }));
+    return { stage: { name, args: [] }, passed: true, tookMs: 1, tests: { passed: 30, files, failures: [] } };
+  };
+
+  const listed = summarizeStages([resultOf("fast", 0), resultOf("real", 500)], 2).match(/\w+\/\d+/g);
+
+  expect(listed).toEqual([14, 13, 12, 11, 10, 9, 8, 7, 6, 5].flatMap((n) => [`real/${n}`, `fast/${n}`]));
 });
 
 describe("scripts/run-stages.ts", () => {
