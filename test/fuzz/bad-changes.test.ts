@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { seedsUpTo } from "../support/all-cases.ts";
 import { runBadChange } from "./run-bad-change.ts";
+import { seedsUpTo } from "./seeds-up-to.ts";
 
 /** A new sync finds the try of a killed one: after it has ended, and while it keeps the only API server from serving. */
 const regressions = [572, 1939, 2031];

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { seedsUpTo } from "../support/all-cases.ts";
 import { runBadBatchChange } from "./run-bad-change.ts";
 import { runBatchSchedule } from "./run-schedule.ts";
+import { seedsUpTo } from "./seeds-up-to.ts";
 
 const seeds = seedsUpTo(20);
 

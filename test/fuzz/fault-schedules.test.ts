@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { seedsUpTo } from "../support/all-cases.ts";
 import { runSchedule, runVersionsSchedule } from "./run-schedule.ts";
+import { seedsUpTo } from "./seeds-up-to.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz` draws new ones.
 const seeds = seedsUpTo(300);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { seedsUpTo } from "../support/all-cases.ts";
 import { runFleetSchedule } from "./run-fleet-schedule.ts";
+import { seedsUpTo } from "./seeds-up-to.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --fleets` draws 300 new ones.
 const seeds = seedsUpTo(6);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { seedsUpTo } from "../support/all-cases.ts";
 import { basicEvents, runMergeSchedule, runSoloSchedule, runVersionsMergeSchedule } from "./run-merge-schedule.ts";
+import { seedsUpTo } from "./seeds-up-to.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --merges` draws 2,000 new ones.
 const seeds = seedsUpTo(30);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { seedsUpTo } from "../support/all-cases.ts";
 import { runUntidySchedule } from "./run-untidy-schedule.ts";
+import { seedsUpTo } from "./seeds-up-to.ts";
 
 /** A node is silent at its pull, its try and its dry run. A backup starts during a pull. The API is silent twice. */
 const regressions = [104, 102, 171, 324, 1899];
