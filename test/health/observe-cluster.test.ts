@@ -13,6 +13,7 @@ function probes(during: () => void = () => undefined) {
     most: () => most,
     nodes: {
       access: whole.access,
+      machineStatus: async () => undefined,
       observe: async ({ name }: { name: string }) => {
         now += 1;
         most = Math.max(most, now);

@@ -1,4 +1,4 @@
-import { isSettled } from "../../health/node-state.ts";
+import { findDownNodes } from "../../health/node-state.ts";
 import type { ObservedNode } from "../../health/observation.ts";
 import type { ObstacleName } from "./obstacles.ts";
 import type { Rollout, Situation, Wait } from "./rollout.ts";
@@ -13,14 +13,13 @@ const ofNodes: readonly ObstacleName[] = ["damaged", "no_answer", "no_other_host
  */
 export function findAwaitedNodes(
   waits: readonly Wait[],
-  { intent, mayBeOff }: Rollout,
+  { intent: { absent = [] }, mayBeOff = [] }: Rollout,
   { cluster, running }: Situation,
 ): readonly ObservedNode[] | undefined {
   if (waits.length === 0 || running.size > 0) return undefined;
   if (waits.every(({ obstacle }) => ofChecks.includes(obstacle))) return [];
   if (!waits.some(({ obstacle }) => ofNodes.includes(obstacle))) return undefined;
 
-  const isExpected = ({ node }: ObservedNode) => !intent.absent?.includes(node.name) && !mayBeOff?.includes(node.name);
-  const down = cluster.nodes.filter((observed) => isExpected(observed) && !isSettled(observed.reading));
+  const down = findDownNodes(cluster.nodes, [...absent, ...mayBeOff]);
   return down.length === 0 ? undefined : down;
 }

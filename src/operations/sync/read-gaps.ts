@@ -6,7 +6,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
-import { poll } from "../execution/poll.ts";
+import { pollCluster } from "../execution/poll-cluster.ts";
 import type { NodeControl } from "../ports/node-control.ts";
 import { isSameHash, keptConfigs, shortHash } from "../state/operation-record.ts";
 import { findGap, type NodeGap, type NodeGoal } from "./node-goal.ts";
@@ -23,17 +23,17 @@ const concurrency = 16;
  * @throws UserError `plan_changed`, or `unreachable` if a node stays silent
  */
 export async function readGaps(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
-  const read = async () => {
-    const observation = await execution.observer.all();
-    return { observation, gaps: await pMap(goals, (goal) => readGap(goal, observation, execution), { concurrency }) };
-  };
+  const { observer, cluster } = execution;
+  const read = async (observation: ClusterObservation) => ({
+    observation,
+    gaps: await pMap(goals, (goal) => readGap(goal, observation, execution), { concurrency }),
+  });
   const ignoreSilence = (error: unknown): undefined => {
     if (!(error instanceof UserError) || error.code !== "unreachable") throw error;
   };
 
-  return (
-    (await poll(() => read().catch(ignoreSilence), execution, execution.cluster.operations.rebootSeconds)) ?? read()
-  );
+  const attempt = (observation: ClusterObservation) => read(observation).catch(ignoreSilence);
+  return (await pollCluster(attempt, execution, cluster.operations.rebootSeconds)) ?? read(await observer.all());
 }
 
 async function readGap(goal: NodeGoal, observation: ClusterObservation, execution: Execution): Promise<NodeGap> {

@@ -23,7 +23,7 @@ import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
 import { batchParts } from "../engine/planning/plan-batches.ts";
 import { requireGo } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
-import { poll } from "../execution/poll.ts";
+import { pollCluster } from "../execution/poll-cluster.ts";
 import { judgeErrors } from "../rules/judge-gates.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
 import { isWritten } from "../state/object-change.ts";
@@ -122,18 +122,18 @@ export async function planKubernetesRound(
   const { intent, cluster, signal } = execution;
   const { consents, absent } = intent;
   const nodes = execution.nodes.filter(({ name }) => !absent?.includes(name));
-  const planNow = async () => {
-    const observation = await execution.observer.all();
+  const planOn = async (observation: ClusterObservation) => {
     const options = { access, consents, absent, signal };
     return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
   };
 
-  const attempt = async () => {
-    const planned = await planNow();
+  const attempt = async (observation: ClusterObservation) => {
+    const planned = await planOn(observation);
     const mayClear = errorsOf(planned.gates).some((error) => obstacleOf(error) !== undefined);
     return mayClear ? undefined : planned;
   };
-  const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
+  const cleared = await pollCluster(attempt, execution, cluster.operations.rebootSeconds);
+  const round = cleared ?? (await planOn(await execution.observer.all()));
   requireGo(judgeErrors(errorsOf(round.gates)));
 
   const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));

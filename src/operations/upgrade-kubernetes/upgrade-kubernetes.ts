@@ -213,7 +213,7 @@ async function verify({ plan: { to }, observation, execution }: Upgrade, reposit
   const { progress, ports, signal } = execution;
   const absent = findAbsentNodes(observation, execution.intent.absent);
   const findOtherVersion = async () => {
-    const reading = withoutNodes(await ports.probes.kubernetes.observe({ signal }), absent);
+    const reading = withoutNodes(await ports.probes.kubernetes.observe({ signal, namespace: "kube-system" }), absent);
     const lowest = reading.kind === "read" ? lowestVersion(reading.facts) : undefined;
     return lowest === to ? undefined : (lowest ?? "an unknown version");
   };

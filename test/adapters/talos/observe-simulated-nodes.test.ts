@@ -30,6 +30,18 @@ async function factsOf(
 }
 
 describe.each(versions)("a node of Talos %s", (version) => {
+  test("machineStatus() takes one call, and is undefined for a node that doesn't answer", async () => {
+    const cluster = await startCluster({ nodes: [{ name: "talos-m01", role: "controlplane", version }] });
+    const { nodes } = await connectNodes(cluster);
+    const read = () => nodes.machineStatus(nodeOf(cluster, "talos-m01"), { signal });
+
+    expect(await read()).toMatchObject({ stage: "running", ready: true });
+    expect(cluster.node("talos-m01").calls).toHaveLength(1);
+
+    await cluster.node("talos-m01").stop();
+    expect(await read()).toBeUndefined();
+  });
+
   test("observe() reads the link to Omni", async () => {
     const cluster = await startCluster({ nodes: [{ name: "talos-m01", role: "controlplane", version }] });
     const { machine } = cluster.node("talos-m01");

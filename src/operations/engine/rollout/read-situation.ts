@@ -4,10 +4,10 @@ import pMap from "p-map";
 import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
 import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
-import { isStillDown } from "../../../health/observe-cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { checkStop, type Execution, reasonOf } from "../../execution/execution.ts";
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
+import { isRereadDue } from "../../execution/poll-cluster.ts";
 import { type Board, type Glance, toBoard } from "../../rules/board.ts";
 import { canRunChecks } from "../../rules/judge-checks.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
@@ -24,8 +24,6 @@ import type { Waiting } from "./waiting.ts";
 const concurrency = 8;
 /** While workers overlap, one ends every few seconds. GitHub isn't asked for a newer commit that often. */
 const holdValidMs = 30_000;
-/** During a long wait, a changed node may fail, the window may close, or a newer commit may arrive. */
-const rereadMs = 60_000;
 
 /** What goes on between two looks. */
 export interface Activity {
@@ -47,7 +45,7 @@ export interface SituationReader {
 /** Creates the reader of one rollout. */
 export function createSituationReader(plan: Rollout, activity: Activity, execution: Execution): SituationReader {
   const { actions, waiting, checkJobs } = activity;
-  const { journal, ports, clock, waysBack } = execution;
+  const { journal, clock, waysBack } = execution;
   const startedAt = clock.now();
   const readCluster = createClusterReader(plan, actions, execution);
   const readHold = createHoldReader(execution);
@@ -80,10 +78,7 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
   };
 
   const readAwaited = async (nodes: readonly ObservedNode[], last: Situation) => {
-    if (clock.now() - readAllAt >= rereadMs) return undefined;
-
-    const areDown = await pMap(nodes, (observed) => isStillDown(observed, ports.probes, execution), { concurrency });
-    if (areDown.includes(false)) return undefined;
+    if (await isRereadDue(nodes, readAllAt, execution)) return undefined;
 
     const checks = await readChecks(toBoard(plan, journal.current(), last), checkJobs, execution);
     return { ...last, checks, stop: checkStop(execution)?.reason, waitingSince: waiting.since };

@@ -127,6 +127,11 @@ function describeObservations(openServer: OpenServer): void {
     expect(all.nodes.map(({ name }) => name)).toEqual(expect.arrayContaining([node, other]));
     expect(all.pods.map(({ uid }) => uid)).toContain(pod.uid);
     expect(all.budgets.map(({ namespace }) => namespace)).toContain(scene.namespace);
+
+    const uidsIn = async (namespace: string) =>
+      (await observe(scene, { podsOn: [node], namespace })).pods.map(({ uid }) => uid);
+    expect(await uidsIn(scene.namespace)).toContain(pod.uid);
+    expect(await uidsIn("kube-system")).not.toContain(pod.uid);
   });
 
   test.each<{ limits: Record<string, string | number>; allowed: number; desired: number }>([

@@ -1,0 +1,117 @@
+/** A wait asks only for what it waits for. Nothing starts before everything has been read again. */
+import { describe, expect, it } from "vitest";
+import { afterPlan } from "../support/world/at-step.ts";
+import { nodesOf } from "../support/world/large-cluster.ts";
+import { operateScene, type RunOptions } from "../support/world/operate-scene.ts";
+import { syncing } from "../support/world/sync-configs.ts";
+
+const minute = 60_000;
+
+/** Three nodes get a new Talos. The storage is unhealthy from the first reboot until `recoveryMs` after the uncordon. */
+async function sceneOf(recoveryMs: number) {
+  const settings = '    checks: [{ apiVersion: v1, kind: Storage, expr: "status.ok", timeout: 30m }]\n';
+  const { world, operate } = await operateScene({ nodes: nodesOf(3), settings, ...syncing({}, { talos: "v1.13.9" }) });
+  const rebooted = () => world.log.flatMap((line) => /^reboot (\w+)/.exec(line)?.[1] ?? []);
+  const counts = { nodeReadings: 0, podLists: 0, gitHubCalls: 0 };
+  const recovery = { endsAt: 0, onStart: () => {} };
+
+  world.resources = () => [{ metadata: { name: "one" }, status: { ok: world.time.now() >= recovery.endsAt } }];
+  const afterWrite = (what: string) => {
+    if (!what.startsWith("uncordon ") || recovery.endsAt > 0) return;
+    recovery.endsAt = world.time.now() + recoveryMs;
+    recovery.onStart();
+  };
+
+  const probes: RunOptions["probes"] = ({ nodes, kubernetes }) => ({
+    nodes: {
+      ...nodes,
+      observe(...call) {
+        counts.nodeReadings++;
+        return nodes.observe(...call);
+      },
+    },
+    kubernetes: {
+      ...kubernetes,
+      observe(scope) {
+        if (scope.podsOn === undefined) counts.podLists++;
+        return kubernetes.observe(scope);
+      },
+    },
+  });
+
+  const sync = async (options: RunOptions = {}) => {
+    const process = { ...world.process("job"), afterWrite };
+    const reasonToPause = async () => void counts.gitHubCalls++;
+    return (await operate("sync", { process, probes, reasonToPause, ...options }))?.progress.state;
+  };
+  const duringRecovery = (ms: number, act: () => void) => {
+    recovery.onStart = () => void world.time.after(ms, act);
+  };
+  return { world, counts, recovery, sync, rebooted, duringRecovery };
+}
+
+async function countWithoutWaits() {
+  const { sync, counts } = await sceneOf(0);
+  await sync();
+  return counts;
+}
+
+describe("a wait for a check", () => {
+  it("reads the cluster and asks GitHub only once a minute", async () => {
+    const usual = await countWithoutWaits();
+    const { sync, counts } = await sceneOf(10 * minute);
+
+    expect(await sync()).toBe("succeeded");
+    expect(counts.podLists - usual.podLists).toBeLessThanOrEqual(10);
+    expect(counts.gitHubCalls - usual.gitHubCalls).toBeLessThanOrEqual(10);
+    expect(counts.nodeReadings - usual.nodeReadings).toBeLessThanOrEqual(30);
+  });
+
+  it("touches no further node if a member has failed just before the check passes", async () => {
+    const { world, sync, rebooted, duringRecovery } = await sceneOf(3 * minute);
+    duringRecovery(3 * minute - 1, () => world.goDown(world.at(rebooted()[0] ?? ""), "off"));
+
+    expect(await sync()).toBe("paused");
+    expect(world.log.filter((line) => line.startsWith("cordon "))).toHaveLength(1);
+  });
+
+  it("notices a changed node that breaks meanwhile", async () => {
+    const { world, sync, recovery, rebooted, duringRecovery } = await sceneOf(25 * minute);
+    duringRecovery(2 * minute, () => Object.assign(world.at(rebooted()[0] ?? ""), { kubeletReady: false }));
+
+    expect(await sync()).toBe("failed");
+    expect(world.time.now()).toBeLessThan(recovery.endsAt);
+  });
+
+  it("ends within seconds of a stop", async () => {
+    const { world, sync, recovery, duringRecovery } = await sceneOf(3 * minute);
+    const stop = new AbortController();
+    duringRecovery(2 * minute, () => stop.abort());
+
+    expect(await sync({ stop: stop.signal })).toBe("cancelled");
+    expect(world.time.now() - (recovery.endsAt - minute)).toBeLessThanOrEqual(5000);
+  });
+});
+
+describe("a wait for a node", () => {
+  it("reads a booting node in full only four times a minute", async () => {
+    const usual = await countWithoutWaits();
+    const { world, sync, counts } = await sceneOf(0);
+    world.bootMs += 5 * minute;
+
+    expect(await sync()).toBe("succeeded");
+    expect(counts.nodeReadings - usual.nodeReadings).toBeLessThanOrEqual(3 * (5 * 4 + 1));
+  });
+
+  it("lists the pods only once a minute while another member is down", async () => {
+    const usual = await countWithoutWaits();
+    const { world, sync, counts } = await sceneOf(0);
+    const outage = afterPlan(() => {
+      world.goDown(world.at("m3"), "down");
+      world.time.after(5 * minute, () => world.boot(world.at("m3")));
+    });
+
+    expect(await sync(outage)).toBe("succeeded");
+    expect(counts.podLists - usual.podLists).toBeLessThanOrEqual(10);
+  });
+});
