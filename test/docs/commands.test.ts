@@ -61,11 +61,11 @@ function inTerminal(line: string): readonly string[] {
   return spec?.sources.includes("cli") ? [line.replace("/talos", "talos-chatops").replace(/ @\w+$/, "")] : [];
 }
 
-/** Executing every operation takes minutes, so only the runbook's go past their plan. `EXECUTE_DOCS=1` executes all. */
+/** Executing every operation takes minutes, so only the runbook's go past their plan. */
 function stopAtPlan(line: string): string {
   const spec = commentTable.find(({ name }) => `${line} `.startsWith(`talos-chatops ${name} `));
   const isOperation = spec?.flags.some(({ name }) => name === "dry-run") && !line.includes("--dry-run");
-  return isOperation && !runbook.includes(line) && !process.env["EXECUTE_DOCS"] ? `${line} --dry-run` : line;
+  return isOperation && !runbook.includes(line) ? `${line} --dry-run` : line;
 }
 
 /** Polls pass quickly. Deadlines are longer, and keep their length. */
