@@ -7,23 +7,16 @@ import type { OperationProgress } from "../../src/operations/state/operation.ts"
 import { openOperator } from "./open-operator.ts";
 import { placeOf, signals } from "./upgrade-scene.ts";
 
-/** @param limits replaces some of the settings under `operations` */
-export async function openDefrag(cluster: SimulatedCluster, limits: { readonly rebootSeconds?: number } = {}) {
+export async function openDefrag(cluster: SimulatedCluster) {
   const operator = await openOperator(await placeOf(cluster), "laptop");
   onTestFinished(operator.close);
 
-  const request = (line: string) => {
-    const spec = operator.request(line);
-    return { ...spec, cluster: { ...spec.cluster, operations: { ...spec.cluster.operations, ...limits } } };
-  };
-  const plan = (line: string) => prepareOperation(request(line), operator.ports, signals);
+  const { ports, request } = operator;
   return {
-    operator,
-    plan,
     /** Plans the command, and executes it with an approval for that plan. */
     async run(line: string) {
-      const { digest } = await plan(line);
-      return (await operate(request(line), operator.ports, { digest: digest.value }, signals)).progress;
+      const { digest } = await prepareOperation(request(line), ports, signals);
+      return (await operate(request(line), ports, { digest: digest.value }, signals)).progress;
     },
   };
 }
