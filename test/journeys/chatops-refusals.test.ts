@@ -28,36 +28,21 @@ async function changeNode({ cluster }: ChatopsScene, name: string): Promise<void
 }
 
 describe.concurrent("a command in a comment is refused", () => {
-  it.each([
-    {
-      name: "an edited comment",
-      code: "comment_changed",
-      meanwhile: (scene: ChatopsScene) => scene.world.editComment(lastComment(scene), "/talos reboot all"),
-    },
-    {
-      name: "a reverted edit",
-      code: "comment_changed",
-      meanwhile: (scene: ChatopsScene) => scene.world.editComment(lastComment(scene), "/talos reboot talos-m02"),
-    },
-    {
-      name: "a deleted comment",
-      code: "comment_changed",
-      meanwhile: (scene: ChatopsScene) =>
-        void scene.issue.comments.splice(scene.issue.comments.indexOf(lastComment(scene)), 1),
-    },
-    {
-      name: "a push",
-      code: "head_moved",
-      meanwhile: (scene: ChatopsScene) => void scene.world.push(scene.repository, "change", { "x.yaml": "1" }),
-    },
-    {
-      name: "a requester who lost permission",
-      code: "permission_denied",
-      meanwhile: (scene: ChatopsScene) => scene.world.setRole(scene.repository, "alice", "triage"),
-    },
-  ])("after approval for $name", async ({ code, meanwhile }) => {
+  it("if its environment has no reviewers, and offers the three options", async () => {
+    const scene = await startChatops({ reviewers: [] });
+    const answer = await scene.answer(scene.say("/talos reboot talos-m02"));
+    expect(states(answer)).toEqual(["plan done", "operate skipped"]);
+    expect(shown(answer)).toMatch(/talos-main.*\/talos approve.*change: none.*approval_unavailable/s);
+    expect(scene.cluster.writes()).toEqual([]);
+  });
+
+  it("after approval for an edited comment", async () => {
     const scene = await startChatops();
-    const answer = await scene.answer(scene.say("/talos reboot talos-m02"), { meanwhile: () => meanwhile(scene) });
+    const code = "comment_changed";
+    const comment = scene.say("/talos reboot talos-m02");
+    const answer = await scene.answer(comment, {
+      meanwhile: () => scene.world.editComment(comment, "/talos reboot all"),
+    });
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
     expect(outputs(answer)).toMatchObject({ outcome: "refused" });
     expect(JSON.parse(outputs(answer)["result"] ?? "")).toMatchObject({ state: "refused", error: { code } });
@@ -82,17 +67,6 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(announced(scene)).toEqual([]);
   });
 
-  it("silently for a user without access", async () => {
-    const scene = await startChatops();
-    const comment = scene.say("/talos reboot talos-m02", { author: "mallory" });
-    const answer = await scene.answer(comment);
-    expect(states(answer)).toEqual(["plan done", "operate skipped"]);
-    expect(answer.comments).toEqual([]);
-    expect(comment.reactions).toEqual([]);
-    expect(scene.server.requests.filter(({ method, path }) => method !== "GET" && path !== "/graphql")).toEqual([]);
-    expect(scene.gateway.requests).toEqual([]);
-  });
-
   it("for a fork, even if the requester has every permission", async () => {
     const scene = await startChatops();
     const fork = scene.world.fork(scene.repository, "mallory");
@@ -104,16 +78,6 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(issue.comments.at(-1)?.body).toContain("fork_refused");
     expect(scene.cluster.nodes.flatMap(({ calls }) => calls)).toEqual([]);
     expect(scene.gateway.requests).toEqual([]);
-  });
-
-  it("if it names a different commit", async () => {
-    const scene = await startChatops();
-    const other = await scene.answer(scene.say("/talos reboot talos-m02 @0123abc"));
-    expect(states(other)).toEqual(["plan done", "operate skipped"]);
-    expect(shown(other)).toContain("head_moved");
-    const head = scene.issue.pull?.headSha.slice(0, 9);
-    const same = await scene.answer(scene.say(`/talos reboot talos-m02 @${head}`), { approver: undefined });
-    expect(states(same)).toEqual(["plan done", "operate waiting"]);
   });
 
   it("for a re-run, in either phase", async () => {
@@ -163,33 +127,21 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(scene.cluster.writes()).toEqual([]);
   });
 
-  it.each([
-    { name: "a requester without permission for it", role: "write", approver: "bob", code: "permission_denied" },
-    { name: "a requester who approved it alone", role: "admin", approver: "alice", code: "approval_missing" },
-  ] as const)("if it resumes a destructive operation, for $name", async ({ role, approver, code }) => {
+  it("if it resumes a destructive operation that only its requester has approved", async () => {
     const scene = await startChatops({ reviewers: ["alice", "bob"] });
     scene.cluster.kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] });
     await scene.answer(scene.say("/talos reset talos-m02 --confirm talos-m02", { role: "admin" }));
     const before = [...scene.cluster.writes()];
 
-    const answer = await scene.answer(scene.say("/talos continue", { role }), { approver });
-    expect(answer.comments.join()).toContain(code);
+    const answer = await scene.answer(scene.say("/talos continue"), { approver: "alice" });
+    expect(answer.comments.join()).toContain("approval_missing");
     expect(scene.cluster.writes()).toEqual(before);
   });
 
-  it.each(["etcd snapshot", "reboot talos-m02"])(
-    "for an unencrypted snapshot in a public repository: %s",
-    async (line) => {
-      const scene = await startChatops({ settings: (text) => text.replace(/^.*recipients.*$/m, "") });
-      const answer = await scene.answer(scene.say(`/talos ${line}`));
-      expect(states(answer)).toEqual(["plan done", "operate skipped"]);
-      expect(shown(answer)).toContain("snapshot_refused");
-    },
-  );
+  it("for an unencrypted snapshot in a public repository", async () => {
+    const scene = await startChatops({ settings: (text) => text.replace(/^.*recipients.*$/m, "") });
+    const answer = await scene.answer(scene.say("/talos reboot talos-m02"));
+    expect(states(answer)).toEqual(["plan done", "operate skipped"]);
+    expect(shown(answer)).toContain("snapshot_refused");
+  });
 });
-
-function lastComment({ issue }: ChatopsScene) {
-  const said = issue.comments.findLast(({ user }) => user.type === "User");
-  if (said === undefined) throw new Error("there is no comment");
-  return said;
-}

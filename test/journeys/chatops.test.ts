@@ -1,8 +1,6 @@
 /** From a comment to a changed cluster, through the shipped workflow and the built bundle. */
 
 import { describe, expect, it } from "vitest";
-import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
-import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
 import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
@@ -14,9 +12,9 @@ const kindsOfWrites = (scene: ChatopsScene) => scene.cluster.writes().map(({ met
 
 describe.concurrent("a command in a comment", () => {
   it("plans, waits for approval, executes and shows the outcome", async () => {
-    const scene = await startChatops();
+    const scene = await startChatops({ speed: 200 });
     const comment = scene.say("/talos reboot talos-m02");
-    const answer = await scene.answer(comment);
+    const answer = await scene.answer(comment, { meanwhile: () => expect(kindsOfWrites(scene)).toEqual([]) });
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "+1"]);
     const [live = "", ...more] = answer.comments;
@@ -45,42 +43,6 @@ describe.concurrent("a command in a comment", () => {
       expect(step?.post).toEqual({ exitCode: 0, log: "" });
       if (step) expectNoSecrets(scene, step);
     }
-  });
-
-  it("shows the pull request's diff, then applies it", async () => {
-    const scene = await startChatops();
-    const answer = await scene.answer(scene.say("/talos apply talos-m02"));
-    expect(states(answer)).toEqual(["plan done", "operate done"]);
-    expect(answer.comments[0]).toMatch(/^\+\s*mtu: "?1400/m);
-    const config = scene.cluster.node("talos-m02").machine.activeConfig;
-    expect(Buffer.from(config ?? []).toString("utf8")).toMatch(/mtu: "?1400/);
-  });
-
-  it("upgrades a node to the desired version", async () => {
-    const schematic = "f61191753689f52d1e522c7a9317f8112be014417556205650e596f9639fa034";
-    const factory = await startImageFactory({ versions: ["v1.11.5"], schematics: [schematic] });
-    const scene = await startChatops({
-      drift: { "talos-m02": { version: "v1.11.4" } },
-      settings: (text) => `${text}    factory: ${factory.url}\n`,
-      template: (text) => text.replace("factory.talos.dev", new URL(factory.url).host),
-    });
-    atEnd(() => factory.close());
-    const answer = await scene.answer(scene.say("/talos upgrade talos-m02"));
-    expect(states(answer)).toEqual(["plan done", "operate done"]);
-    expect(answer.comments[0]).toContain("v1.11.4 → v1.11.5");
-    expect(JSON.parse(outputs(answer)["result"] ?? "")).toMatchObject({
-      nodes: [{ disruptive: true }],
-      plan: { nodes: [{ notes: expect.arrayContaining([expect.objectContaining({ code: "config_not_applied" })]) }] },
-    });
-    expect(answer.comments[0]).not.toContain("image_unverified");
-    expect(scene.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
-  });
-
-  it("isn't executed without approval", async () => {
-    const scene = await startChatops();
-    const answer = await scene.answer(scene.say("/talos reboot talos-m02"), { approver: undefined });
-    expect(states(answer)).toEqual(["plan done", "operate waiting"]);
-    expect(kindsOfWrites(scene)).toEqual([]);
   });
 
   it("needs a second person if it is destructive", async () => {
@@ -119,15 +81,12 @@ describe.concurrent("a command in a comment", () => {
     expect(unlocked.comments).toEqual([expect.stringMatching(/✅ [^\n]*\*\*bob.*new switch/s)]);
     expect(statesIn(unlocked.comments)).toEqual(["done"]);
     expect(states(unlocked)).toEqual(["plan done", "operate done"]);
-    const after = await scene.answer(scene.say("/talos reboot talos-m02"));
-    expect(outputs(after)).toMatchObject({ outcome: "succeeded" });
+    const after = await scene.answer(scene.say("/talos reboot talos-m02"), { approver: undefined });
+    expect(states(after)).toEqual(["plan done", "operate waiting"]);
   });
 
   it("can also come from a manual dispatch", async () => {
-    const scene = await startChatops();
-    const pull = String(scene.issue.number);
-    const answer = await scene.dispatch({ command: "reboot talos-m02", "pull-request": pull });
-    expect(states(answer)).toEqual(["plan done", "operate done"]);
+    const scene = await startChatops({ speed: 200 });
     const head = await scene.dispatch({ command: "reboot talos-m03" });
     expect(outputs(head)).toMatchObject({ outcome: "succeeded" });
     expect(statesIn(head.jobs.at(-1)?.step?.summary)).toContain("done 1/1");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import { verifyOperation, verifyResume } from "../../../src/action/operate-phase/verify-operation.ts";
-import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
+import { clusterSettings, type RequestScene, startRequestScene } from "../../support/request-scene.ts";
 
 const reboot = "reboot talos-m02";
 const noMerges = { readMerges: async () => ({}) };
@@ -18,7 +18,7 @@ async function planned(command = reboot, { change = "none", keepsApproval = fals
   const event = { author: comment.user, lines: [command], pullRequest: issue.number };
   const verify = (pullRequest = issue.number) =>
     verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run().repository));
-  return { ...scene, sha, operation, verify };
+  return { ...scene, sha, event, operation, verify };
 }
 
 describe("verifyOperation()", () => {
@@ -29,6 +29,34 @@ describe("verifyOperation()", () => {
     world.push(repository, "change", { "x.yaml": "1" });
 
     await expect(verifyAgain()).rejects.toMatchObject({ code: "head_moved" });
+  });
+
+  it.each<{ name: string; code: string; happens: (scene: RequestScene) => unknown }>([
+    {
+      name: "a reverted edit",
+      code: "comment_changed",
+      happens: ({ world, comment }) => world.editComment(comment, comment.body),
+    },
+    {
+      name: "a requester who lost permission",
+      code: "permission_denied",
+      happens: ({ world, repository }) => world.setRole(repository, "alice", "triage"),
+    },
+  ])("refuses $name", async ({ code, happens }) => {
+    const scene = await planned();
+    const event = { ...scene.event, comment: { id: scene.comment.id, position: 1 } };
+    const { verifyAgain } = await verifyOperation(scene.operation, () => openCommand(event, scene.run().repository));
+
+    happens(scene);
+
+    await expect(verifyAgain()).rejects.toMatchObject({ code });
+  });
+
+  it("accepts a command that names the head", async () => {
+    const { event, operation, sha, verify } = await planned();
+    operation.command = `${reboot} @${sha.slice(0, 9)}`;
+    event.lines = [operation.command];
+    await expect(verify()).resolves.toMatchObject({ command: { name: "reboot" } });
   });
 
   it("refuses a command that names another commit", async () => {
@@ -89,6 +117,13 @@ describe("verifyResume()", () => {
     const reset = { ...record, command: "reset talos-m02 --confirm talos-m02", revision: sha };
     const resuming = verifyResume({ kind: "free", record: reset }, await verify(), noMerges);
     await expect(resuming).rejects.toMatchObject({ code: "plan_changed" });
+  });
+
+  it("doesn't resume a destructive command for a requester who may not run it", async () => {
+    const { sha, verify } = await planned("continue");
+    const reset = { ...record, command: "reset talos-m02 --confirm talos-m02", revision: sha };
+    const resuming = verifyResume({ kind: "free", record: reset }, await verify(), noMerges);
+    await expect(resuming).rejects.toMatchObject({ code: "permission_denied" });
   });
 
   it("resumes only an operation on the planned commit", async () => {

@@ -17,6 +17,23 @@ describe("answerLine()", () => {
     expect(answers).toHaveLength(1);
   });
 
+  it.each([
+    {
+      name: "two operations in one comment",
+      lines: ["reboot talos-m01", "reboot talos-m02"],
+      code: "several_operations",
+    },
+    { name: "a command that names another commit", lines: ["reboot talos-m02 @0123abc"], code: "head_moved" },
+  ])("refuses $name", async ({ lines, code }) => {
+    const { comment, issue, run } = await startRequestScene();
+    const job = run();
+    const context = openCommand({ author: comment.user, lines, pullRequest: issue.number }, job.repository);
+
+    for (const [index, line] of lines.entries()) {
+      expect((await answerLine(line, index + 1, context, job)).outcome).toMatchObject({ code });
+    }
+  });
+
   it("uses the cluster of a dispatch for a read-only command", async () => {
     expect((await answer("schematic talos-m02", "other")).outcome).toMatchObject({ code: "cluster_unknown" });
   });
