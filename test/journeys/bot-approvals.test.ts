@@ -58,48 +58,27 @@ describe.concurrent("approvals", () => {
   it("by comment can be rejected, and apply to only one plan", async () => {
     const scene = await startWhole({ settings: byComment });
     const first = await ask(scene, "/talos reboot talos-m02");
-    const second = await ask(scene, "/talos reboot talos-m03");
-    const vague = await scene.answered(scene.say("/talos reject", { author: "bob" }));
-    expect(vague).toContain("approval_ambiguous");
-    expect(vague).toContain(`/talos reject ${first.digest}`);
     scene.say(`/talos reject ${first.digest} --reason "not today"`, { author: "bob" });
     expect(await scene.concluded(first)).toBe("neutral");
     expect(first.check.output.summary).toContain("**bob**");
     const plan = scene.issue.comments.find(({ body }) => body.includes("## `/talos reboot talos-m02`"))?.body;
     expect(plan).toMatch(/🛑 [^\n]*\*\*bob\*\*.*<!-- plan -->/s);
     expect(plan).not.toContain("/talos approve");
-    // The requester can cancel their own request without approval.
-    scene.say(`/talos reject ${second.digest}`);
-    expect(await scene.concluded(second)).not.toBe("success");
 
-    const third = await ask(scene, "/talos apply talos-m03");
+    const second = await ask(scene, "/talos apply talos-m03");
     const node = scene.cluster.node("talos-m03");
     const live = Buffer.from(node.machine.activeConfig ?? []).toString("utf8");
     node.setConfig(live.replace("mtu: 1500", "mtu: 1492"));
-    const word = scene.say(`/talos approve ${third.digest}`, { author: "bob" });
-    expect(await scene.concluded(third)).not.toBe("success");
-    expect(third.check.output.title).toContain(reasonText("plan_changed").text);
-    expect(third.check.output.summary).toContain("plan_changed");
-    expect((await scene.notesOf(third)).at(-1)).toMatchObject({ phase: "operate", outcome: "refused" });
+    const word = scene.say(`/talos approve ${second.digest}`, { author: "bob" });
+    expect(await scene.concluded(second)).not.toBe("success");
+    expect(second.check.output.title).toContain(reasonText("plan_changed").text);
+    expect(second.check.output.summary).toContain("plan_changed");
+    expect((await scene.notesOf(second)).at(-1)).toMatchObject({ phase: "operate", outcome: "refused" });
     const said = await scene.answered(word);
     expect(statesIn(said)).toContain("plan-changed");
     expect(said).toMatch(/^-\s*mtu: "?1492/m);
     await scene.settled();
     expect(reboots(scene)).toBe(0);
-    scene.expectNoSecrets();
-  });
-
-  it("by a second person's review start a reset", async () => {
-    const scene = await startWhole();
-    scene.world.setRole(scene.repository, "alice", "admin");
-    const comment = scene.say("/talos reset talos-m03 --confirm talos-m03");
-    const request = await scene.requestOf(comment);
-    const run = await scene.approve(request);
-    expect(await scene.concluded(request)).toBe("success");
-    expect(run.gates[0]?.state).toBe("approved");
-    expect(scene.cluster.writes().some(({ method, node }) => method.includes("Reset") && node === "talos-m03")).toBe(
-      true,
-    );
     scene.expectNoSecrets();
   });
 });

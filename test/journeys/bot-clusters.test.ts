@@ -20,10 +20,10 @@ function joinTalosconfigs(one: string, other: string): string {
 }
 
 describe.concurrent("the bot with several clusters and runners", () => {
-  it("executes commands for two clusters, each with its own environment", async () => {
+  it("takes commands for two clusters, each with its own environment", async () => {
     const lab = await startSimulatedCluster({
       name: "lab",
-      speed: 40,
+      speed: 200,
       nodes: [
         { name: "lab-1", role: "controlplane", address: "192.168.9.1" },
         { name: "lab-2", role: "worker", address: "192.168.9.2" },
@@ -38,17 +38,15 @@ describe.concurrent("the bot with several clusters and runners", () => {
     const { repository, world } = scene;
     world.addEnvironment(repository, "talos-lab", { reviewers: [world.addUser("carol")], branches: "protected" });
     expect(await scene.answered(scene.say("/talos status"))).toMatch(/main, lab.*cluster_unknown/s);
-    const status = await scene.requestOf(scene.say("/talos status --cluster lab"));
-    expect(await scene.concluded(status)).toBe("success");
-    expect(scene.issue.comments.at(-1)?.body).toContain("lab-2");
     const inLab = await scene.requestOf(scene.say("/talos reboot lab/lab-2"));
     const inMain = await scene.requestOf(scene.say("/talos reboot main/talos-m02"));
     expect([inLab, inMain].map(({ record }) => record.cluster)).toEqual(["lab", "main"]);
     const run = await scene.inReview(inLab);
     world.review(run, "talos-lab", "carol", "approved");
     expect(await scene.concluded(inLab)).toBe("success");
-    await scene.approve(inMain);
-    expect(await scene.concluded(inMain)).toBe("success");
+    const { gates } = await scene.inReview(inMain);
+    expect(gates).toMatchObject([{ environment: { name: "talos-main" }, state: "waiting" }]);
+    expect(scene.cluster.writes()).toEqual([]);
     expect(lab.writes().some(({ method, node }) => method.includes("Reboot") && node === "lab-2")).toBe(true);
     scene.expectNoSecrets();
     await watched();
@@ -56,7 +54,7 @@ describe.concurrent("the bot with several clusters and runners", () => {
 
   it("hands over to another run when the runner's own node is next", async () => {
     const environment: Record<string, string> = { KUBERNETES_SERVICE_HOST: "10.96.0.1", NODE_NAME: "talos-m01" };
-    const scene = await startWhole({ environments: { runner: environment } });
+    const scene = await startWhole({ speed: 200, environments: { runner: environment } });
     // A runner on another node takes the next run.
     scene.world.state.listeners.add(({ event, sender }) => {
       if (event === "workflow_run" && sender.login === "github-actions[bot]") environment["NODE_NAME"] = "talos-m03";

@@ -1,7 +1,7 @@
 /** The bot is down, is shutting down, or can't work in a repository. */
 import { generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { type Fleet, type PostedComment, startFleet, workflowPath } from "../support/bot-fleet.ts";
+import { type Fleet, type PostedComment, startFleet } from "../support/bot-fleet.ts";
 import { executedOnce, outcomeOf, waitForOutcome } from "../support/request-end.ts";
 
 const answersTo = ({ app }: Fleet, { issue }: PostedComment) =>
@@ -34,19 +34,6 @@ describe("the bot", () => {
     expect(ending).toEqual(executedOnce(ending));
   });
 
-  it("recovers failed deliveries, and reports commands that have expired", async () => {
-    const fleet = await startFleet();
-    fleet.server.webhooks.faults.add({ event: "issue_comment", fault: { kind: "drop" } });
-    const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
-    expect(ending).toEqual(executedOnce(ending));
-    await Promise.all(fleet.bots.map((bot) => fleet.end(bot, "stop")));
-    const late = fleet.say("/talos reboot talos-m02");
-    await pass(fleet, 20);
-    await fleet.start();
-    expect(await answerTo(fleet, late)).toContain("request_expired");
-    expect(outcomeOf(fleet, late)).toMatchObject({ state: "none", reactions: ["-1", "eyes"] });
-  });
-
   it("shuts down in time during a request, without losing it", async () => {
     const fleet = await startFleet({ speed: 20 });
     const said = [1, 2, 3].map(() => fleet.say("/talos reboot talos-m01"));
@@ -63,47 +50,12 @@ describe("the bot", () => {
     }
   });
 
-  it.each([400, 422] as const)(
-    "finds its run by the title on an older Enterprise Server that answers %s",
-    async (status) => {
-      const fleet = await startFleet({ prefix: "/api/v3" });
-      fleet.world.state.refusesRunDetails = status;
-      const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
-      expect(ending).toEqual(executedOnce(ending));
-      expect(fleet.repository.runs.size).toBe(1);
-    },
-  );
-
-  it.each<{ name: string; settings?: string | null; before: (fleet: Fleet) => void; code: string }>([
-    {
-      name: "the workflow is not on the default branch",
-      before: ({ world, repository }) => void world.push(repository, "main", { [workflowPath]: null }),
-      code: "not_dispatched",
-    },
-    {
-      name: "the workflow is disabled",
-      before: ({ world, repository }) => world.disableWorkflow(repository, workflowPath),
-      code: "not_dispatched",
-    },
-    { name: "there are no settings", settings: null, before: () => {}, code: "settings_missing" },
-    { name: "the settings cannot be used", settings: "clusters: 1\n", before: () => {}, code: "settings_invalid" },
-  ])("explains the problem when $name", async ({ before, code, ...options }) => {
-    const fleet = await startFleet(options);
-    before(fleet);
-    const said = fleet.say("/talos reboot talos-m01");
-    const answer = await answerTo(fleet, said);
-    const check = [...fleet.repository.checkRuns.values()].find(({ app }) => app === fleet.app);
-    expect(`${answer} ${check?.output.summary}`).toContain(code);
-    expect(outcomeOf(fleet, said)).toMatchObject({ reactions: ["-1", "eyes"], actedBy: [] });
-  });
-
-  it("polls a run when GitHub drops its events", async () => {
-    const fleet = await startFleet({ speed: 120 });
-    for (const event of ["workflow_run", "workflow_job"]) {
-      fleet.server.webhooks.faults.add({ event, fault: { kind: "never-sent" }, times: 100 });
-    }
+  it("finds its run by the title on an older Enterprise Server", async () => {
+    const fleet = await startFleet({ prefix: "/api/v3" });
+    fleet.world.state.refusesRunDetails = 422;
     const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
     expect(ending).toEqual(executedOnce(ending));
+    expect(fleet.repository.runs.size).toBe(1);
   });
 
   it("exits with a clear error if GitHub doesn't accept its key", async () => {

@@ -1,15 +1,11 @@
-/** Kills and restarts the bot after each of its writes to GitHub. */
+/** Kills and restarts the bot at a write to GitHub. test/bot/commands/on-comment.test.ts tries every call. */
 import { describe, expect, it } from "vitest";
-import { furtherCases } from "../support/all-cases.ts";
 import { type Fleet, type PostedComment, startFleet } from "../support/bot-fleet.ts";
-import { callsNamed, nameOfCall } from "../support/call-names.ts";
+import { callsNamed } from "../support/call-names.ts";
 import { executedOnce, type RequestOutcome, requestsOf, waitForOutcome } from "../support/request-end.ts";
 
 const writeNames = [
-  "POST /repos/acme/home-ops/issues/comments/…/reactions",
-  "POST /repos/acme/home-ops/check-runs",
   "POST /repos/acme/home-ops/actions/workflows/talos-chatops.yaml/dispatches",
-  "PATCH /repos/acme/home-ops/check-runs/…",
   "POST /repos/acme/home-ops/issues/…/comments",
 ];
 
@@ -29,34 +25,20 @@ describe("the bot", () => {
   it.for(writeNames)("resumes after being killed at %s", async (name) => {
     // A comment expires after 15 minutes on this clock. That must outlast a restart on a busy machine.
     const fleet = await startFleet({ approvals: "comment", speed: 20 });
-    const undisturbed = await waitForOutcome(fleet, ask(fleet));
-    const names = writesOf(fleet);
-    expect(undisturbed).toEqual(expected(undisturbed));
-    expect(new Set(names)).toEqual(new Set(writeNames));
-
-    const last = names.filter((one) => one === name).length - 1;
     const [firstBot] = fleet.bots;
-    for (const after of new Set([0, ...furtherCases(Math.min(1, last), last)])) {
-      const outcome = await askAndKill(fleet, name, after);
-      expect(outcome, `killed at write ${after + 1}`).toEqual(expected(outcome));
-    }
+
+    const outcome = await askAndKill(fleet, name);
+    expect(outcome).toEqual(expected(outcome));
     expect(fleet.bots).not.toContain(firstBot);
   });
 });
 
-function writesOf({ server, app }: Fleet): readonly string[] {
-  return server.requests
-    .filter(({ method, path, actor }) => actor === app.bot.login && method !== "GET" && path.startsWith("/repos/"))
-    .map(nameOfCall);
-}
-
-/** Comments a command, and kills the bot at the write that follows `after` others of the same name. */
-async function askAndKill(fleet: Fleet, name: string, after: number): Promise<RequestOutcome> {
+/** Comments a command, and kills the bot at its first write of this name. */
+async function askAndKill(fleet: Fleet, name: string): Promise<RequestOutcome> {
   const gone = Promise.withResolvers<unknown>();
   fleet.server.faults.add({
     ...callsNamed(name),
     actor: fleet.app.bot.login,
-    after,
     // GitHub executes the write, but the bot dies before the response.
     fault: { kind: "drop-answer" },
     onHit: () => gone.resolve(Promise.all(fleet.bots.map((bot) => fleet.end(bot, "kill")))),

@@ -4,7 +4,7 @@ import { startWhole } from "../support/whole-scene.ts";
 
 describe("the bot with the action", () => {
   it("reboots a node once, despite lost responses and duplicate events", async () => {
-    const scene = await startWhole();
+    const scene = await startWhole({ speed: 200 });
     const { app, cluster, server } = scene;
     const writes = [/\/check-runs$/, /\/dispatches$/, /\/check-runs\/\d+$/, /\/reactions$/];
     for (const path of writes) {

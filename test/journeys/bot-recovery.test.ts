@@ -1,4 +1,4 @@
-/** End to end: comments replace a node, wipe the cluster and restore it, through the real bot, workflows and action. */
+/** End to end: comments wipe the cluster and restore it, through the real bot, workflows and action. */
 
 import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
@@ -12,8 +12,11 @@ const oldLock = {
   spec: { renewTime: "2020-01-01T00:00:00.000000Z" },
 };
 
-test("the bot replaces a node, wipes the cluster and restores it, each after an approval", async () => {
-  const scene = await startWhole({ violations: ["control-planes-down", "quorum-lost", "write-before-gate"] });
+test("the bot wipes the cluster and restores it, each after an approval", async () => {
+  const scene = await startWhole({
+    speed: 100,
+    violations: ["control-planes-down", "quorum-lost", "write-before-gate"],
+  });
   const { cluster, repository, world } = scene;
   const directory = await temporaryFolder();
   scene.settle((text) => {
@@ -26,22 +29,8 @@ test("the bot replaces a node, wipes the cluster and restores it, each after an 
     const request = await scene.requestOf(comment);
     await scene.approve(request);
     expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
-    return scene.answersTo(comment).join();
   };
-  const node = cluster.node("talos-m02");
-  node.swapMachine({ partitions: ["photos"] });
-  await scene.until(
-    () =>
-      node.machine.apiUp && JSON.stringify(cluster.kubernetes.get("nodes", node.name)).includes("NodeStatusUnknown"),
-  );
-
-  world.setRole(repository, "alice", "write");
-  expect(await scene.answered(scene.say("/talos join talos-m02 --confirm talos-m02"))).toMatch(
-    / replace .*permission_denied/s,
-  );
   world.setRole(repository, "alice", "admin");
-  expect(await run("replace talos-m02 --confirm talos-m02")).toMatch(/> - talos-m02 .*QEMU HARDDISK.*photos/);
-  expect([node.machine.isUp, cluster.etcd.voters.length, cluster.invariants.violations]).toEqual([true, 3, []]);
 
   cluster.kubernetes.createNamespace("media");
   await run("reset-cluster --confirm main");

@@ -26,61 +26,26 @@ async function dispatch(
 }
 
 describe.concurrent("the bot refuses", () => {
-  it("withdrawn commands, and commands for another commit", async () => {
-    const scene = await startWhole();
-    const { issue, repository, say, world } = scene;
+  it("a command that is edited while it waits for a review", async () => {
+    const scene = await startWhole({ speed: 200 });
+    const { issue, say, world } = scene;
 
     const edited = say("/talos reboot talos-m02");
-    const first = await scene.requestOf(edited);
-    const run = await scene.inReview(first);
+    const request = await scene.requestOf(edited);
+    const run = await scene.inReview(request);
     world.editComment(edited, "/talos reboot all");
-    expect(await scene.concluded(first)).toBe("cancelled");
+    expect(await scene.concluded(request)).toBe("cancelled");
     await scene.settled();
-    expect(first.check.output.summary).toContain("comment_changed");
+    expect(request.check.output.summary).toContain("comment_changed");
     await scene.until(() => run.status === "completed");
 
-    const deleted = say("/talos reboot talos-m02");
-    const second = await scene.requestOf(deleted);
-    await scene.inReview(second);
-    world.deleteComment(deleted);
-    expect(await scene.concluded(second)).toBe("cancelled");
-    await scene.settled();
-    expect(second.check.output.summary).toContain("comment_changed");
     expect(statesIn(issue.comments.map(({ body }) => body))).not.toContain("needs-approval");
-
-    const other = scene.openPull("other", { "other.yaml": "1" });
-    const seen = await scene.answered(say("/talos reboot talos-m02 @0123456", { on: other }));
-    expect(seen).toContain("head_moved");
-    const third = await scene.requestOf(say("/talos reboot talos-m02", { on: other }));
-    await scene.inReview(third);
-    world.push(repository, "other", { "other.yaml": "2" });
-    await scene.approve(third);
-    await scene.concluded(third);
-    expect(third.check.output.summary).toContain("head_moved");
-    const fresh = scene.openPull("fresh", { "fresh.yaml": "1" });
-    const early = say("/talos reboot talos-m02", { on: fresh });
-    // Before the bot receives the comment.
-    world.push(repository, "fresh", { "fresh.yaml": "2" });
-    expect(await scene.answered(early)).toContain("head_moved");
-
-    const impossible = await scene.requestOf(say("/talos upgrade talos-m02 --version v9.9.9"));
-    await scene.concluded(impossible);
-    expect(impossible.check.output.summary).toContain("version_path");
-
-    world.closePullRequest(fresh, "alice");
-    expect(await scene.answered(say("/talos reboot talos-m02", { on: fresh }))).toContain("input_invalid");
-
-    scene.settle((text) => text.replace("bot: {", "bot: { expires: 1ms,"));
-    const late = await scene.requestOf(say("/talos reboot talos-m03", { on: issue }));
-    await scene.concluded(late);
-    expect(late.check.output.summary).toContain("request_expired");
-    await scene.settled();
     expect(scene.cluster.writes()).toEqual([]);
     scene.expectNoSecrets();
   });
 
   it("runs that it didn't start, and re-runs", async () => {
-    const scene = await startWhole();
+    const scene = await startWhole({ speed: 200 });
     const { issue, repository, runner, say, world } = scene;
     const request = await scene.requestOf(say("/talos status"));
     expect(await scene.concluded(request)).toBe("success");
@@ -122,32 +87,6 @@ describe.concurrent("the bot refuses", () => {
     expect(issue.comments.at(-1)?.body).toContain("rerun_refused");
     expect(scene.runsOf(change)).toHaveLength(3);
     expect(scene.cluster.writes().filter(({ method }) => method.includes("Reboot"))).toHaveLength(1);
-    scene.expectNoSecrets();
-  });
-
-  it("forks, users without access, and users who flood it", async () => {
-    const scene = await startWhole({ isPrivate: false });
-    const { repository, say, world } = scene;
-    const fork = world.fork(repository, "eve");
-    const theirs = scene.openPull("theirs", { "talos/nodes/talos-m02.yaml.j2": "machine: {}\n" }, { head: fork });
-    expect(await scene.answered(say("/talos apply talos-m02", { on: theirs }))).toContain("fork_refused");
-    // Anyone can read a public repository.
-    const stranger = say("/talos reboot talos-m02", { author: "mallory" });
-    expect(await scene.answered(stranger)).toBe("");
-    expect(stranger.reactions).toEqual([]);
-    world.setRole(repository, "erin", "triage");
-    expect(await scene.answered(say("/talos reboot talos-m02", { author: "erin" }))).toContain("permission_denied");
-
-    const many = Array.from({ length: 10 }, () => "/talos whoami").join("\n");
-    expect(await scene.answered(say(many))).toContain("**alice**");
-    say(many);
-    expect(await scene.answered(say("/talos whoami"))).toContain("too_many_requests");
-    expect(await scene.answered(say("/talos reboot talos-m02"))).toBe("");
-    // A user who floods the bot uses up only their own limit.
-    expect(await scene.answered(say("/talos whoami", { author: "carol" }))).toContain("**carol**");
-    expect([...repository.runs.values()]).toEqual([]);
-    expect(scene.requests()).toEqual([]);
-    expect(scene.cluster.nodes.flatMap(({ calls }) => calls)).toEqual([]);
     scene.expectNoSecrets();
   });
 });

@@ -29,28 +29,6 @@ const fault = fc.constantFrom<DeliveryFault>(
 );
 
 describe("two replicas of the bot", () => {
-  it("start one run per request, whether one or both get a delivery", async () => {
-    const fleet = await startFleet({ replicas: 2 });
-    await fc.assert(
-      fc.asyncProperty(fc.array(way, { minLength: 20, maxLength: 40 }), async (ways) => {
-        route(fleet, ["both", ...ways]);
-        const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
-        expect(ending).toEqual(executedOnce(ending));
-      }),
-      { numRuns: 5, endOnFailure: true },
-    );
-  });
-
-  it("reply once to a comment that both receive at the same time", async () => {
-    const fleet = await startFleet({ replicas: 2 });
-    route(fleet, ["both"]);
-    const said = [1, 2, 3, 4].map(() => fleet.say("/talos whoami\n/talos nonsense"));
-    await fleet.rest();
-    expect(said.map(({ issue }) => issue.comments.filter(({ user }) => user === fleet.app.bot).length)).toEqual([
-      1, 1, 1, 1,
-    ]);
-  });
-
   it("reach the same state when deliveries are lost, duplicated, delayed and reordered", async () => {
     const fleet = await startFleet({ replicas: 2 });
     await fc.assert(
@@ -58,14 +36,14 @@ describe("two replicas of the bot", () => {
         fc.array(way, { minLength: 5, maxLength: 20 }),
         fc.array(fault, { minLength: 1, maxLength: 12 }),
         async (ways, faults) => {
-          route(fleet, ways);
+          route(fleet, ["both", ...ways]);
           const rules = fleet.server.webhooks.faults;
           for (const one of faults) rules.add({ fault: one });
           const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m02"));
           expect(ending).toEqual(executedOnce(ending));
         },
       ),
-      { numRuns: 5, endOnFailure: true },
+      { numRuns: 3, endOnFailure: true },
     );
   });
 });

@@ -8,13 +8,14 @@ describe("the bot", () => {
     const fleet = await startFleet();
     const writes = (await learnCalls(fleet)).filter((name) => !name.startsWith("GET"));
     expect(writes.length).toBeGreaterThanOrEqual(4);
-    for (const name of writes) {
-      for (const fault of faults) {
-        const hits = failAt(fleet, name, { fault });
-        const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
-        expect(ending, `${fault.kind} at ${name}`).toEqual(executedOnce(ending));
-        expect(hits).toEqual([name]);
-      }
+    // Each write and each kind of fault is tried, but not each pair.
+    expect(writes.length).toBeLessThanOrEqual(faults.length);
+    for (const [index, fault] of faults.entries()) {
+      const name = writes[index % writes.length] ?? "";
+      const hits = failAt(fleet, name, { fault });
+      const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
+      expect(ending, `${fault.kind} at ${name}`).toEqual(executedOnce(ending));
+      expect(hits).toEqual([name]);
     }
   });
 

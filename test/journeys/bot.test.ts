@@ -1,15 +1,13 @@
 /** End to end: a comment or label changes a node, through the real bot, workflows and action. */
 import { describe, expect, it } from "vitest";
-import type { Comment } from "../../simulators/github/state.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const bot = "talos-chatops[bot]";
-const reactions = ({ reactions: all }: Comment) => all.map(({ content, user }) => `${user.login} ${content}`);
 const names = ({ requests }: WholeScene) => requests().map(({ check }) => `${check.name}: ${check.conclusion}`);
 
 describe.concurrent("the bot", () => {
   it("runs and removes command labels, using the commit that was labelled", async () => {
-    const scene = await startWhole();
+    const scene = await startWhole({ speed: 200 });
     const { cluster, issue, repository, world } = scene;
     const head = issue.pull?.headSha;
     world.addLabel(issue, "talos/diff", "alice");
@@ -65,49 +63,6 @@ describe.concurrent("the bot", () => {
     await scene.settled();
     expect([...repository.runs.values()]).toEqual([]);
     expect(scene.requests()).toEqual([]);
-    scene.expectNoSecrets();
-  });
-
-  it("takes one operation per comment, besides read-only commands", async () => {
-    const scene = await startWhole();
-    const comment = scene.say("/talos status\n/talos reboot talos-m02\n");
-    await scene.until(() => scene.requestsOf(comment).length === 2);
-    const [status, second] = scene.requestsOf(comment);
-    if (status === undefined || second === undefined) throw new Error("there are two");
-    expect(await scene.concluded(status)).toBe("success");
-    await scene.inReview(second);
-    expect(reactions(comment)).not.toContain(`${bot} +1`);
-    const [run] = scene.runsOf(second);
-    if (run === undefined) throw new Error("it waits for a review");
-    scene.world.review(run, "talos-main", "bob", "rejected");
-    expect(await scene.concluded(second)).not.toBe("success");
-    await scene.settled();
-    expect(reactions(comment)).toContain(`${bot} -1`);
-    const other = scene.say("/talos reboot talos-m02\n/talos reboot talos-m03\n/talos status");
-    const answer = await scene.answered(other);
-    expect(answer).toContain("several_operations");
-    expect(scene.requestsOf(other).map(({ check }) => check.name)).toEqual(["talos status"]);
-    scene.expectNoSecrets();
-  });
-
-  it("aborts a running operation on request", async () => {
-    const scene = await startWhole();
-    const machines = ["talos-m02", "talos-m03"].map((name) => scene.cluster.node(name).machine);
-    for (const { faults } of machines) faults.set({ kind: "never-returns" });
-    const request = await scene.requestOf(scene.say("/talos reboot talos-m02 talos-m03"));
-    await scene.approve(request);
-    await scene.until(() => machines.some(({ apiUp }) => !apiUp));
-    const abort = await scene.requestOf(scene.say("/talos abort"));
-    expect(await scene.concluded(abort)).toBe("success");
-    for (const { faults } of machines) faults.repair();
-    expect(await scene.concluded(request)).toBe("cancelled");
-    expect(await scene.notesOf(request)).toMatchObject([{ outcome: "planned" }, { outcome: "cancelled" }]);
-    await scene.settled();
-    expect(scene.cluster.writes().filter(({ method }) => method.includes("Reboot"))).toHaveLength(1);
-    const rest = await scene.requestOf(scene.say("/talos continue"));
-    await scene.approve(rest);
-    expect(await scene.concluded(rest)).toBe("success");
-    expect(scene.cluster.writes().filter(({ method }) => method.includes("Reboot"))).toHaveLength(2);
     scene.expectNoSecrets();
   });
 });

@@ -141,6 +141,12 @@ describe("onComment()", () => {
       meanwhile: ({ pass }: RequestsScene) => pass(16 * 60_000),
     },
     {
+      name: "missing settings",
+      code: "settings_missing",
+      meanwhile: ({ world, repository }: RequestsScene) =>
+        world.push(repository, "main", { ".github/talos-chatops.yaml": null }),
+    },
+    {
       name: "invalid settings",
       code: "settings_invalid",
       meanwhile: ({ world, repository }: RequestsScene) =>

@@ -1,11 +1,16 @@
 /** Failed dispatches. */
 import { describe, expect, it } from "vitest";
-import { startRequestsScene } from "../../support/requests-scene.ts";
+import { type RequestsScene, startRequestsScene } from "../../support/requests-scene.ts";
 
 describe("dispatchRequest()", () => {
-  it("completes the request with a reason if the workflow can't start", async () => {
+  const workflow = ".github/workflows/talos.yaml";
+
+  it.each<{ state: string; cause: (scene: RequestsScene) => unknown }>([
+    { state: "missing", cause: ({ world, repository }) => world.push(repository, "main", { [workflow]: null }) },
+    { state: "disabled", cause: ({ world, repository }) => world.disableWorkflow(repository, workflow) },
+  ])("completes the request with a reason if the workflow is $state", async ({ cause }) => {
     const scene = await startRequestsScene();
-    scene.world.push(scene.repository, "main", { ".github/workflows/talos.yaml": null });
+    cause(scene);
     const { id } = await scene.say("/talos reboot talos-w01");
     expect(scene.requests().map(({ conclusion }) => conclusion)).toEqual(["failure"]);
     expect(scene.answers()).toEqual([expect.stringContaining("`github_failed`")]);
