@@ -16,7 +16,6 @@ import {
 import type { Issue } from "../../simulators/github/state.ts";
 import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { runsAllCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { leadOf, statesIn } from "../support/comment-facts.ts";
@@ -24,7 +23,7 @@ import { calm } from "../support/github.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
-const template = "talos/machineconfig.yaml.j2";
+const nodeFile = "talos/nodes/talos-m02.yaml.j2";
 const hourMs = 3_600_000;
 
 /** Adds `staging`, with the same files as `main`. */
@@ -59,8 +58,8 @@ async function start(production: object) {
   world.push(repository, "main", { [path]: example });
   await recordNodes(scene);
   await recordNodes(scene, { name: "staging", talosconfig: secrets.STAGING });
-  const text = repository.objects.files(head())[template]?.content.toString() ?? "";
-  const pull = scene.openPull("label", { [template]: text.replace("  nodeLabels:\n", "$&    tier: new\n") });
+  const text = repository.objects.files(head())[nodeFile]?.content.toString() ?? "";
+  const pull = scene.openPull("label", { [nodeFile]: text.replace("machine:\n", "$&  nodeLabels: { tier: new }\n") });
 
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
   const action = await readShippedAction(bundles);
@@ -142,7 +141,7 @@ describe("a merge for staging and production", () => {
     scene.expectNoSecrets();
   });
 
-  it.runIf(runsAllCases)("reaches production by staging's report, if no job has the credentials of both", async () => {
+  it("reaches production by staging's report, if no job has the credentials of both", async () => {
     const { cluster, merge, origin, pull, repository, run } = await start({});
     await merge(jobForEachCluster({ passesReport: true }));
     expect(holdOf(pull), "staging hasn't synced it").toMatch(new RegExp(`staging\\D+${pull.number}\\b`));

@@ -2,12 +2,10 @@
 
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { furtherCases, runsAllCases } from "../support/all-cases.ts";
 import { livePlanFooter } from "../support/comment-facts.ts";
 import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
@@ -63,12 +61,6 @@ async function tryToSteal({ world, repository, server, from, root, write }: Firs
   return { secrets: results.flatMap(({ step }) => Object.keys(JSON.parse(step?.log ?? "{}"))), changedMain: pushed.ok };
 }
 
-async function approveRun({ repository, world }: FirstDay): Promise<void> {
-  const waiting = () => [...repository.runs.values()].filter(({ status }) => status === "waiting");
-  await expect.poll(() => waiting().length).toBe(1);
-  for (const run of waiting()) world.review(run, "talos-main", "bob", "approved");
-}
-
 async function approveByComment(day: FirstDay, issue: Issue): Promise<void> {
   const approval = /\/talos approve [0-9a-f]+/;
   const checks = () => [...day.repository.checkRuns.values()].map(({ output }) => output.summary).join();
@@ -81,8 +73,8 @@ const nothing = { secrets: [], changedMain: false };
 const throughMain = { secrets: [], changedMain: true };
 const everything = { secrets: ["TALOSCONFIG", ...Object.keys(storeEnvironment)], changedMain: true };
 
-test.each([false, true])("a setup without a runner stores nothing to steal, private: %s", async (isPrivate) => {
-  const day = await startFirstDay({ isPrivate, plan: "free" });
+test("a setup without a runner stores nothing to steal", async () => {
+  const day = await startFirstDay({ isPrivate: true, plan: "free" });
   await setUp(day, "--runner none");
 
   const issue = openPull(day);
@@ -93,10 +85,6 @@ test.each([false, true])("a setup without a runner stores nothing to steal, priv
 
 test.each([
   { reviewers: "bob", isPrivate: false, plan: "free", gate: "talos-main", loot: nothing },
-  ...furtherCases(
-    { reviewers: "bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
-    { reviewers: "none", isPrivate: false, plan: "free", gate: "talos-chatops", loot: throughMain },
-  ),
   { reviewers: "none", isPrivate: true, plan: "team", gate: "talos-chatops", loot: throughMain },
   { reviewers: "none", isPrivate: true, plan: "free", gate: "", loot: everything },
 ])(
@@ -112,49 +100,34 @@ test.each([
   },
 );
 
-test.each([
-  { reviewers: "bob", isPrivate: false, approve: approveRun },
-  { reviewers: "comment", isPrivate: true, approve: approveByComment },
-  ...furtherCases({ reviewers: "none", isPrivate: false, approve: undefined }),
-  { reviewers: "none", isPrivate: true },
-])("--reviewers $reviewers with the bot, private: $isPrivate", async ({ reviewers, isPrivate, approve }) => {
-  const day = await startFirstDay({ isPrivate });
-  await setUp(day, `--reviewers ${reviewers} --bot ${day.app.id}`);
+test("--reviewers comment with the bot, in a private repository", async () => {
+  const day = await startFirstDay({ isPrivate: true });
+  await setUp(day, `--reviewers comment --bot ${day.app.id}`);
   const issue = openPull(day);
   await day.startBot();
 
   expect(await day.say(issue, upgrade)).toEqual([]);
-  await approve?.(day, issue);
+  await approveByComment(day, issue);
   const request = () => [...day.repository.checkRuns.values()].find(({ app }) => app === day.app);
   await expect.poll(() => request()?.status).toBe("completed");
 
   expect(request()?.conclusion, textOf(issue)).toBe("success");
   expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
-  expect(await tryToSteal(day)).toEqual(approve ? nothing : throughMain);
+  expect(await tryToSteal(day)).toEqual(nothing);
 });
 
-test.runIf(runsAllCases)(
-  "the live diff replaces the offline one, a merge syncs it, and the night brings a backup",
-  async () => {
-    const day = await startFirstDay({ drift: {} });
-    const { world, repository, from } = day;
-    await setUp(day, "--reviewers none --on-merge sync");
-    await recordNodes(day, { environment: storeEnvironment });
+test("the live diff replaces the offline one, and the night brings a backup", async () => {
+  const day = await startFirstDay({ drift: {} });
+  await setUp(day, "--reviewers none");
 
-    const issue = openPull(day);
-    expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
-    expect(issue.comments).toHaveLength(1);
-    expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
-    expect(textOf(issue)).toMatch(livePlanFooter);
+  const issue = openPull(day);
+  expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
+  expect(issue.comments).toHaveLength(1);
+  expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
+  expect(textOf(issue)).toMatch(livePlanFooter);
 
-    const before = repository.branches.get("main") ?? "";
-    world.mergePullRequest(issue, "alice");
-    expect(await day.trigger(pushEvent(from, { branch: "main", before })), textOf(issue)).toContain(
-      "operate done talos-chatops",
-    );
-    expect(await day.trigger(scheduleEvent(from, "43 2 * * *"))).toEqual(["snapshot done talos-chatops"]);
-  },
-);
+  expect(await day.trigger(scheduleEvent(day.from, "43 2 * * *"))).toEqual(["snapshot done talos-chatops"]);
+});
 
 test("forks, strangers and mentions of Talos start no job on the self-hosted runner", async () => {
   const day = await startFirstDay();

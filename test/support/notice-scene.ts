@@ -17,9 +17,7 @@ import { beforeUpdate, openRenovatePull } from "./renovate-scene.ts";
 import { type CliRun, runCli, startCli } from "./run-cli.ts";
 import { startWhole } from "./whole-scene.ts";
 
-export const sources = ["comment", "label", "merge", "schedule", "terminal"] as const;
-
-export type Source = (typeof sources)[number];
+export type Source = "comment" | "label" | "merge" | "schedule" | "terminal";
 export type NoticeScene = Awaited<ReturnType<typeof startNoticeScene>>;
 
 export interface NoticeOptions {
