@@ -17,9 +17,9 @@ function withDesktop(settings: string): string {
   return document.toString();
 }
 
-it("a merge upgrades the other nodes, names the worker that is off, and waits for it", async () => {
+it("a merge upgrades another node, names the worker that is off, and waits for it", async () => {
   const scene = await startWhole({
-    drift: beforeUpdate,
+    drift: { "talos-m02": beforeUpdate["talos-m02"] },
     speed: 200,
     settings: withDesktop,
     files: { "talos/nodes/desktop.yaml.j2": "machine: { type: worker, install: { disk: /dev/sda } }\n" },

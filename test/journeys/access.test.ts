@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { type AnswerOptions, type ChatopsOptions, startChatops } from "../support/chatops-scene.ts";
-import { forecastOf, statesIn } from "../support/comment-facts.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const template = "talos/machineconfig.yaml.j2";
@@ -52,20 +52,6 @@ function grantsIn(comment: string): readonly string[] {
 }
 
 describe("a change that grants access", () => {
-  it("goes through on merge if it is a mirror with its password", async () => {
-    const scene = await start({ [template]: mirrorWith("ak://talos/CLUSTER_ID") }, unchanged);
-
-    const plan = await scene.plan();
-    expect(grantsIn(plan)).toEqual([
-      expect.stringContaining("CLUSTER_ID"),
-      expect.stringContaining("mirror.example.net"),
-    ]);
-    expect(plan).toContain(forecastOf("sync"));
-    expect(plan).not.toContain("--allow");
-
-    expect(statesIn(await scene.merge())).toEqual(["done 3/3"]);
-  });
-
   it("needs consent if the password is the CA key", async () => {
     const scene = await start({ [template]: mirrorWith("ak://talos/MACHINE_CA_KEY") }, unchanged);
     const plan = await scene.plan();

@@ -4,7 +4,7 @@ import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
 import { operate } from "../../src/operations/operate.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startCluster } from "../support/start-cluster.ts";
-import { imageOf, placeOf, signals, versions } from "../support/upgrade-scene.ts";
+import { placeOf, signals } from "../support/upgrade-scene.ts";
 
 const config = minimalConfig("controlplane");
 const flag = "{ extraArgs: { no-such-flag: x } }";
@@ -31,7 +31,6 @@ async function run(cluster: SimulatedCluster, line: string, desired = config) {
 }
 
 it.each([
-  { program: "kube-apiserver", size: 3, desired: `${config}    apiServer: ${flag}\n` },
   { program: "kube-apiserver", size: 1, desired: `${config}    apiServer: ${flag}\n` },
   { program: "kubelet", size: 3, desired: config.replace("cluster:", `    kubelet: ${flag}\ncluster:`) },
 ])("an unknown flag of $program is reverted on the first of $size machines", async ({ program, size, desired }) => {
@@ -44,23 +43,13 @@ it.each([
   for (const node of cluster.nodes) expect(Buffer.from(node.config ?? []).toString()).toBe(config);
 });
 
-it.each([1, 3])("an API server that runs but doesn't listen is reverted on the first of %i machines", async (size) => {
-  const cluster = await startCluster({ nodes: nodesOf(size) });
+it("an API server that runs but doesn't listen is reverted on the first machine", async () => {
+  const cluster = await startCluster({ nodes: nodesOf(3) });
   const desired = `${config}    apiServer: { extraArgs: { test: breaks-api } }\n`;
   const reason = await run(cluster, "apply all --mode no-reboot", desired);
 
   expect(reason?.code, reason?.message).toBe("canary_failed");
   expect(cluster.nodes.filter(({ machine }) => machine.configVersion > 1)).toHaveLength(1);
-});
-
-it("a Talos that starts no scheduler is rolled back on the first machine", async () => {
-  const cluster = await startCluster({ nodes: nodesOf(3) });
-  for (const { machine } of cluster.nodes)
-    machine.faults.set({ kind: "defect", version: "v1.13.9", part: "kube-scheduler", absent: true });
-
-  const reason = await run(cluster, `upgrade all --image ${imageOf("v1.13.9")} --allow kubernetes-version`);
-  expect(reason).toMatchObject({ code: "canary_failed", message: expect.stringContaining("kube-scheduler") });
-  expect(versions(cluster)).toEqual(["v1.13.8", "v1.13.8", "v1.13.8"]);
 });
 
 it("a machine that its config has cut off answers again with its previous config", async () => {

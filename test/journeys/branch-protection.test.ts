@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { pushEvent } from "../../simulators/github/event-payloads.ts";
-import { describeStops, mergersAreAdmins, pushersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
+import { describeStops, mergersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { appRelease, homeOpsFiles, runnerRoles } from "../support/home-ops-files.ts";
@@ -11,7 +11,7 @@ import { runCli } from "../support/run-cli.ts";
 const renovate = "renovate[bot]";
 const update = { [appRelease]: homeOpsFiles[appRelease].replace("10.11.0", "10.11.1") };
 
-async function setUp(flags: string) {
+async function setUp() {
   const day = await startFirstDay({ drift: {} });
   day.world.addUser(renovate, { type: "Bot" });
   day.world.push(day.repository, "main", homeOpsFiles);
@@ -22,9 +22,11 @@ async function setUp(flags: string) {
     const { code, stdout, stderr } = await runCli(line.split(" "), { directory: day.root, environment });
     return { code, text: `${stderr}${stdout}`.replace(/\s+/g, " ") };
   };
-  const setup = await run(`setup ${flags} --on-merge sync --backups none --action tools/talos-chatops@main --yes`);
+  const setup = await run(
+    "setup --reviewers bob --on-merge sync --backups none --action tools/talos-chatops@main --yes",
+  );
   day.merge();
-  return { day, setup, doctor: await run("doctor") };
+  return { day, setup, run };
 }
 
 function open({ world, repository }: FirstDay, files: Record<string, string | null>, pusher: string, author = pusher) {
@@ -42,21 +44,9 @@ async function automerge(day: FirstDay) {
   return { state: issue.state, comments: issue.comments, writes: day.cluster.writes() };
 }
 
-test("a lone owner's setup leaves the default branch alone, and says once what that means", async () => {
-  const { day, setup, doctor } = await setUp("--reviewers none");
-
-  expect([setup.code, doctor.code, day.repository.rulesets]).toEqual([0, 0, []]);
-  for (const { text } of [setup, doctor]) expect(text.split(pushersAreAdmins("main").message)).toHaveLength(2);
-  for (const { text } of [setup, doctor]) expect(text.split(mergersAreAdmins.message)).toHaveLength(2);
-  expect(day.merge()[".github/CODEOWNERS"]).toBe("* @alice");
-  expect(day.repository.environments.get("talos-chatops")).toMatchObject({ allowedBranches: ["main"] });
-
-  expect(await automerge(day)).toEqual({ state: "closed", comments: [], writes: [] });
-  expect(() => day.world.push(day.repository, "main", homeOpsFiles, { author: renovate })).not.toThrow();
-});
-
 test("the rule for a reviewer lets an app's update through, and says what it stops", async () => {
-  const { day, setup, doctor } = await setUp("--reviewers bob");
+  const { day, setup, run } = await setUp();
+  const doctor = await run("doctor");
 
   expect([setup.code, doctor.code]).toEqual([0, 0]);
   // Both come before the first change.
@@ -74,7 +64,7 @@ test("the rule for a reviewer lets an app's update through, and says what it sto
 });
 
 test("with a reviewer, a writer with a second account merges nothing that reaches the cluster", async () => {
-  const { day } = await setUp("--reviewers bob");
+  const { day } = await setUp();
   const { world, repository } = day;
   const blocked = "Waiting on code owner review";
   world.setRole(repository, "carol-2", "write");

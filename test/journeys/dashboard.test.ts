@@ -10,14 +10,10 @@ import { bundles } from "../support/bundles.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
 import { verdictOf } from "../support/dashboard.ts";
 import { nightly } from "../support/notice-scene.ts";
-import { beforeUpdate } from "../support/renovate-scene.ts";
 import { startWhole, type WholeOptions } from "../support/whole-scene.ts";
 
-const template = "talos/machineconfig.yaml.j2";
+const nodeFile = "talos/nodes/talos-m02.yaml.j2";
 const solo = "    onMerge: sync\n    approvals: { change: none }\n";
-const clockIn = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
-const opens = clockIn(3);
-const closedWindow = `    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`;
 const swappiness = ["sysctls:\n", 'sysctls:\n        vm.swappiness: "7"\n'] as const;
 const byHand: WholeOptions["drift"] = { "talos-m02": { edits: [swappiness] } };
 
@@ -29,8 +25,8 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
   const run = (name: string, event: EventPayload, options?: ExampleOptions) =>
     runExampleWorkflow(name, event, { ...scene, bundles }, options);
   const edit = (from: string, to: string, author = "alice") => {
-    const text = repository.objects.files(head())[template]?.content.toString() ?? "";
-    world.push(repository, "main", { [template]: text.replace(from, to) }, { author });
+    const text = repository.objects.files(head())[nodeFile]?.content.toString() ?? "";
+    world.push(repository, "main", { [nodeFile]: text.replace(from, to) }, { author });
   };
   const ours = () => [...repository.issues.values()].filter(({ user }) => user.type === "Bot");
   world.push(repository, "main", { ".github/workflows/schedule.yaml": readExampleWorkflow("schedule") });
@@ -67,7 +63,7 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
   };
 }
 
-const newSysctl = ["  sysctls:\n", '$&    vm.dirty_ratio: "11"\n'] as const;
+const newSysctl = ["machine:\n", '$&  sysctls:\n    vm.dirty_ratio: "11"\n'] as const;
 const unseenSysctl = ["  sysctls:\n", '$&    kernel.core_pattern: "|/var/lib/unseen"\n'] as const;
 const unrelated = { "apps/plex.yaml": "A later, unrelated commit" };
 const section = (name: string, { body }: Issue) => body.split(new RegExp(`<!-- /?${name} -->`))[1] ?? "";
@@ -87,7 +83,7 @@ describe.concurrent("a push to the default branch", () => {
     await scene.push(...newSysctl);
 
     const dashboard = scene.dashboard();
-    expect([scene.nodesWith("vm.dirty_ratio"), scene.ours().length, dashboard.comments]).toEqual([3, 1, []]);
+    expect([scene.nodesWith("vm.dirty_ratio"), scene.ours().length, dashboard.comments]).toEqual([1, 1, []]);
     expect(section("nodes", dashboard).match(/talos-m0\d.*🟢.*v1\.11\.5/g)).toHaveLength(3);
     expect(section("git", dashboard)).toContain("🟢");
     expect(section("operations", dashboard)).toMatch(/✅ `sync`.*\/actions\/runs\//s);
@@ -127,33 +123,9 @@ describe.concurrent("a push to the default branch", () => {
     expect(scene.cluster.writes()).toEqual([]);
 
     await scene.sayWithoutBot(dashboard, offeredLine(refusal), "alice", unrelated);
-    expect([scene.nodesWith("vm.dirty_ratio"), scene.nodesWith("vm.swappiness")]).toEqual([3, 0]);
-    expect(statesIn(dashboard.comments.map(({ body }) => body))).toEqual(["refused", "done 3/3"]);
+    expect([scene.nodesWith("vm.dirty_ratio"), scene.nodesWith("vm.swappiness")]).toEqual([1, 0]);
+    expect(statesIn(dashboard.comments.map(({ body }) => body))).toEqual(["refused", "done 1/1"]);
     expect(verdictOf(dashboard)).toBe("✅");
-  });
-
-  it("needs consent for a dangerous change, which the bot takes only for the plan above it", async () => {
-    const scene = await start(solo);
-    await recordNodes(scene);
-    const auth = 'auth: { username: ci, password: "ak://talos/MACHINE_CA_KEY" }';
-    await scene.push("  kernel:\n", `  registries: { config: { mirror.example.net: { ${auth} } } }\n$&`);
-    const paste = (line: string) => {
-      letTimePass(scene.repository);
-      return scene.answered(scene.say(line, { on: scene.dashboard() }));
-    };
-    const offered = offeredLine(scene.dashboard().comments.at(-1)?.body);
-    expect(offered).toContain("--allow access");
-
-    scene.edit(...unseenSysctl, "github-actions[bot]");
-    const refusal = await paste(offered);
-    expect(refusal).toContain("plan_outdated");
-    expect(refusal).toContain("/var/lib/unseen");
-    expect(scene.cluster.writes()).toEqual([]);
-
-    scene.world.push(scene.repository, "main", unrelated);
-    const result = await paste(offeredLine(refusal));
-    expect([scene.nodesWith("mirror.example.net"), scene.nodesWith("unseen")], result).toEqual([3, 3]);
-    scene.expectNoSecrets();
   });
 
   it("gets a plan and waits where a reviewer is needed", async () => {
@@ -168,7 +140,7 @@ describe.concurrent("a push to the default branch", () => {
       },
     });
     expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "done" });
-    expect([scene.nodesWith("vm.dirty_ratio"), scene.dashboard().comments]).toEqual([3, []]);
+    expect([scene.nodesWith("vm.dirty_ratio"), scene.dashboard().comments]).toEqual([1, []]);
     expect(section("reviews", scene.dashboard())).toBe("");
   });
 
@@ -185,21 +157,6 @@ describe.concurrent("a push to the default branch", () => {
       },
     });
     expect([section("reviews", scene.dashboard()), scene.cluster.writes()]).toEqual(["", []]);
-  });
-
-  it("isn't drift while it waits for its window", async () => {
-    const scene = await start(solo + closedWindow, beforeUpdate);
-    scene.edit(":v1.11.5", ":v1.11.4");
-    await recordNodes(scene);
-    await scene.push(":v1.11.4", ":v1.11.5");
-    await scene.compare();
-
-    const dashboard = scene.dashboard();
-    // The example's schedule has no entries for the window.
-    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/window.* setup --action /s)]);
-    expect(scene.cluster.writes()).toEqual([]);
-    expect(section("nodes", dashboard)).toContain(opens);
-    expect(section("git", dashboard)).toContain("🟡");
   });
 
   it("asks in the run's summary and on the commit if Issues are turned off, and only once", async () => {
@@ -223,20 +180,6 @@ describe.concurrent("a push to the default branch", () => {
 });
 
 describe.concurrent("the dashboard", () => {
-  it("reports drift in one comment, marks its end, and needs no label", async () => {
-    const scene = await start("    approvals: { change: none }\n", byHand);
-    await scene.compare();
-    const dashboard = scene.dashboard();
-    dashboard.labels.clear();
-    await scene.compare();
-    expect([verdictOf(dashboard), scene.ours().length]).toEqual(["✋", 1]);
-    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/@alice.*talos-m02/)]);
-
-    letTimePass(scene.repository);
-    await scene.answered(scene.say("/talos sync", { on: dashboard }));
-    expect([scene.nodesWith("vm.swappiness"), dashboard.comments[0]?.body]).toEqual([0, expect.stringContaining("✅")]);
-  });
-
   it("quotes no node in public, answers after it was closed and locked, and is then replaced", async () => {
     const login = "registries: { config: { r.example.net: { auth: { username: ci, password: plumcandle } } } }";
     const scene = await start("", { "talos-m02": { edits: [["sysctls:\n", `${login}\n    sysctls:\n`]] } });

@@ -26,7 +26,7 @@ import { checkDeliveries } from "./webhook-schemas.ts";
 
 export interface WholeOptions
   extends Partial<Omit<PlaygroundOptions, "bundles" | "signal">>,
-    Pick<WatchOptions, "violations" | "workerLimit"> {}
+    Pick<WatchOptions, "violations"> {}
 
 export interface WholeScene extends Playground {
   /** Posts a comment. Default: as alice, on the first pull request. */
@@ -70,11 +70,11 @@ export interface WholeRequest {
 
 const settings = ".github/talos-chatops.yaml";
 
-export async function startWhole({ violations = [], workerLimit, ...options }: WholeOptions = {}): Promise<WholeScene> {
+export async function startWhole({ violations = [], ...options }: WholeOptions = {}): Promise<WholeScene> {
   const { signal } = new AbortController();
   const playground = await startPlayground({ speed: 40, ...options, bundles, signal });
   const { cluster, world } = playground;
-  const watched = watchCluster(cluster, { violations, workerLimit });
+  const watched = watchCluster(cluster, { violations });
   atEnd(async () => {
     await playground.bot.stop();
     await watched();
