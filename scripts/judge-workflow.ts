@@ -36,9 +36,9 @@ export async function judgeWorkflow(path: string, text: string): Promise<string[
     .map(({ range: { start }, message }) => `${path}:${start.line + 1}:${start.character + 1}: ${message}`);
 }
 
-/** The only workflow that ours call is the one for commands. */
-async function getFileContent() {
-  const name = "examples/workflows/chatops.yaml";
+/** Our release calls our CI. A user's workflows call only the one for commands. */
+async function getFileContent({ path }: { readonly path: string }) {
+  const name = path === ".github/workflows/ci.yaml" ? path : "examples/workflows/chatops.yaml";
   return { name, content: readFileSync(new URL(`../${name}`, import.meta.url), "utf8") };
 }
 

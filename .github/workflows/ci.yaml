@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A release runs all of this on its own commit.
+  workflow_call:
 
 permissions:
   contents: read
@@ -17,8 +19,8 @@ jobs:
   stages:
     name: ${{ matrix.stages }}
     runs-on: ubuntu-24.04
-    # Several times what the longest one needs, so that a slow runner doesn't fail.
-    timeout-minutes: 30
+    # The runners of a private repository have only two cores, and a slow runner must not fail.
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -37,6 +39,8 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          # A release trusts this job's check of dist/, so it restores nothing from other runs.
+          package-manager-cache: false
       # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         if: matrix.stages == 'test:real'

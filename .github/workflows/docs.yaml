@@ -1,4 +1,4 @@
-# Publishes docs/ as a site. In the repository's settings, choose "GitHub Actions" as the source of Pages first.
+# Builds docs/ as a site. Publishes the site if "GitHub Actions" is the source of Pages in the repository's settings.
 name: Docs
 
 on:
@@ -20,6 +20,8 @@ jobs:
     permissions:
       contents: read
       pages: read
+    outputs:
+      has-pages: ${{ steps.site.outputs.has-pages }}
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
@@ -30,20 +32,30 @@ jobs:
           package-manager-cache: false
       # The links need the site's path, which differs between a project page and a custom domain.
       - name: Find the site's address
+        id: site
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url) ||
-            { echo "::error::Choose GitHub Actions as the source under Settings, Pages"; exit 1; }
+          skip() { echo "::notice::To publish the site, choose GitHub Actions as the source under Settings, Pages"; exit 0; }
+          if ! answer=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq '.build_type + " " + .html_url' 2>&1); then
+            # Only a 404 means that Pages is off. After any other error, the site would be outdated without a warning.
+            [[ "$answer" == *"HTTP 404"* ]] && skip
+            echo "::error::Cannot read the settings of Pages: $answer"; exit 1
+          fi
+          read -r source url <<< "$answer"
+          [ "$source" = workflow ] || skip
+          echo "has-pages=true" >> "$GITHUB_OUTPUT"
           echo "SITE_URL=$url" >> "$GITHUB_ENV"
       - run: npm ci && npm run build
         working-directory: site
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        if: steps.site.outputs.has-pages == 'true'
         with:
           path: .cache/site
 
   publish:
     needs: build
+    if: needs.build.outputs.has-pages == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

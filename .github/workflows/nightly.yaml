@@ -27,28 +27,6 @@ jobs:
       - run: npm ci
       - run: npm run bench
 
-  # CI leaves out the journeys that repeat others. See test/support/all-cases.ts.
-  all-cases:
-    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1/4, 2/4, 3/4, 4/4]
-    env:
-      ALL_CASES: "1"
-      SHARD: ${{ matrix.shard }}
-    steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 24
-      - run: npm ci
-      - run: npm run test:journeys -- --shard="$SHARD"
-
   talos-schema:
     if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
     runs-on: ubuntu-24.04
@@ -97,73 +75,14 @@ jobs:
           report="$RUNNER_TEMP/report.md"
           test -s "$report" || exit 0
           echo 'Follow "Add a Talos version" in CONTRIBUTING.md.' >> "$report"
+          has_issues=$(gh api "repos/$GITHUB_REPOSITORY" --jq .has_issues)
+          if [ "$has_issues" = false ]; then
+            cat "$report" >> "$GITHUB_STEP_SUMMARY"
+            echo "::warning::$TITLE. Issues are turned off, so the list is in the summary of this run"; exit 0
+          fi
           number=$(gh issue list --author app/github-actions --limit 100 --json number,title --jq 'map(select(.title == env.TITLE))[0].number // empty')
           if [ -n "$number" ]; then
             gh issue edit "$number" --body-file "$report"
           else
             gh issue create --title "$TITLE" --body-file "$report"
           fi
-
-  real-talos:
-    name: Talos ${{ matrix.talos }}, shard ${{ matrix.shard }}
-    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
-    runs-on: ubuntu-24.04
-    # The whole suite takes hours, and GitHub ends a job after six. So each shard gets a cluster of its own.
-    timeout-minutes: 150
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest and the newest Talos that we support. Before 1.13, an upgrade uses another API.
-        talos: [v1.11.6, v1.14.0]
-        shard: [1/4, 2/4, 3/4, 4/4]
-        include:
-          - { talos: v1.11.6, upgrade: v1.12.11 }
-          - { talos: v1.14.0, upgrade: v1.14.1 }
-    env:
-      TALOS: ${{ matrix.talos }}
-      UPGRADE: ${{ matrix.upgrade }}
-      SHARD: ${{ matrix.shard }}
-      # One talosctl creates both clusters, because that of Talos 1.11 lacks `cluster create qemu`.
-      TALOSCTL: v1.14.0
-      # Every Talos in the matrix must support it.
-      KUBERNETES: 1.34.3
-    steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 24
-      - run: npm ci
-
-      - name: Install QEMU and talosctl
-        working-directory: ${{ runner.temp }}
-        run: |
-          # Without KVM, talosctl emulates the machines, and the suite wouldn't end in time.
-          test -e /dev/kvm
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends qemu-system-x86 qemu-utils ovmf ipxe-qemu
-          release="https://github.com/siderolabs/talos/releases/download/$TALOSCTL"
-          curl --fail --silent --show-error --location --remote-name-all "$release/talosctl-linux-amd64" "$release/sha256sum.txt"
-          sha256sum --check --ignore-missing sha256sum.txt
-          sudo install talosctl-linux-amd64 /usr/local/bin/talosctl
-
-      - name: Create the cluster
-        working-directory: ${{ runner.temp }}
-        shell: bash
-        run: |
-          # The suite needs an extension that has a service.
-          extensions='customization: { systemExtensions: { officialExtensions: [siderolabs/qemu-guest-agent] } }'
-          schematic=$(curl --fail --silent --show-error --data-binary "$extensions" https://factory.talos.dev/schematics | jq --raw-output .id)
-          sudo talosctl cluster create qemu --name throwaway --state "$PWD/state" \
-            --talos-version "$TALOS" --kubernetes-version "$KUBERNETES" --schematic-id "$schematic" \
-            --controlplanes 3 --workers 1 --talosconfig-destination "$PWD/talosconfig"
-          sudo chown "$USER" talosconfig
-
-      - name: Run the suite
-        run: npm run test:talos -- --talosconfig "$RUNNER_TEMP/talosconfig" --upgrade-to "$UPGRADE" --shard "$SHARD"
-
-      - name: Show the end of each console
-        if: failure()
-        working-directory: ${{ runner.temp }}
-        run: sudo find state -name 'throwaway-*.log' -exec tail --verbose --lines 300 {} +

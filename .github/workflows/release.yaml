@@ -17,11 +17,16 @@ defaults:
     shell: bash
 
 jobs:
-  # The only job that runs our dependencies. It can't publish anything.
+  # Runs every check and test on the tagged commit, and compares its build with dist/. The other jobs publish that dist/.
+  # It is the only job that runs our dependencies, and it can't publish anything.
+  ci:
+    uses: ./.github/workflows/ci.yaml
+    permissions:
+      contents: read
+
   verify:
     runs-on: ubuntu-24.04
-    # Several times what the tests need, so that a slow runner doesn't fail.
-    timeout-minutes: 45
+    timeout-minutes: 5
     permissions:
       contents: read
     outputs:
@@ -49,13 +54,10 @@ jobs:
           git merge-base --is-ancestor HEAD "origin/$BRANCH" || fail "its commit isn't on $BRANCH"
           echo "version=$version" >> "$GITHUB_OUTPUT"
           echo "registry=ghcr.io/${GITHUB_REPOSITORY%/*}" | tr '[:upper:]' '[:lower:]' >> "$GITHUB_OUTPUT"
-      # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
-      # The CI workflow runs the remaining tests on the default branch.
-      - run: bash .ci/run quick
 
   # GitHub runs the action from the tagged commit, so there is nothing to upload.
   action:
-    needs: verify
+    needs: [ci, verify]
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -84,7 +86,7 @@ jobs:
 
   # Pushes the image without a tag, so that users can't find it before it is signed.
   image:
-    needs: [verify, check-environment]
+    needs: [ci, verify, check-environment]
     if: vars.PUBLISH_BOT == 'true'
     environment: release
     runs-on: ubuntu-24.04
@@ -179,7 +181,7 @@ jobs:
           subject-digest: ${{ steps.chart.outputs.digest }}
 
   npm:
-    needs: [verify, check-environment]
+    needs: [ci, verify, check-environment]
     if: vars.PUBLISH_NPM == 'true'
     environment: release
     runs-on: ubuntu-24.04

@@ -90,8 +90,8 @@ describe("the newest release", () => {
     expect(kubernetesReleases.at(-1)?.minor).toBe(kubernetesRange(newestTalos)?.newest);
   });
 
-  test("is what the nightly workflow upgrades to", () => {
-    const { env, strategy } = parse(readFileSync(".github/workflows/nightly.yaml", "utf8")).jobs["real-talos"];
+  test("is what the workflow Real Talos upgrades to", () => {
+    const { env, strategy } = parse(readFileSync(".github/workflows/real-talos.yaml", "utf8")).jobs["real-talos"];
     const pairs: readonly { talos: string; upgrade: string }[] = strategy.matrix.include;
     const versions = pairs.flatMap(({ talos, upgrade }) => [talos, upgrade]);
     const supports = (version: string) => {

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { webhookPath } from "../../src/shared/app-needs.ts";
 import { runScript } from "../support/installed-programs.ts";
-import { scriptOf } from "../support/release-workflow.ts";
+import { scriptOf } from "../support/own-workflows.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { outputOf } from "./support/run-program.ts";
 import { startControlPlane } from "./support/start-control-plane.ts";

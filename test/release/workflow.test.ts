@@ -1,8 +1,10 @@
 /** Runs the scripts of the release workflow with the real git. */
 import { describe, expect, test } from "vitest";
 import { runScript } from "../support/installed-programs.ts";
-import { jobs, scriptOf } from "../support/release-workflow.ts";
+import { readWorkflow, scriptOf } from "../support/own-workflows.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
+
+const { jobs } = readWorkflow("release");
 
 async function runInClone(lines: readonly string[], variables = {}) {
   const repository = { url: "git+https://github.com/Acme/tool.git" };
@@ -26,6 +28,7 @@ describe("the release workflow", () => {
   test("signs and publishes packages only in the environment release", () => {
     const unreviewed = Object.entries(jobs).filter(([, { environment }]) => environment !== "release");
     expect(unreviewed.map(([name, { permissions }]) => [name, permissions])).toEqual([
+      ["ci", { contents: "read" }],
       ["verify", { contents: "read" }],
       ["action", { contents: "write" }],
       ["check-environment", { actions: "read" }],
@@ -33,14 +36,16 @@ describe("the release workflow", () => {
     expect(JSON.stringify(jobs)).not.toContain("secrets.");
   });
 
-  test("releases the action, the bot and the npm package after the tests, and independently", () => {
+  test("releases the action, the bot and the npm package after all of CI, and independently", () => {
+    expect(jobs["ci"]?.uses).toBe("./.github/workflows/ci.yaml");
     expect(Object.entries(jobs).map(([name, job]) => [name, job.needs, job.if])).toEqual([
+      ["ci", undefined, undefined],
       ["verify", undefined, undefined],
-      ["action", "verify", undefined],
+      ["action", ["ci", "verify"], undefined],
       ["check-environment", undefined, "vars.PUBLISH_NPM == 'true' || vars.PUBLISH_BOT == 'true'"],
-      ["image", ["verify", "check-environment"], "vars.PUBLISH_BOT == 'true'"],
+      ["image", ["ci", "verify", "check-environment"], "vars.PUBLISH_BOT == 'true'"],
       ["image-tag-and-chart", ["verify", "image"], undefined],
-      ["npm", ["verify", "check-environment"], "vars.PUBLISH_NPM == 'true'"],
+      ["npm", ["ci", "verify", "check-environment"], "vars.PUBLISH_NPM == 'true'"],
     ]);
     expect(JSON.stringify(jobs["image"])).not.toMatch(/version/i);
   });
@@ -64,8 +69,8 @@ describe("the release workflow", () => {
   });
 
   test("installs dependencies only in a job that can't publish", () => {
-    const installing = Object.values(jobs).filter(({ steps }) =>
-      /\.ci\/run|npm (ci|i)|npx/.test(JSON.stringify(steps)),
+    const installing = Object.values(jobs).filter((job) =>
+      /ci\.yaml|\.ci\/run|npm (ci|i)|npx/.test(JSON.stringify(job)),
     );
     expect(installing.map(({ permissions }) => permissions)).toEqual([{ contents: "read" }]);
   });

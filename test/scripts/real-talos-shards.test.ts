@@ -9,8 +9,8 @@ async function listScenarios(...flags: string[]): Promise<readonly string[]> {
   return stdout.trim().split("\n");
 }
 
-test("the nightly shards run each scenario for real Talos once", async () => {
-  const { jobs } = parse(readFileSync(".github/workflows/nightly.yaml", "utf8"));
+test("the shards of the workflow Real Talos run each scenario once", async () => {
+  const { jobs } = parse(readFileSync(".github/workflows/real-talos.yaml", "utf8"));
   const shards: string[] = jobs["real-talos"].strategy.matrix.shard;
 
   const parts = await Promise.all(shards.map((shard) => listScenarios("--shard", shard)));
