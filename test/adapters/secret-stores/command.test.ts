@@ -1,7 +1,7 @@
-import { chmod, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { createCommandStore } from "../../../src/adapters/secret-stores/command.ts";
 import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
@@ -129,10 +129,20 @@ describe("createCommandStore()", () => {
 
   test("kills a program that times out", async () => {
     const root = await makeFolder();
-    const command = [node, "-e", "setInterval(() => {}, 1000)"];
+    const pidFile = join(root, "pid");
+    const command = ["/bin/sh", "-c", 'trap "" TERM; echo $$ > "$0"; exec sleep 120', pidFile];
     const store = createCommandStore({ scheme: "op", command, root, environment: {}, variables: [] });
-    const reading = store.read([{ scheme: "op", path: "a", text: "op://a" }], { signal: AbortSignal.timeout(50) });
+    const timeout = new AbortController();
+    const reading = store.read([{ scheme: "op", path: "a", text: "op://a" }], { signal: timeout.signal });
+    const readPid = async () => Number(await readFile(pidFile, "utf8"));
+    await expect.poll(readPid).toBeGreaterThan(0);
+    const pid = await readPid();
+
+    timeout.abort(new DOMException("", "TimeoutError"));
+
     await expect(reading).rejects.toMatchObject({ name: "TimeoutError" });
+    // The signal 0 only asks whether the process exists. This wait must end before the program ends by itself.
+    await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow("ESRCH"), 30_000);
   });
 
   test("reports that there is no such program", async () => {

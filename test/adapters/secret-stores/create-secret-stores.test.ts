@@ -84,10 +84,15 @@ describe("createSecretStores()", () => {
   });
 
   test("uses the injected fetch", async () => {
-    const fetch = async () => Promise.reject(new Error("through it"));
+    const origins: string[] = [];
+    const fetch = async (url: unknown) => {
+      origins.push(new URL(String(url)).origin);
+      return new Response("{}", { status: 401 });
+    };
     const environment = { AKEYLESS_ACCESS_ID: "p-1", AKEYLESS_ACCESS_KEY: "k" };
     const [store] = createSecretStores({ akeyless, commands: {} }, { environment, root, fetch });
     await expect(read(store, "a")).rejects.toMatchObject({ code: "secret_store_failed" });
+    expect(origins).toEqual([akeyless.gateway]);
   });
 
   test.for([
