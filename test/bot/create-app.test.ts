@@ -58,12 +58,19 @@ describe("createApp()", () => {
     github.get("/activity").query(true).reply(200, []);
     github.get(`/commits/${sha}/check-runs`).query(true).reply(200, { total_count: 0, check_runs: [] });
     github.post("/issues/comments/9/reactions", { content: "eyes" }).reply(201, {});
-    github.post("/issues/7/comments", { body: /talos upgrade/ }).reply(201, { id: 10 });
+    // The bot waits for seconds until GitHub lists its reply.
+    const listed: object[] = [commentOf("/talos help")];
+    github.post("/issues/7/comments", { body: /talos upgrade/ }).reply(201, async (request: Request) => {
+      const { body } = Object(await request.json());
+      const user = { id: 2, login: "github-actions[bot]", type: "Bot" };
+      listed.push({ ...commentOf(body), id: 10, user });
+      return { id: 10 };
+    });
     const comments = interceptHttp("https://api.github.com/repos/acme/home-ops").persist();
     comments
       .get("/issues/7/comments")
       .query(true)
-      .reply(200, [commentOf("/talos help")]);
+      .reply(200, () => listed);
 
     await receiveComment("/talos help");
 

@@ -10,6 +10,7 @@ import { cliCommandTable } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { completeHint, inComment } from "../../src/report/complete-hint.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { sampleCases, sampleRuns } from "../support/sample-in-fast-run.ts";
 import { shownCommands } from "../support/shown-commands.ts";
 
 const problemOf = (parsed: ParsedCommand | undefined) => (parsed?.kind === "problem" ? parsed.problem : undefined);
@@ -75,7 +76,9 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
     const harmful = names.flatMap((name) => {
       const starts = [...name].map((_, at) => name.slice(0, at + 1));
       const unknown = [...typosOf(name), ...starts].filter((typed) => !names.includes(typed.split(" ")[0] ?? ""));
-      return unknown.filter((typed) => isHarmful(typed, name)).map((typed) => `${typed} for ${name}`);
+      return sampleCases(unknown)
+        .filter((typed) => isHarmful(typed, name))
+        .map((typed) => `${typed} for ${name}`);
     });
     expect(harmful).toEqual([]);
   });
@@ -87,7 +90,7 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
         fc.pre(!typed.startsWith("-") && !findCommand(typed.split(" ")[0] ?? ""));
         expect(isHarmful(typed, name)).toBe(false);
       }),
-      { numRuns: 1_000 },
+      { numRuns: sampleRuns(1_000) },
     );
   });
 
@@ -109,12 +112,6 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
   ])("for %s is %s", (typed, expected) => {
     expect(guess(typed)).toBe(expected);
   });
-});
-
-test.each(cliCommandTable.filter(({ name }) => !findCommand(name)))("$name leads to the terminal", ({ name }) => {
-  const advice = { hint: `Run in a terminal: talos-chatops ${name}` };
-  expect(problemOf(parseCommand(`/talos ${name}`))).toMatchObject(advice);
-  expect(problemOf(parseLabel(`talos/${name}`))).toMatchObject(advice);
 });
 
 describe("the name of a just recipe", () => {

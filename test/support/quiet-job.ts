@@ -11,9 +11,12 @@ export function quietJob(environment: NodeJS.ProcessEnv = {}): Job {
   };
   const log = createRunLog(() => undefined);
   const variables = { ...defaults, ...environment };
-  return withVariables(variables, () =>
+  const job = withVariables(variables, () =>
     openJob({ context: new Context(), environment: variables }, { log, signal: new AbortController().signal }),
   );
+  // Otherwise each comment or review that is missing on purpose would be awaited for four real seconds.
+  Object.assign(job.repository.github, { secondMs: 1 });
+  return job;
 }
 
 // The toolkit exports only an instance, which has read the variables already.

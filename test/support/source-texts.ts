@@ -2,12 +2,20 @@
 
 import { readFileSync } from "node:fs";
 import ts from "typescript";
+import { once } from "../../src/shared/memoize.ts";
 
 /** Stands for a value that the code inserts. */
 const hole = "<value>";
 
+/** Several tests read all of src/, which takes seconds to parse. */
+const parsed = new Map<string, readonly string[]>();
+
 /** Lists the string and template literals of a TypeScript file, with `<value>` for each inserted value. */
 export function textsIn(file: string): readonly string[] {
+  return once(parsed, file, () => parseTexts(file));
+}
+
+function parseTexts(file: string): readonly string[] {
   const texts: string[] = [];
   const visit = (node: ts.Node) => {
     if (isReferenceEntry(node, file)) return;

@@ -160,7 +160,8 @@ describe("Notifier.send()", () => {
   });
 });
 
-describe("Notifier.send() explains a failure without any part of the URL", () => {
+// These wait between their attempts.
+describe.concurrent("Notifier.send() explains a failure without any part of the URL", () => {
   const secretAt = (base: string) => `${base.replace("//", "//user:hunter2@")}/secret-topic?token=hunter2`;
   const problemsAt = (url: string | undefined) => problemsOf(notifierFor([{ type: "ntfy", url }]).send(failed));
 
