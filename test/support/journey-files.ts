@@ -17,22 +17,18 @@ export const journeyFiles = [
   "{cli/setup,cli/uninstall,scripts,simulators}/**/*",
 
   // They take many seconds.
-  "action/command/{require-approval,verify-request}",
   "action/schedule/late-schedule",
   "adapters/kubernetes/{connect-kubernetes,contract}",
   "adapters/talos/{connect-talos,long-calls,{observe,read}-simulated-nodes,response-bursts}",
-  "bot/{commands/*,deliveries/polling,requests/any-order}",
-  "operations/{on-merge,sync}/*",
+  "bot/{deliveries/polling,requests/any-order}",
+  "operations/{on-merge/{absent-workers,after},sync/*}",
   "operations/{bootstrap/{helmfile,objects},new-pods,time-limit}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
-/** The slow files that `npm run quick` runs: the main path, each other way to a node, approval, a revert, redaction and setup. */
+/** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert, redaction and setup. */
 export const journeySample = [
   "main-path",
   "journeys/{chatops,merge,operate,bad-change,plan-hides-secrets,setup}",
-  "action/command/{require-approval,verify-request}",
-  "bot/commands/on-comment",
-  "operations/on-merge/on-merge",
   "cli/diff",
 ].map((pattern) => `test/${pattern}.test.ts`);
 

@@ -3,6 +3,7 @@ import { fieldsOf } from "../../../src/action/payload.ts";
 import { parseRecord } from "../../../src/chatops/request-record.ts";
 import type { WebhookEvent } from "../../support/follow-scene.ts";
 import { dyingAfter, type RequestsScene, startRequestsScene } from "../../support/requests-scene.ts";
+import { sampleCases } from "../../support/sample-in-fast-run.ts";
 
 function runIds(scene: RequestsScene): readonly number[] {
   return scene
@@ -247,7 +248,7 @@ describe("a redelivered comment", () => {
     expect(scene.server.requests.length - before).toBeLessThanOrEqual(manyCalls.length);
   });
 
-  it.each(manyCalls)("ends with one bound run and one reply if it dies after call %i", async (calls) => {
+  it.each(sampleCases(manyCalls))("ends with one bound run and one reply if it dies after call %i", async (calls) => {
     const scene = await startRequestsScene();
     const { told } = scene.comment("/talos reboot talos-w01\n/talos whoami");
     const first = scene.addReplica();

@@ -96,6 +96,13 @@ describe("recordApproval()", () => {
     expect(scene.runs()).toHaveLength(2);
   });
 
+  it("refuses an approver whose permissions for the cluster are unknown", async () => {
+    const { scene, replica } = await startWaiting();
+    const bob = { ...(await comment(scene, "bob")), rights: new Map() };
+    expect(await replica.decide(approve, bob)).toMatchObject({ kind: "refused" });
+    expect(approvalsOf(scene)).toEqual([]);
+  });
+
   it("dispatches one run if an approved request is followed twice at once", async () => {
     const { scene, replica, request } = await startWaiting();
     await scene.say(request, "approved", "bob");

@@ -7,7 +7,7 @@ import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
 import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
 import { rulesOf } from "../../../src/operations/state/approval.ts";
 import { calm } from "../../support/github.ts";
-import { type MergeScene, mergeScene, type Pull, type Values } from "../../support/world/merge-scene.ts";
+import { type MergeScene, mergeScene, oneNode, type Pull, type Values } from "../../support/world/merge-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
 import { jobOf } from "../../support/world/over-jobs.ts";
 
@@ -122,14 +122,14 @@ describe("a merge", () => {
     { settings: "", kind: "blocked", nodes: 0 },
     { settings: "    acceptDowntime: true\n", kind: "succeeded", nodes: 1 },
   ])("reboots a single node only if the settings accept downtime ($kind)", async ({ settings, kind, nodes }) => {
-    const scene = await mergeScene({ settings, nodes: [{ name: "m1", role: "controlplane" }] });
+    const scene = await mergeScene({ settings, ...oneNode });
     const pull = scene.merge(await scene.open(upgrade));
     await scene.run();
     expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
   });
 
   it("doesn't approve a change that its plan didn't show, because the nodes had it then", async () => {
-    const scene = await mergeScene();
+    const scene = await mergeScene(oneNode);
     await scene.command("sync", { names: ["unseen"] });
     const pull = await scene.open({ names: ["unseen"], sysctl: 2 });
     await scene.command("sync");
@@ -209,7 +209,7 @@ interface People {
 
 /** alice, bob and carol have permission for `sync`. Only bob is a reviewer of the environment. */
 async function mergeWith({ change, preventsSelfReview = false, pusher, reviewer, merger, isAutomatic }: People) {
-  const scene = await mergeScene();
+  const scene = await mergeScene(oneNode);
   scene.cluster = { ...scene.cluster, environment: "main", approvals: { ...scene.cluster.approvals, change } };
   Object.assign(scene.reviewers, { logins: ["bob"], preventsSelfReview });
   scene.permitted.add("bob").add("carol");
@@ -324,7 +324,7 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
   ],
 ])("a change that %s", (_, leavePending) => {
   async function withPending() {
-    const scene = await mergeScene();
+    const scene = await mergeScene(oneNode);
     await leavePending(scene, { names: ["planted"] });
     scene.expireChecks();
     await scene.world.time.elapse(1000);
@@ -474,7 +474,7 @@ describe("several merges", () => {
   );
 
   it("don't approve a rejected line of a text that the latest edits too", async () => {
-    const scene = await mergeScene();
+    const scene = await mergeScene(oneNode);
     const trusting = (lines: string) => ({
       documents: `---\napiVersion: v1alpha1\nkind: TrustedRootsConfig\nname: ca\ncertificates: ${JSON.stringify(lines)}\n`,
     });

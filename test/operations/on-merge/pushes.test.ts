@@ -3,7 +3,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { cancelOpenPush } from "../../../src/operations/on-merge/on-merge.ts";
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
-import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
+import { type MergeScene, mergeScene, oneNode } from "../../support/world/merge-scene.ts";
 import type { SceneOptions } from "../../support/world/operate-scene.ts";
 
 const upgrade = { talos: "v1.13.9" };
@@ -11,6 +11,14 @@ const dayMs = 86_400_000;
 /** The world starts at 08:40. */
 const untilNoonMs = 200 * 60_000;
 const atNoon = '    windows: [{ from: "12:00", to: "13:00", timezone: UTC }]\n';
+
+/** Enough for a change that needs no reboot. */
+const twoNodes: SceneOptions = {
+  nodes: [
+    { name: "m2", role: "controlplane" },
+    { name: "w1", role: "worker" },
+  ],
+};
 
 const solo = (options: SceneOptions = {}) =>
   mergeScene({ ...options, settings: `${options.settings ?? ""}    approvals: { change: none }\n` });
@@ -22,7 +30,7 @@ const reboots = ({ world }: MergeScene) => world.log.filter((line) => line.start
 
 describe("without a reviewer", () => {
   it("syncs a push, once", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     const { config } = scene.world.at("w1");
     const push = scene.push({ sysctl: 2 });
     await scene.run();
@@ -34,7 +42,7 @@ describe("without a reviewer", () => {
   });
 
   it("syncs a merge that had no plan, and one that changes the settings too", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     const pull = Object.assign(await scene.open({ sysctl: 2, settings: "new" }), { plans: [] });
     scene.merge(pull);
     await scene.run();
@@ -81,7 +89,7 @@ describe("without a reviewer", () => {
     ["a force push", (scene) => scene.forcePush({ sysctl: 2 }, "mallory")],
     ["a commit that GitHub lists no push for", (scene) => scene.pushUnseen({ sysctl: 2 })],
   ])("syncs %s, also a month later", async (_, push) => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     push(scene);
     await scene.world.time.elapse(30 * dayMs);
     await scene.run();
@@ -129,7 +137,7 @@ describe("without a reviewer", () => {
 
 describe("a change by hand", () => {
   it("is named, and nothing asks once it is committed", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     scene.drift("m2");
     const push = scene.push({ names: ["a"] });
     await scene.run();
@@ -148,7 +156,7 @@ describe("a change by hand", () => {
   });
 
   it("no longer holds a push back once it is taken back", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     const { config } = scene.world.at("m2");
     scene.drift("m2");
     const push = scene.push({ sysctl: 2 });
@@ -193,7 +201,7 @@ describe("a change by hand", () => {
   });
 
   it("can't be ruled out without a record, until a command has synced the nodes", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     scene.world.merges = {};
     const first = scene.push({ sysctl: 2 });
     await scene.run();
@@ -206,7 +214,7 @@ describe("a change by hand", () => {
   });
 
   it("isn't what a renamed node is", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     const at = scene.world.at.bind(scene.world);
     vi.spyOn(scene.world, "at").mockImplementation((name) => at(name === "gpu" ? "w1" : name));
     for (const node of [scene.world.at("w1").node, scene.cluster.nodes.at(-1) ?? {}])
@@ -217,7 +225,7 @@ describe("a change by hand", () => {
   });
 
   it("includes a trial of a pull request, until Git has a new value for that field", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     await scene.command("apply w1", { sysctl: 2 });
     const unrelated = scene.push({ names: ["a"] });
     await scene.run();
@@ -232,7 +240,7 @@ describe("a change by hand", () => {
     { reference: "ak://talos/NAME", scheme: "ak", outcome: "asked" },
     { reference: "ref+sops://secrets.yaml#/name", scheme: "ref+sops", outcome: "succeeded" },
   ])("a new value of $reference ends the next push as $outcome", async ({ reference, scheme, outcome }) => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     let value = "first.secret.example";
     scene.stores = [{ scheme, read: async (references) => references.map(() => ({ kind: "found", value })) }];
     scene.push({ names: [`"${reference}"`] });
@@ -247,7 +255,7 @@ describe("a change by hand", () => {
   });
 
   it("asks before it overwrites a value that someone has set back by hand", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     const { config } = scene.world.at("w1");
     scene.push({ sysctl: 2 });
     await scene.run();
@@ -315,7 +323,7 @@ describe("what has failed or was aborted", () => {
   });
 
   it("stays stopped if a commit edits another of its fields after an abort", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     scene.push({ names: ["a"], sysctl: 2 });
     await scene.abort();
     await scene.world.time.elapse(1000);
@@ -347,7 +355,7 @@ describe("what has failed or was aborted", () => {
   });
 
   it("syncs a force push back to a commit whose sync was once stopped", async () => {
-    const scene = await solo();
+    const scene = await solo(twoNodes);
     const first = scene.push({ sysctl: 2 });
     await cancelOpenPush("alice", scene.contextOf(scene.process()));
     await scene.world.time.elapse(60_000);
@@ -375,7 +383,7 @@ describe("what has failed or was aborted", () => {
 });
 
 it("with a reviewer, a push gets a plan and asks, also if the reviewer has made it", async () => {
-  const scene = await mergeScene();
+  const scene = await mergeScene(oneNode);
   const push = scene.push({ sysctl: 2 });
   await scene.run();
   expect([push, scene.world.log]).toMatchObject([asked("pushed without"), []]);

@@ -79,6 +79,9 @@ const setupPush: Push = { id: 1, sha: "0".repeat(40), by: personOf("alice"), at:
 const { signal } = new AbortController();
 const never = new Promise<never>(() => undefined);
 
+/** For a rule that doesn't depend on the nodes. Each further node makes a test slower. */
+export const oneNode: SceneOptions = { nodes: [{ name: "m1", role: "controlplane" }] };
+
 /** @param options with `versions`, a commit has its versions in Terraform, and no config */
 export async function mergeScene({ settings = "", versions, ...options }: SceneOptions = {}): Promise<MergeScene> {
   const world = new World({ ...options, config: configOf({}) });
