@@ -336,6 +336,12 @@ describe("gateNode()", () => {
     expect(judge(["talos-m01"])).toEqual([]);
   });
 
+  test("keeps the quorum while a defragmentation pauses a member", () => {
+    const planned = nodeIntent("talos-m01", { disrupts: false, drains: false, pausesEtcd: true });
+    const observation = observedCluster(three, { facts: { "talos-m02": etcdAway } });
+    expect(codesOf(gateNode(observation, planned.node, intent("apply", [planned])))).toEqual(["error etcd_quorum"]);
+  });
+
   test("lets one of three members leave, with a warning", () => {
     const planned = nodeIntent("talos-m01", { leavesEtcd: true });
     expect(codesOf(gateNode(observedCluster(three), planned.node, intent("reset", [planned])))).toEqual([

@@ -19,6 +19,7 @@ export interface RedactionScene {
   /** The value of each reference. */
   readonly values?: Readonly<Record<string, string>>;
   readonly isPublished?: boolean;
+  readonly mayBeRendered?: boolean;
 }
 
 /** Parses a config that has only this `machine` section. */
@@ -38,11 +39,13 @@ export async function resolveWith(config: MachineConfig, values: RedactionScene[
 }
 
 /** Returns the redactor, and what its plan shows. `before` and `after` are the two sides of the diff. */
-export async function redactScene({ main = {}, head = main, live = {}, values, isPublished }: RedactionScene) {
+export async function redactScene(scene: RedactionScene) {
+  const { main = {}, head = main, live = {}, values, isPublished, mayBeRendered } = scene;
   const proposed = createProposalMarker([machineConfig(main)])(machineConfig(head));
   const configs = { live: machineConfig(live), desired: await resolveWith(proposed, values) };
 
   const redactor = createRedactor({ isPublished });
+  if (mayBeRendered) redactor.expectRendered();
   redactor.addSource(markReferences(machineConfig(main), []), "trusted");
   redactor.addSource(markReferences(proposed, []), "proposed");
   redactor.learn(configs.live);

@@ -2,6 +2,8 @@ import { describe, expect, it } from "vitest";
 import { choosePolicy, requireReviewers } from "../../../src/action/command/approval-policy.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import { startRequestScene } from "../../support/request-scene.ts";
+import { readCluster } from "../../support/world/operate-scene.ts";
+import { World } from "../../support/world/world.ts";
 
 const unavailable = (reason: string) => ({ code: "approval_unavailable", message: expect.stringContaining(reason) });
 
@@ -26,6 +28,15 @@ describe("choosePolicy()", () => {
       checkUrl: expect.stringContaining("/runs/"),
     });
     await expect(choose("comment")).rejects.toMatchObject(unavailable("commands given to the bot"));
+  });
+
+  it("refuses a change that needs a review if the cluster has no environment", async () => {
+    const cluster = { ...(await readCluster(new World({}), {})), environment: undefined };
+    const approvals = { ...cluster.approvals, change: "environment" } as const;
+    const event = { author: { login: "alice", id: 1 }, lines: [] };
+    expect(() => choosePolicy({ ...cluster, approvals }, "change", event)).toThrow(
+      expect.objectContaining(unavailable("no environment")),
+    );
   });
 
   it("doesn't let the bot replace an environment", async () => {

@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
-import { verifyEarlierApproval } from "../../../src/action/command/earlier-approval.ts";
+import type { CommandEvent } from "../../../src/action/command/command-event.ts";
+import { notNextRun, verifyEarlierApproval } from "../../../src/action/command/earlier-approval.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
@@ -36,9 +38,12 @@ async function paused() {
       const revision = repository.branches.get("main");
       edit({ command: "sync", revision, approval: { ...approval, kind, push: issue.number, desired: "" } });
     },
-    async verify() {
+    async verify(event: Partial<CommandEvent> = {}, variables = {}) {
       const { record, abortedAt, hasEnded, after } = facts;
-      const context = openCommand({ author: world.addUser("bob"), lines: ["continue"] }, scene.run().repository);
+      const context = openCommand(
+        { author: world.addUser("bob"), lines: ["continue"], ...event },
+        scene.run(variables).repository,
+      );
       const command = recordedCommand(record);
       const cluster = { ...(await context.clusterOf({ name: "continue" })), after };
       const push = { id: issue.number, sha: record.revision, by: comment.user, at: given.at };
@@ -140,5 +145,31 @@ describe("verifyEarlierApproval() for a merge", () => {
     scene.merge();
     change(scene);
     expect(await scene.verify()).toContain(reason);
+  });
+});
+
+describe("verifyEarlierApproval() for the next run of an operation", () => {
+  it.each<[string, Change, unknown]>([
+    ["accepts a run that was created at the pause", () => undefined, undefined],
+    ["refuses a run that was created later", ({ edit }) => edit({ pausedAt: Date.now() - 200_000 }), notNextRun],
+    [
+      "refuses a run for another pull request",
+      ({ approval }) => Object.assign(approval, { pullRequest: 99 }),
+      notNextRun,
+    ],
+    [
+      "refuses after an abort",
+      ({ facts }) => Object.assign(facts, { abortedAt: Date.now() }),
+      expect.stringContaining("aborted"),
+    ],
+  ])("%s", async (_, change, reason) => {
+    const scene = await paused();
+    const start = { path: ".github/workflows/talos.yaml", event: "workflow_dispatch", ref: "refs/heads/main" };
+    const run = startRun(scene.world.state, scene.repository, { ...start, actor: scene.comment.user });
+    scene.edit({ state: "handed-over", pausedAt: Date.now() });
+    change(scene);
+
+    const event = { pullRequest: scene.issue.number, handOver: { operation: "1" } };
+    expect(await scene.verify(event, { GITHUB_RUN_ID: String(run.id) })).toEqual(reason);
   });
 });

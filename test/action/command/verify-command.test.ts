@@ -22,6 +22,45 @@ describe("refuseLaterPush()", () => {
     await expect(verify()).rejects.toMatchObject({ code: "head_moved" });
   });
 
+  it.each([
+    { when: "in the second of the comment", delayMs: 0 },
+    { when: "after the comment", delayMs: 1_000 },
+  ])("refuses a head that was pushed $when", async ({ delayMs }) => {
+    const { comment, issue, repository, run } = await startRequestScene();
+    const event = {
+      author: comment.user,
+      lines: [],
+      pullRequest: issue.number,
+      comment: { id: comment.id, position: 1 },
+    };
+    const timestamp = new Date(Date.parse(comment.createdAt) + delayMs).toISOString();
+    for (const push of repository.activity) Object.assign(push, { timestamp });
+
+    await expect(refuse(openCommand(event, run().repository))).rejects.toMatchObject({ code: "head_moved" });
+  });
+
+  it.each([
+    { path: "talos/a.yaml", code: "head_moved" },
+    { path: "apps/a.yaml", code: undefined },
+  ])(
+    "ends with $code if the default branch changes $path after a comment on a merged pull request",
+    async ({ path, code }) => {
+      const { comment, issue, repository, run, world } = await startRequestScene();
+      const event = {
+        author: comment.user,
+        lines: [],
+        pullRequest: issue.number,
+        comment: { id: comment.id, position: 1 },
+      };
+      world.mergePullRequest(issue, "alice", "squash");
+      world.push(repository, "main", { "talos/earlier.yaml": "1" });
+      for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
+      world.push(repository, "main", { [path]: "1" });
+
+      expect(await refuse(openCommand(event, run().repository)).catch((error) => error.code)).toBe(code);
+    },
+  );
+
   it("refuses a comment that no longer exists", async () => {
     const { comment, issue, run } = await startRequestScene();
     const deleted = { id: comment.id + 1000, position: 1 };

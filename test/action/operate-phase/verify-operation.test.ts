@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import { verifyOperation, verifyResume } from "../../../src/action/operate-phase/verify-operation.ts";
 import { clusterSettings, type RequestScene, startRequestScene } from "../../support/request-scene.ts";
@@ -16,12 +17,54 @@ async function planned(command = reboot, { change = "none", keepsApproval = fals
   const sha = request.record.headSha;
   const operation = { number: 1, command, cluster: "main", environment: "", sha, digest, keepsApproval };
   const event = { author: comment.user, lines: [command], pullRequest: issue.number };
+  const variables = {};
   const verify = (pullRequest = issue.number) =>
-    verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run().repository));
-  return { ...scene, sha, event, operation, verify };
+    verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run(variables).repository));
+  return { ...scene, sha, operation, event, variables, verify };
 }
 
+type Change = (scene: Awaited<ReturnType<typeof planned>>) => unknown;
+
 describe("verifyOperation()", () => {
+  it.each<[string, string, Change]>([
+    ["a re-run", "rerun_refused", ({ variables }) => Object.assign(variables, { GITHUB_RUN_ATTEMPT: "2" })],
+    [
+      "a run on a branch",
+      "ref_refused",
+      ({ variables }) => Object.assign(variables, { GITHUB_REF: "refs/heads/change" }),
+    ],
+    ["another command", "comment_changed", ({ operation }) => Object.assign(operation, { command: "reboot all" })],
+    ["a closed pull request", "input_invalid", ({ issue }) => Object.assign(issue, { state: "closed" })],
+    [
+      "an outdated branch",
+      "branch_outdated",
+      ({ world, repository }) => world.push(repository, "main", { "talos/a.yaml": "1" }),
+    ],
+    [
+      "a commit outside the default branch",
+      "ref_refused",
+      ({ world, issue, event, sha }) => {
+        world.mergePullRequest(issue, "alice", "squash");
+        Object.assign(event, { plannedSha: sha });
+      },
+    ],
+    [
+      "a run that nobody has reviewed",
+      "approval_missing",
+      ({ world, repository, comment, settle, operation, variables }) => {
+        const start = { path: ".github/workflows/talos.yaml", event: "issue_comment", ref: "refs/heads/main" };
+        const run = startRun(world.state, repository, { ...start, actor: comment.user });
+        Object.assign(variables, { GITHUB_RUN_ID: String(run.id) });
+        settle(clusterSettings);
+        operation.environment = "talos-main";
+      },
+    ],
+  ])("refuses %s with %s", async (_, code, change) => {
+    const scene = await planned();
+    change(scene);
+    await expect(scene.verify()).rejects.toMatchObject({ code });
+  });
+
   it("refuses a head that was pushed after the plan", async () => {
     const { world, repository, verify } = await planned();
     const { verifyAgain } = await verify();

@@ -232,6 +232,15 @@ describe("redactor.allow()", () => {
   });
 });
 
+it.each([
+  { name: "a random secret", secret: "k8vZ3nQ0Jw2m9XcT1yUe4rPb7LsD5fGh", hasKey: true },
+  { name: "a secret that a person could guess", secret: "summer-2024", hasKey: false },
+])("redactor.hasKey() is $hasKey for $name", ({ secret, hasKey }) => {
+  const redactor = createRedactor();
+  redactor.learnValue(secret);
+  expect(redactor.hasKey(`+ a: ${secret}`)).toBe(hasKey);
+});
+
 describe("redactor.isClean()", () => {
   it.each([
     ["raw", "x hunter2&hunter3 y", false],

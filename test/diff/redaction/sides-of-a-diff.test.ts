@@ -71,6 +71,10 @@ describe("the desired side", () => {
     expect((await redactScene({ head })).after).toContain(shown);
   });
 
+  it("hides a password in a file if another program may have rendered it", async () => {
+    expect((await redactScene({ head: file("password = plum"), mayBeRendered: true })).after).toContain("= <secret>");
+  });
+
   it("shows a right guess like a wrong one", async () => {
     const scene = { main: { token: reference }, head: { certSANs: [secret] }, live: { token: secret } };
     const wrong = await redactScene({ ...scene, live: { token: "winter-1999" } });
@@ -99,6 +103,20 @@ describe("the live side", () => {
   ])("hides a value %s", async (_, scene) => {
     const { before } = await redactScene({ live: setting("plum"), values: { ...values, [sops]: secret }, ...scene });
     expect(before).toMatch(/sysctls:\s+a: <old secret>/);
+  });
+
+  it.each([
+    ["each value of the query", "https://a.example/?a=plum&b=pear&fig"],
+    ["the user and the password", "https://plum:pear@a.example/"],
+    ["a password with an @", "https://ann:plum@pear@a.example/"],
+    ["the fragment", "https://a.example/#plum"],
+    ["each segment after a telling word", "https://a.example/hooks/plum/token/pear/apikey/fig"],
+    ["a segment with letters and digits", "https://a.example/plum42"],
+    ["a token below a repository", "https://github.com/a.example/b/plum42"],
+  ])("hides %s in a URL that Git lacks", async (_, url) => {
+    const { before } = await redactScene({ live: setting(url) });
+    expect(before).toContain("a.example/");
+    expect(before).not.toMatch(/plum|pear|\bfig/);
   });
 
   it("hides a value at any position of a list that had a reference", async () => {

@@ -4,6 +4,7 @@ import { describePreparation } from "../../../src/report/operation/operation-pla
 import { mergeScene } from "../../support/world/merge-scene.ts";
 import { operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
+import type { WorldNode } from "../../support/world/world.ts";
 
 const config = versionedConfig();
 const withFlag = (flag: string) => config.replace("  apiServer:\n", `  apiServer:\n    extraArgs: { ${flag}: x }\n`);
@@ -152,6 +153,23 @@ describe("the revert", () => {
     expect(configOf(scene, "w1")).toBe(config);
   });
 
+  it("replaces a bad config that is only staged, so that the next boot doesn't load it", async () => {
+    const scene = await operateScene({ ...upgrade, faults: { w1: "rolls-back" } });
+    const w1 = scene.world.at("w1");
+    const previous = w1.config;
+    // The node comes back with its old Talos and its old config, and has the new config on its disk.
+    scene.world.defects = (one) => {
+      if (changesIn(scene).at(-1) === "reboot w1" && !one.staged)
+        Object.assign(one, { config: previous, staged: one.config });
+      return [];
+    };
+
+    await scene.operate("sync w1");
+
+    expect(changesIn(scene)).toEqual(["apply-staged w1", "reboot w1", "apply-no-reboot w1"]);
+    expect([configOf(scene, "w1"), w1.staged]).toEqual([config, undefined]);
+  });
+
   it("doesn't start because the Kubernetes API is out of reach", async () => {
     const scene = await operateScene(upgrade);
     await scene.operate(
@@ -224,11 +242,24 @@ describe("a node that fails after it was done", () => {
       options: { ...upgrade, settings: "    operations: { autoRevert: false }\n" },
     },
     { name: "after a dangerous change", line: "sync --allow keys", options: upgrade },
+    { name: "after a boot with another network", line: "sync --allow network", options: upgrade },
     { name: "if etcd may be newer", line: "upgrade all", options: syncing({}, { talos: "v1.14.0" }) },
   ])("keeps the change $name", async ({ line, options }) => {
     const scene = await operateScene(options);
     const result = await scene.operate(line, breakAfter(scene, "uncordon m1", "m2"));
     expect([result?.progress.reason?.code, changesIn(scene).at(-1)]).toEqual(["node_failed", "reboot m1"]);
+  });
+
+  it.each<[string, (one: WorldNode) => Partial<WorldNode>]>([
+    ["staged a config", () => ({ staged: Buffer.from(withFlag("v")) })],
+    ["booted another Talos", ({ runs }) => ({ runs: { ...runs, version: "v1.13.7" } })],
+  ])("isn't reverted if someone else has %s since", async (_, edit) => {
+    const scene = await operateScene(sysctl);
+    const w1 = scene.world.at("w1");
+    const fails = afterWrite(scene, "apply-no-reboot m2", () => Object.assign(w1, { kubeletReady: false }, edit(w1)));
+
+    expect((await scene.operate("sync", fails))?.progress.state).toBe("failed");
+    expect(configOf(scene, "w1")).toContain("sysctls");
   });
 
   it("keeps a config that someone else has applied since", async () => {
