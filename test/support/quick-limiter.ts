@@ -5,10 +5,12 @@
  * up to more than the simulated GitHub needs for its answer.
  */
 import { createRequire } from "node:module";
-import { setImmediate, setTimeout } from "node:timers/promises";
+import { setImmediate } from "node:timers/promises";
+import { vi } from "vitest";
 
 if (process.env["FAST_RUN"] === "1") {
   const Bottleneck = createRequire(import.meta.url)("bottleneck/light.js");
   const store = Object.getPrototypeOf(new Bottleneck()._store);
-  store.yieldLoop = (ms = 0) => (ms === 0 ? setImmediate() : setTimeout(ms));
+  const withTimer = store.yieldLoop.bind({ Promise });
+  store.yieldLoop = (ms = 0) => (ms === 0 && !vi.isFakeTimers() ? setImmediate() : withTimer(ms));
 }
