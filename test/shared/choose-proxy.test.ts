@@ -39,6 +39,10 @@ test.each([
   expect(chooseClusterProxy(target, { environment })).toBe(cluster);
 });
 
+test.each(["http_proxy", "HTTP_PROXY"])("chooseWebProxy() takes %s for plain HTTP", (name) => {
+  expect(chooseWebProxy("http:", target, { [name]: "plain", HTTPS_PROXY: "other" })).toBe("plain");
+});
+
 test("chooseClusterProxy() lets proxy-url override the environment", () => {
   expect(chooseClusterProxy(target, { proxyUrl: "own", environment: { NO_PROXY: "*" } })).toBe("own");
   expect(chooseClusterProxy(target, { proxyUrl: "direct", environment: { HTTPS_PROXY: "proxy" } })).toBeUndefined();

@@ -158,6 +158,16 @@ describe("verifyEarlierApproval() for the next run of an operation", () => {
       notNextRun,
     ],
     [
+      "refuses if the requester has lost permission",
+      ({ world, repository }) => world.setRole(repository, "alice", "read"),
+      expect.stringContaining("no longer has permission"),
+    ],
+    [
+      "refuses if the rules have changed",
+      ({ settle }) => settle(clusterSettings.replace("talos-main", "stricter")),
+      expect.stringContaining("settings for approvals"),
+    ],
+    [
       "refuses after an abort",
       ({ facts }) => Object.assign(facts, { abortedAt: Date.now() }),
       expect.stringContaining("aborted"),

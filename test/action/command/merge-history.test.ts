@@ -62,6 +62,19 @@ describe("findApprover() on GitHub", () => {
     expect(await mergeBy("bob")).toEqual(noReviewer);
   });
 
+  it("accepts a review of the last commit", async () => {
+    const { world, issue, mergeBy } = await openPull();
+    world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" });
+    expect(await mergeBy("carol")).toMatchObject({ approvedBy: ["bob"] });
+  });
+
+  it("doesn't accept a review of an earlier commit", async () => {
+    const { world, repository, issue, mergeBy } = await openPull();
+    world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" });
+    world.push(repository, "change", { "talos/base.yaml": "b" }, { author: "carol" });
+    expect(await mergeBy("carol")).toEqual(noReviewer);
+  });
+
   it("doesn't accept a review that was dismissed", async () => {
     const { world, issue, mergeBy } = await openPull();
     world.dismissReview(world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" }));

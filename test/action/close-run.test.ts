@@ -1,0 +1,64 @@
+import { describe, expect, it, vi } from "vitest";
+import { addJob, completeJob } from "../../simulators/github/runs/job-lifecycle.ts";
+import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
+import { closeRun } from "../../src/action/close-run.ts";
+import { statesIn } from "../support/comment-facts.ts";
+import { allPermissions } from "../support/github.ts";
+import { startRequestScene } from "../support/request-scene.ts";
+
+const command = "reboot talos-m02";
+const environment = "talos-main";
+
+/** alice's operation has bob's approval, but its job ends in the queue. Returns the comments that the job `close` posts. */
+async function closeAfter(conclusion: "cancelled" | "failure"): Promise<readonly string[]> {
+  const scene = await startRequestScene();
+  const { world, repository, issue, comment, request } = scene;
+  const run = startRun(world.state, repository, {
+    path: "talos.yaml",
+    event: "issue_comment",
+    actor: comment.user,
+    ref: "main",
+  });
+  const site = { state: world.state, repository, run };
+  const bob = world.addUser("bob");
+  world.addEnvironment(repository, environment, { reviewers: [bob] });
+  run.reviews.push({ state: "approved", user: bob, environment, comment: "" });
+  completeJob(site, addJob(site, { name: command, labels: ["talos"], environment, steps: [] }), conclusion);
+
+  const audience = { pullRequest: issue.number, people: ["alice"] };
+  const operation = {
+    number: 1,
+    command,
+    cluster: "main",
+    environment,
+    sha: request.sha,
+    digest: "0".repeat(64),
+    audience,
+  };
+  const job = scene.run({
+    GITHUB_RUN_ID: String(run.id),
+    INPUT_OPERATION: JSON.stringify(operation),
+    "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, { ...allPermissions, actions: "read" }).value,
+  });
+  // The job's own client would wait four seconds for an annotation that GitHub might show late.
+  const github = scene.connect({ ...allPermissions, actions: "read" });
+  const quickJob = { ...job, repository: { ...job.repository, github } };
+
+  // The job prints an annotation, which would show up in our own CI.
+  const print = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  const event = { author: comment.user, lines: [command], pullRequest: issue.number };
+  await closeRun({ kind: "command", event }, quickJob).finally(() => print.mockRestore());
+  return issue.comments.slice(1).map(({ body }) => body);
+}
+
+describe("closeRun() for a job that no runner has taken", () => {
+  it("calls nobody if a person has cancelled the job", async () => {
+    const comments = await closeAfter("cancelled");
+    expect(statesIn(comments)).toEqual(["stopped"]);
+    expect(comments.join()).not.toContain("@alice");
+  });
+
+  it("calls the requester and the approver if the job has failed", async () => {
+    expect(await closeAfter("failure")).toEqual([expect.stringMatching(/✋ @alice @bob.*No runner took the job/s)]);
+  });
+});
