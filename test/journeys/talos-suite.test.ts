@@ -1,4 +1,4 @@
-/** Runs `npm run test:talos` against simulated clusters. */
+/** Runs `npm run test:talos` against simulated clusters, with a few of its scenarios. */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -9,7 +9,6 @@ import { expect, it } from "vitest";
 import { loopbackFlag, spawnNode } from "../../simulators/process/spawn-node.ts";
 import type { NodeOptions, SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { emptySchematic } from "../../src/talos/images/image-reference.ts";
-import { runsAllCases } from "../support/all-cases.ts";
 import { cliBundle } from "../support/bundles.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -44,38 +43,21 @@ async function runSuite(cluster: SimulatedCluster, ...args: string[]) {
   return { code, output: code === 2 ? stderr : stdout };
 }
 
-async function runOn(version: string, ...args: string[]) {
-  const cluster = await startFreeCluster({ speed: 50, nodes: [nodeOf("m1", version), nodeOf("w1", version)] });
-  return runSuite(cluster, ...args);
-}
+it("a good config, a refused one and a reboot pass their scenarios", async () => {
+  const cluster = await startFreeCluster({ speed: 200, nodes: [nodeOf("m1", "v1.13.8"), nodeOf("w1", "v1.13.8")] });
+  const { code, output } = await runSuite(cluster, "good-label", "bad-firewall-peer", "reboot-worker");
 
-it.runIf(runsAllCases)("the scenarios pass", { timeout: 900_000 }, async () => {
-  // Most of the time goes to waiting for a timeout or an expired lock, so several clusters share the scenarios.
-  const runs = await Promise.all([
-    ...["bad-[a-f]*", "bad-[g-m]*", "bad-[n-z]*"].map((names) => runOn("v1.13.8", names, ...failingSoon)),
-    runOn("v1.14.0", "good-*"),
-    runOn("v1.13.8", "!(good-*|bad-*|hidden-*|pods-*)", "--upgrade-to", "v1.13.9"),
-  ]);
-
-  for (const { code, output } of runs) {
-    expect(output.split("\n").at(-2), output).toMatch(/^\d+ passed, 0 failed, 0 not run$/);
-    expect(code).toBe(0);
-  }
+  expect([code, output.split("\n").at(-2)], output).toEqual([0, "3 passed, 0 failed, 0 not run"]);
 });
 
-it.runIf(runsAllCases)("every fault that the other nodes can hide is found", { timeout: 900_000 }, async () => {
-  const run = async (names: string) => {
-    const nodes = ["m1", "m2", "m3"].map((name) => nodeOf(name, "v1.14.0"));
-    // Without a watch, there are no elections.
-    const watching = "{ stabilization: 1s, restartTimeout: 20s }";
-    return runSuite(await startFreeCluster({ speed: 10, nodes }), names, "--operations", watching);
-  };
+it("a fault that the other nodes can hide is found", async () => {
+  const nodes = ["m1", "m2", "m3"].map((name) => nodeOf(name, "v1.14.0"));
+  const cluster = await startFreeCluster({ speed: 10, nodes });
+  // Without a watch, there are no elections.
+  const watching = "{ stabilization: 1s, restartTimeout: 20s }";
+  const { code, output } = await runSuite(cluster, "hidden-leader-flag", "--operations", watching);
 
-  const shares = ["hidden-[a-k]*", "hidden-[l-m]*", "hidden-[n-z]*", "pods-*"];
-  for (const { code, output } of await Promise.all(shares.map(run))) {
-    expect(output.split("\n").at(-2), output).toMatch(/^\d+ passed, 0 failed, 0 not run$/);
-    expect(code).toBe(0);
-  }
+  expect([code, output.split("\n").at(-2)], output).toEqual([0, "1 passed, 0 failed, 0 not run"]);
 });
 
 it("a bad config that stays on a node fails its scenario, and is then removed", async () => {

@@ -13,7 +13,6 @@ import { startArtifactService } from "../../simulators/services/start-artifact-s
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { labWorkflow, startNodes } from "../real-github/lab.ts";
 import { steps } from "../real-github/steps.ts";
-import { runsAllCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
@@ -65,10 +64,15 @@ async function findFreePorts(): Promise<readonly string[]> {
 
 /** Runs the repository's workflows. In place of the lab's job, it starts the same nodes and registers a runner. */
 async function startActions({ world, server }: Awaited<ReturnType<typeof start>>, repository: Repository) {
-  const home = await temporaryFolder();
-  const lab = await startNodes(await temporaryFolder(textsOf(repository)), home);
+  const lab = await startNodes(await temporaryFolder(textsOf(repository)), await temporaryFolder());
   const artifacts = await startArtifactService(repository);
-  const environment = { ...artifacts.environment, HOME: home };
+  const { environment } = artifacts;
+  // The real lab has the talosconfig in its runner's home. Here, the hosted job for the offline diff would share that home.
+  world.state.listeners.add(() => {
+    for (const one of repository.environments.values()) {
+      Object.assign(one, { secrets: { ...one.secrets, TALOSCONFIG: lab.cluster.talosconfig } });
+    }
+  });
 
   const action = await readShippedAction(bundles);
   const stop = startWorkflows({ world, repository, action, environment, apiUrl: server.url });
@@ -80,8 +84,7 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   return lab.cluster;
 }
 
-// It is as long as ten other journeys, and repeats their paths.
-test.runIf(runsAllCases)("goes through the main path, and deletes its repository", { timeout: 1_200_000 }, async () => {
+test("goes through the main path, and deletes its repository", { timeout: 1_200_000 }, async () => {
   const scene = await start();
   const { world, server, token } = scene;
   let cluster: ReturnType<typeof startActions> | undefined;
