@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { runsAllCases } from "../support/all-cases.ts";
 import { base, raise, runCopied, start } from "../support/cli-scene.ts";
 import { editFile } from "../support/example-repository.ts";
 import { copyCommand } from "../support/shown-commands.ts";
@@ -11,40 +10,18 @@ describe("talos-chatops, changing a cluster", () => {
   test("shows and applies the diff, then has nothing to do", async () => {
     const { root, run, cluster } = await start();
     await editFile(join(root, base), raise);
-    const dry = await run("apply", "all", "--dry-run", "--json");
+    const dry = await run("apply", "gpu-1", "--dry-run", "--json");
     expect(dry.code).toBe(2);
     expect(JSON.parse(dry.stdout)).toMatchObject({ version: 1, kind: "operation", state: "planned", changed: true });
     expect(cluster.writes()).toEqual([]);
 
-    const { code, stdout, stderr } = await run("apply", "all", "--yes");
+    const { code, stdout, stderr } = await run("apply", "gpu-1", "--yes");
     expect(stderr).toMatch(/^gpu-1: apply done/m);
     expect(stdout).toMatch(/-net.core.rmem_max: "67108864"\n\+net.core.rmem_max: "33554432"/);
-    expect(stdout).toMatch(/apply all on main: done/);
+    expect(stdout).toMatch(/apply gpu-1 on main: done/);
     expect(code).toBe(0);
-    expect(await run("apply", "all", "--dry-run")).toMatchObject({ code: 0 });
-    expect(await run("apply", "all", "--yes")).toMatchObject({ code: 0 });
-  });
-
-  // journeys/sync.test.ts upgrades Kubernetes through the CLI too.
-  test.runIf(runsAllCases)("upgrades Kubernetes and says what to commit", async () => {
-    const { cluster, root, run } = await start();
-    const dry = await run("upgrade-k8s", "v1.36.4", "--dry-run", "--json");
-    expect(dry.code).toBe(2);
-    const planned = JSON.parse(dry.stdout);
-    expect(planned.nodes.at(-1).summary).toBe("kubelet: v1.36.3 → v1.36.4");
-    expect(cluster.writes()).toEqual([]);
-
-    const { code, stdout } = await run("upgrade-k8s", "v1.36.4", "--yes", "--json");
-    const result = JSON.parse(stdout);
-    expect(result.reason).toBeUndefined();
-    expect(code).toBe(0);
-    for (const { before, after } of result.suggestedChange.changes) {
-      expect(after).toBe(before.replace("v1.36.3", "v1.36.4"));
-      await editFile(join(root, base), (text) => text.replace(before, after));
-    }
-    expect(await run("apply", "all", "--dry-run")).toMatchObject({ code: 0 });
-    expect(cluster.invariants.violations).toEqual([]);
-    expect(await run("upgrade-k8s", "v1.36.4", "--yes")).toMatchObject({ code: 0 });
+    expect(await run("apply", "gpu-1", "--dry-run")).toMatchObject({ code: 0 });
+    expect(await run("apply", "gpu-1", "--yes")).toMatchObject({ code: 0 });
   });
 
   test("requires confirmation, and the node's name for a destructive command", async () => {

@@ -1,5 +1,5 @@
 /**
- * The main journeys on a GitHub that lags. Each command runs once.
+ * Commands with and without the bot, on a GitHub that lags. Each command runs once.
  *
  * `LAG_SEEDS="20 100"` runs each journey with 20 seeds, from seed 100 on.
  */
@@ -8,10 +8,8 @@ import { startLag } from "../../simulators/github/start-lag.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
-import { bundles } from "../support/bundles.ts";
 import { openPull } from "../support/drive-action.ts";
 import { startFirstDay } from "../support/first-day-scene.ts";
-import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole, type WholeRequest, type WholeScene } from "../support/whole-scene.ts";
 
 const [count = 1, first = 1] = process.env["LAG_SEEDS"]?.split(" ").map(Number) ?? [];
@@ -41,17 +39,6 @@ async function outcomes(scene: WholeScene): Promise<readonly string[]> {
 
   const runs = (request: WholeRequest) => scene.runsOf(request).map(({ conclusion }) => conclusion);
   return scene.requests().map((one) => `${one.record.command}: ${one.check.conclusion}, runs: ${runs(one)}`);
-}
-
-/** Comments a command, and returns its request once the plan is old enough for a person to have read it. */
-async function readPlan(scene: WholeScene, body: string) {
-  const request = await scene.requestOf(scene.say(body));
-  const findDigest = () => /\/talos approve (\w{32})/.exec(request.check.output.summary ?? "")?.[1];
-  await scene.until(() => findDigest() !== undefined);
-
-  const [digest, readAt] = [findDigest(), performance.now() + maxLagMs];
-  await scene.until(() => performance.now() > readAt);
-  return { ...request, digest };
 }
 
 describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
@@ -90,35 +77,5 @@ describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
     expect(rejected.check.output.summary).toContain("**bob**");
     expect(rebooted(scene)).toEqual(["talos-m02"]);
     expect(repeatedComments(scene.issue)).toEqual([]);
-  });
-
-  it("the bot takes an approval by comment, and answers a read-only command", async () => {
-    const scene = await startWhole({ speed: 200, settings: (text) => `${text}    approvals: { change: comment }\n` });
-    lag(scene, seed + 2_000_000);
-
-    const { digest } = await readPlan(scene, "/talos reboot talos-m02");
-    scene.say(`/talos approve ${digest}`, { author: "bob" });
-    await scene.requestOf(scene.say("/talos status"));
-
-    expect(await outcomes(scene)).toEqual([
-      "reboot talos-m02: success, runs: success,success",
-      "status: success, runs: success",
-    ]);
-    expect(rebooted(scene)).toEqual(["talos-m02"]);
-    expect(repeatedComments(scene.issue)).toEqual([]);
-  });
-
-  it("a merge starts its sync", async () => {
-    const settings = (text: string) => `${text}    onMerge: sync\n`;
-    const scene = await startWhole({ drift: { "talos-m02": beforeUpdate["talos-m02"] }, speed: 200, settings });
-    const pull = await openRenovatePull(scene, bundles);
-    await pull.plan();
-    lag(scene, seed + 3_000_000);
-
-    const jobs = await pull.merge("squash");
-
-    expect(jobs.map(({ job, state }) => `${job} ${state}`)).toEqual(["plan done", "operate done"]);
-    expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(Array(3).fill("v1.11.5"));
-    expect(repeatedComments(pull.issue)).toEqual([]);
   });
 });

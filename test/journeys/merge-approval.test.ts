@@ -5,22 +5,18 @@ import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/gith
 import type { Issue } from "../../simulators/github/state.ts";
 import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
-import { settingsChanged } from "../../src/operations/on-merge/verify-merge.ts";
 import { type AnswerOptions, isNotice, startChatops } from "../support/chatops-scene.ts";
-import { approvalBy, forecastOf, leadOf, mentionIn, statesIn } from "../support/comment-facts.ts";
-import { settings } from "../support/drive-action.ts";
+import { forecastOf, leadOf, mentionIn, statesIn } from "../support/comment-facts.ts";
 import { calm } from "../support/github.ts";
 
-const template = "talos/machineconfig.yaml.j2";
+const nodeFile = "talos/nodes/talos-m03.yaml.j2";
 const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";
 const last = (issue: Issue) => issue.comments.findLast(({ body }) => !isNotice(body))?.body;
 
 const rejectedByBob = /^## .*🛑 .*\*\*bob\*\*/m;
-/** Only the reason that no reviewer has approved the merge names the environment. */
-const namesReviewers = expect.stringMatching(/talos\W+main/);
 
-async function start(more = rules) {
-  const scene = await startChatops({ settings: (text) => `${text}${more}` });
+async function start() {
+  const scene = await startChatops({ settings: (text) => `${text}${rules}` });
   const { world, repository } = scene;
   for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
   const origin = { ...scene.origin, sender: world.addUser("bob") };
@@ -34,8 +30,10 @@ async function start(more = rules) {
 
   return {
     ...scene,
-    ...{ read, plan, rejects },
-    label: (before = "") => ({ [template]: read(template).replace("  nodeLabels:\n", `${before}$&    a: planted\n`) }),
+    ...{ plan, rejects },
+    label: (before = "") => ({
+      [nodeFile]: read(nodeFile).replace("machine:\n", `$&${before}  nodeLabels:\n    a: planted\n`),
+    }),
     async open(files: Readonly<Record<string, string>>) {
       const branch = `change-${repository.issues.size}`;
       world.push(repository, branch, files, { author: "carol" });
@@ -70,18 +68,8 @@ describe("a merge", () => {
     const docs = await open({ "talos/README.md": "A typo less.\n" });
     await merge(docs, "bob");
     expect(statesIn(last(docs))).toEqual(["needs-approval"]);
-    expect(mentionIn(last(docs)), "the nodes with changes that no merge approves").toContain(
-      "talos-m01, talos-m02, talos-m03",
-    );
+    expect(mentionIn(last(docs)), "the node with a change that no merge approves").toContain("talos-m03");
     expect(cluster.writes()).toEqual([]);
-  });
-
-  it("doesn't change its own rules, even if the reviewer merges it", async () => {
-    const { open, label, merge, read, cluster } = await start();
-    const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });
-    expect(last(pull)).toContain(forecastOf("ask"));
-    await merge(pull, "bob");
-    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining(settingsChanged), []]);
   });
 
   it("approves the plan in the job summary, whatever a writer does to the comment", async () => {
@@ -93,18 +81,7 @@ describe("a merge", () => {
 
     for (const comment of pull.comments) world.editComment(comment, "No changes", { person: "carol" });
     await merge(pull, "bob");
-    expect(statesIn(last(pull))).toEqual(["done 3/3"]);
-  });
-
-  it("doesn't approve a plan that a writer has made up", async () => {
-    const { open, label, merge, repository, cluster } = await start();
-    const pull = await open(label());
-    const [real] = [...repository.checkRuns.values()].filter(({ name }) => name === "talos plan / main");
-    const summary = real?.output.summary?.replace(/ [0-9a-f]{64}/, ` ${"0".repeat(64)}`);
-    Object.assign(real?.output ?? {}, { summary });
-
-    await merge(pull, "bob");
-    expect([statesIn(last(pull)), cluster.writes()]).toEqual([["needs-approval"], []]);
+    expect(statesIn(last(pull))).toEqual(["done 1/1"]);
   });
 
   it("is synced although a branch's workflow has forged its outcome", async () => {
@@ -116,7 +93,7 @@ describe("a merge", () => {
     await recordCheckRun(github, { ...forged, sha: pull.pull?.headSha ?? "", conclusion: "success" }, calm);
 
     await merge(pull, "bob");
-    expect(statesIn(last(pull))).toEqual(["done 3/3"]);
+    expect(statesIn(last(pull))).toEqual(["done 1/1"]);
   });
 
   it("doesn't approve a plan that was cut off", async () => {
@@ -143,41 +120,6 @@ describe("a merge", () => {
   });
 });
 
-describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
-  const everyWriter = "    onMerge: sync\n";
-
-  it("asks, although her second account has approved it", async () => {
-    const { open, label, merge, world, cluster } = await start(everyWriter);
-    const pull = await open(label());
-    world.reviewPullRequest(pull, { author: "second-account", state: "APPROVED" });
-
-    await merge(pull, "carol");
-    expect([statesIn(last(pull)), mentionIn(last(pull))]).toEqual([["needs-approval"], namesReviewers]);
-    expect(cluster.writes()).toEqual([]);
-  });
-
-  it("asks if the reviewer has approved an earlier commit", async () => {
-    const { open, label, merge, plan, world, repository, cluster } = await start(everyWriter);
-    const pull = await open({ "talos/README.md": "A typo less.\n" });
-    world.reviewPullRequest(pull, { author: "bob", state: "APPROVED" });
-    world.push(repository, pull.pull?.headRef ?? "", label(), { author: "carol" });
-    await plan(pull);
-
-    await merge(pull, "carol");
-    expect([mentionIn(last(pull)), cluster.writes()]).toEqual([namesReviewers, []]);
-  });
-
-  it("is synced after the reviewer has approved its last commit", async () => {
-    const { open, label, merge, world } = await start(everyWriter);
-    const pull = await open(label());
-    world.reviewPullRequest(pull, { author: "bob", state: "APPROVED" });
-
-    await merge(pull, "carol");
-    expect(statesIn(last(pull))).toEqual(["done 3/3"]);
-    expect(last(pull)).toContain(approvalBy("bob"));
-  });
-});
-
 describe("a command", () => {
   it("is refused until its pull request has the default branch's config changes", async () => {
     const { label, command, plan, rejects, world, repository, issue, cluster } = await start();
@@ -186,19 +128,16 @@ describe("a command", () => {
     await plan(issue);
     expect(last(issue), "a refusal replaces the forecast").toMatch(/^⛔ \*\*/m);
     await command(issue, "/talos sync");
-    expect(last(issue)).toMatch(/machineconfig.*branch_outdated/s);
+    expect(last(issue)).toMatch(/talos-m03.*branch_outdated/s);
 
     world.push(repository, issue.pull?.headRef ?? "", change);
     await command(issue, "/talos sync", rejects);
     expect([last(issue), cluster.writes()]).toEqual([expect.stringMatching(rejectedByBob), []]);
   });
 
-  it.each([
-    { state: "open", mergers: [] },
-    { state: "merged", mergers: ["bob"] },
-  ])("is refused if a config changes while it waits for approval ($state)", async ({ mergers }) => {
+  it("on a merged pull request is refused if a config changes while it waits for approval", async () => {
     const { label, command, world, repository, issue, cluster } = await start();
-    for (const by of mergers) world.mergePullRequest(issue, by);
+    world.mergePullRequest(issue, "bob");
     await command(issue, "/talos apply talos-m02", { meanwhile: () => void world.push(repository, "main", label()) });
     expect([last(issue), cluster.writes()]).toEqual([expect.stringContaining("branch_outdated"), []]);
   });

@@ -3,9 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";
 import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workflow.ts";
-import { runsAllCases } from "../support/all-cases.ts";
 import { bundles } from "../support/bundles.ts";
-import { approvalBy, forecastOf, mentionIn, operationId, statesIn } from "../support/comment-facts.ts";
+import { approvalBy, forecastOf, mentionIn, statesIn } from "../support/comment-facts.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
@@ -15,9 +14,6 @@ const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOSt
 const window = `    windows: [{ from: "${clockIn(-1)}", to: "${clockIn(2)}", timezone: UTC }]\n`;
 const beforeWindow = {
   environment: { NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()-${3 * hourMs}` },
-};
-const afterWindow = {
-  environment: { NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${3 * hourMs}` },
 };
 const states = (jobs: readonly JobResult[]) => jobs.map(({ job, state }) => `${job} ${state}`);
 
@@ -42,7 +38,7 @@ async function start(settings = "") {
 }
 
 describe.concurrent("Renovate's pull request", () => {
-  it.runIf(runsAllCases)("upgrades three nodes in the window after its merge", async () => {
+  it("upgrades three nodes in the window after its merge", async () => {
     const { scene, pull, lastComment, versions } = await start(window);
     await pull.plan();
     expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
@@ -140,22 +136,5 @@ describe.concurrent("Renovate's pull request", () => {
     expect(own?.body).toContain(approvalBy("bob"));
     expect(versions()).toContain("v1.11.4");
     expect(statesIn(waiting?.body)).toEqual(["stopped"]);
-  });
-
-  it.runIf(runsAllCases)("takes commands after its merge, without the bot", async () => {
-    const { scene, pull, review, lastComment } = await start(window);
-    await scene.bot.stop();
-    scene.world.mergePullRequest(pull.issue, "alice");
-    // A comment must be newer than the commit that it refers to.
-    Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
-    await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
-    await pull.say("/talos abort\n/talos status");
-    expect(lastComment()).toMatch(new RegExp(`${operationId.source}.*v1\\.11\\.4`, "s"));
-    expect(statesIn(pull.issue.comments.map(({ body }) => body))).toEqual(["stopped", "stopped"]);
-    await pull.say("/talos continue", { ...afterWindow, review });
-    expect(scene.cluster.writes()).toEqual([]);
-    await pull.schedule();
-    const done = pull.issue.comments.find(({ body }) => statesIn(body).includes("done 1/1"));
-    expect(done?.body).toContain(approvalBy("bob"));
   });
 });

@@ -10,7 +10,7 @@ const byPath = (text: string) =>
 `;
 
 /** All nodes are control plane nodes. The pull request calls talos-m02 a worker, and alice may only change workers. */
-async function startMoved(roleOnMain: string) {
+async function startMoved() {
   const scene = await startChatops();
   const { repository, world } = scene;
   const files = repository.objects.files(repository.branches.get("main") ?? "");
@@ -25,22 +25,19 @@ async function startMoved(roleOnMain: string) {
     ...move("talos-m01", "controlplane"),
     ...move("talos-m03", "controlplane"),
   };
-  world.push(repository, "main", { ...shared, ...move("talos-m02", roleOnMain) });
+  world.push(repository, "main", { ...shared, ...move("talos-m02", "controlplane") });
   world.push(repository, "change", { ...shared, ...move("talos-m02", "worker") });
   return scene;
 }
 
 describe("a control plane node that a pull request calls a worker", () => {
-  it.each([
-    { source: "the default branch", roleOnMain: "controlplane", code: "permission_denied" },
-    { source: "the live node", roleOnMain: "worker", code: "node_role" },
-  ])("keeps its role from $source", async ({ roleOnMain, code }) => {
-    const scene = await startMoved(roleOnMain);
+  it("keeps its role from the default branch", async () => {
+    const scene = await startMoved();
     const { comments } = await scene.dispatch({
       command: "apply talos-m02 --mode staged",
       "pull-request": `${scene.issue.number}`,
     });
     expect(scene.cluster.writes().map(({ method }) => method)).toEqual([]);
-    expect(comments.join()).toContain(code);
+    expect(comments.join()).toContain("permission_denied");
   });
 });

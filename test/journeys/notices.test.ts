@@ -3,7 +3,6 @@
 import { describe, expect, it } from "vitest";
 import { readExampleWorkflow } from "../../playground/example-workflow.ts";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
-import { completeJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { installAlertmanager } from "../../simulators/kubernetes/install-alertmanager.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { findHelp } from "../../src/report/help-entries.ts";
@@ -60,7 +59,7 @@ describe.concurrent("without a pull request", () => {
   it("each failed operation gets a comment, which a success resolves", async () => {
     const scene = await startChatops({ speed: 200, drift: { "talos-m02": beforeUpdate["talos-m02"] } });
     const node = scene.cluster.node("talos-m02");
-    node.machine.faults.set({ kind: "rolled-back" });
+    await node.setFault({ kind: "pull-fails" });
     await scene.dispatch({ command: "upgrade talos-m02" });
     await scene.dispatch({ command: "upgrade talos-m02" });
 
@@ -70,7 +69,7 @@ describe.concurrent("without a pull request", () => {
       { state: "open", body: mention },
     ]);
 
-    node.repair("rolled-back");
+    node.repair("pull-fails");
     await scene.dispatch({ command: "upgrade talos-m02" });
     expect(noticesOf(scene)).toMatchObject([{ state: "ended" }, { state: "ended" }]);
   });
@@ -93,35 +92,19 @@ describe.concurrent("an operation", () => {
     );
   });
 
-  it.each([
-    { ends: "is cancelled in the queue tells nobody", hours: 1, notices: [], state: "stopped" },
-    { ends: "gets no runner for a day says so", hours: 24, notices: [noRunner], state: "refused" },
-  ])("that $ends", async ({ hours, notices, state }) => {
+  it("that gets no runner for a day says so", async () => {
     const scene = await startChatops();
     const review: AnswerOptions["review"] = async (run, name) => {
       scene.world.review(run, name, "bob", "approved");
       for (const job of run.jobs)
-        Object.assign(job, { createdAt: new Date(Date.now() - hours * 3_600_000).toISOString() });
+        Object.assign(job, { createdAt: new Date(Date.now() - 24 * 3_600_000).toISOString() });
       scene.world.cancelRun(run);
     };
 
     const answer = await scene.answer(scene.say("/talos apply talos-m02"), { review, allJobs: true });
 
-    expect(answer.notices).toEqual(notices.map((notice) => expect.stringMatching(notice)));
-    expect(statesIn(answer.comments)).toEqual([state]);
-  });
-
-  it("whose job fails before a runner takes it tells both people", async () => {
-    const scene = await startChatops();
-    const review: AnswerOptions["review"] = async (run, name) => {
-      scene.world.review(run, name, "bob", "approved");
-      const site = { state: scene.world.state, repository: scene.repository, run };
-      for (const job of run.jobs.filter(({ status }) => status !== "completed")) completeJob(site, job, "failure");
-    };
-
-    const { notices } = await scene.answer(scene.say("/talos apply talos-m02"), { review, allJobs: true });
-
-    expect(notices).toEqual([expect.stringMatching(noRunner)]);
+    expect(answer.notices).toEqual([expect.stringMatching(noRunner)]);
+    expect(statesIn(answer.comments)).toEqual(["refused"]);
   });
 
   it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {

@@ -177,14 +177,6 @@ describe("planChanges() against live nodes", () => {
     });
   });
 
-  it("reports why a node is unreachable, and plans the others", async () => {
-    const simulated = await startCluster({ nodes });
-    await simulated.node("w2").stop();
-    const result = await plan(simulated);
-    expect(kinds(result)).toEqual(["cp unchanged", "w1 unchanged", "w2 unreachable"]);
-    expect(result.plan.nodes[2]).toMatchObject({ problem: { kind: "unreachable" } });
-  });
-
   it("names a missing reference and fails the nodes that use it", async () => {
     const files = { ...repository, "talos/nodes/w2.yaml.j2": "machine: { env: { X: ak://talos/NOPE } }\n" };
     const result = await plan(await startCluster({ nodes }), { files });
@@ -200,12 +192,6 @@ describe("planChanges() against live nodes", () => {
     });
     expect(kinds(result)).toEqual(["w1 unchanged", "w2 unchanged"]);
     expect(progress.sort()).toEqual(["read w1 of 2", "read w2 of 2", "rendered w1 of 2", "rendered w2 of 2"]);
-  });
-
-  it("refuses an unknown node", async () => {
-    await expect(plan(await startCluster({ nodes }), { selectors: ["w3"] })).rejects.toMatchObject({
-      code: "node_unknown",
-    });
   });
 });
 

@@ -1,5 +1,5 @@
 /**
- * Every way in keeps the same promises, with the bot and without:
+ * Every way in keeps the same promises:
  *
  * 1. The redacted diff can be read before or during the change, and afterwards. `history` says what changed.
  * 2. `abort` stops it, with one runner.
@@ -10,18 +10,15 @@
 
 import { describe, expect, it } from "vitest";
 import type { Issue } from "../../simulators/github/state.ts";
-import { furtherCases } from "../support/all-cases.ts";
 import { isProgress, statesIn } from "../support/comment-facts.ts";
 import { dashboardsOf, verdictOf } from "../support/dashboard.ts";
 import { changedField, startWayScene, type WayIn, type WayScene, waysIn } from "../support/ways-in.ts";
 
-/** Every second way has the bot. A run of all cases adds the opposite. */
-const rows = waysIn.flatMap((way, index) => {
-  if (way.needsBot || way.place === "terminal") return [{ ...way, hasBot: way.needsBot === true }];
-
-  const hasBot = index % 2 === 1;
-  return [{ ...way, hasBot }, ...furtherCases({ ...way, hasBot: !hasBot })];
-});
+/** Every second way through GitHub has the bot. */
+const rows = waysIn.map((way, index) => ({
+  ...way,
+  hasBot: way.needsBot ?? (way.place !== "terminal" && index % 2 === 1),
+}));
 
 describe.concurrent.each(rows)("$name (bot: $hasBot)", ({ start, place, hasBot }) => {
   it("shows its diff, and stops for abort", async () => {

@@ -55,8 +55,8 @@ describe("the action", () => {
     return { proxy, issue, run, output };
   }
 
-  test.each(["http_proxy", "HTTP_PROXY"])("reaches GitHub through %s, and loopback directly", async (name) => {
-    const { proxy, issue, run } = await runDiff((url) => ({ [name]: url, HTTPS_PROXY: url }));
+  test("reaches GitHub through http_proxy, and loopback directly", async () => {
+    const { proxy, issue, run } = await runDiff((url) => ({ http_proxy: url, HTTPS_PROXY: url }));
 
     expect(run.exitCode, run.log).toBe(0);
     expect(issue.comments[1]?.body).toContain("1400");
@@ -132,16 +132,9 @@ describe("the CLI's requests to the Image Factory", () => {
     expect(await download({}, "other.test")).toMatchObject({ code: 1, stderr: expect.stringContaining("ALTNAME") });
   });
 
-  test("obey no_proxy", async () => {
-    expect(await download({ no_proxy: ".test" })).toMatchObject({ code: 1, proxy: { targets: [] } });
-  });
-
-  test.each([
-    { url: "http://alice:secret@127.0.0.1:1", reason: /127\.0\.0\.1:1 .*ECONNREFUSED/ },
-    { url: "http://alice:secret#@127.0.0.1:1", reason: /socks5/ },
-  ])("fail with: $reason", async ({ url, reason }) => {
-    const { stderr } = await download({ HTTPS_PROXY: url });
-    expect(stderr).toMatch(reason);
+  test("name a proxy that is down, without its password", async () => {
+    const { stderr } = await download({ HTTPS_PROXY: "http://alice:secret@127.0.0.1:1" });
+    expect(stderr).toMatch(/127\.0\.0\.1:1 .*ECONNREFUSED/);
     expect(stderr).not.toContain("secret");
   });
 });

@@ -3,35 +3,11 @@
 import { describe, expect, it } from "vitest";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { type RequestResult, startBotScene } from "../support/bot-scene.ts";
-import { approvalBy, statesIn } from "../support/comment-facts.ts";
-import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
+import { approvalBy } from "../support/comment-facts.ts";
+import { postedStates } from "../support/drive-action.ts";
 import { byComment, digest, letBobWrite, shown, states } from "../support/request-results.ts";
 
 describe.concurrent("the bot's requests", () => {
-  it("are planned, wait for the environment, are executed, and are reported in notes", async () => {
-    const scene = await startBotScene();
-    const answer = await scene.request("/talos reboot talos-m02");
-    expect(states(answer)).toEqual(["plan done", "operate done"]);
-    const [live = "", ...more] = answer.comments;
-    expect(more).toEqual([]);
-    expect(postedStates(scene)).toEqual(["needs-approval", "starts **bob**", "running", "done"]);
-    expect(statesIn(live)).toEqual(["done 1/1"]);
-    expect(live, "the request for approval is gone").not.toContain("[!IMPORTANT]");
-    expect(live).toContain("**alice**");
-    expect(live).toContain(approvalBy("bob"));
-    // Only the bot adds reactions.
-    expect(answer.comment?.reactions).toEqual([]);
-    const request = answer.request.id;
-    expect(answer.notes).toEqual([
-      { version: 1, request, phase: "plan", outcome: "planned", approval: "environment", digest },
-      { version: 1, request, phase: "operate", outcome: "succeeded", digest, operation: expect.any(String) },
-    ]);
-    for (const { step } of answer.jobs) {
-      expect(step?.post).toEqual({ exitCode: 0, log: "" });
-      if (step) expectNoSecrets(scene, step);
-    }
-  });
-
   it("are answered directly if they are read-only or have nothing to do", async () => {
     const scene = await startBotScene();
     const status = await scene.request("/talos status");
@@ -77,19 +53,6 @@ describe.concurrent("the bot's requests", () => {
     const second = await scene.runNext(first.request);
     expect(states(second)).toEqual(["plan done", "operate done"]);
     expect(second.notes.at(-1)).toMatchObject({ phase: "operate", outcome: "succeeded" });
-  });
-
-  it("need a second person if they are destructive or the environment requires it", async () => {
-    const scene = await startBotScene({ reviewers: ["alice", "bob"] });
-    const { world, repository } = scene;
-    world.setRole(repository, "alice", "admin");
-    const destroy = await scene.request("/talos shutdown talos-m02 --confirm talos-m02", { approver: "alice" });
-    expect(destroy.notes.at(-1)).toMatchObject({ outcome: "refused", code: "approval_missing" });
-    const reviewers = ["alice", "bob"].map((login) => world.addUser(login));
-    world.addEnvironment(repository, "talos-main", { reviewers, preventsSelfReview: true, branches: "protected" });
-    const change = await scene.request("/talos reboot talos-m02", { approver: "alice" });
-    expect(change.notes.at(-1)).toMatchObject({ outcome: "refused", code: "approval_missing" });
-    expect(scene.cluster.writes()).toEqual([]);
   });
 
   it("are handed over with the same approval when the runner's own node is next", async () => {

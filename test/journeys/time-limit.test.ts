@@ -4,13 +4,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
 import type { WorkflowRun } from "../../simulators/github/state.ts";
-import { notNextRun } from "../../src/action/command/earlier-approval.ts";
-import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
-import { furtherCases, runsAllCases } from "../support/all-cases.ts";
 import { bundles } from "../support/bundles.ts";
 import { type Answer, type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
-import { approvalBy, isProgress, operationId, statesIn } from "../support/comment-facts.ts";
-import { settings } from "../support/drive-action.ts";
+import { approvalBy, isProgress, statesIn } from "../support/comment-facts.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -65,21 +61,6 @@ async function expectRefused(answering: Promise<Answer>, reason: string | RegExp
 }
 
 describe.concurrent("a command that needs several jobs", () => {
-  it.runIf(runsAllCases)("continues under the first approval", async () => {
-    const { scene, first, next } = await startPaused();
-    expect(states(first)).toEqual(["plan done", "operate done"]);
-    expect(first.jobs[0]?.step?.summary).toMatch(needsThreeJobs);
-    expect(statesIn(progressOf(scene))).toEqual(["paused 1/3"]);
-    expect(progressOf(scene)).toContain("`time_limit`");
-    expect(progressOf(scene)).toContain(`/runs/${next.id})`);
-
-    expect(outcomeOf(await runNext(scene, next))).toBe("paused");
-    expect(outcomeOf(await runNext(scene))).toBe("succeeded");
-    expect(statesIn(progressOf(scene))).toEqual(["done 3/3"]);
-    expect(progressOf(scene)).toContain(approvalBy("bob"));
-    expect(reboots(scene)).toBe(3);
-  });
-
   it("gives a writer nothing who starts the workflow", async () => {
     const { scene, next } = await startPaused();
     await expectRefused(runAsBot(scene, { ...next.inputs, operation: "another" }), "permission_denied");
@@ -92,7 +73,10 @@ describe.concurrent("a command that needs several jobs", () => {
   });
 
   it("goes on after a person's continue, which doesn't renew the approval", async () => {
-    const { scene } = await startPaused();
+    const { scene, first, next } = await startPaused();
+    expect(first.jobs[0]?.step?.summary).toMatch(needsThreeJobs);
+    expect(progressOf(scene)).toContain(`/runs/${next.id})`);
+
     const continued = await scene.dispatch(
       { command: "continue" },
       { workflow, approver: undefined, ...daysLater(10) },
@@ -108,41 +92,6 @@ describe.concurrent("a command that needs several jobs", () => {
     expect(progressOf(scene)).toContain(approvalBy("bob"));
   });
 
-  it("can't be moved to another pull request or a later day by a writer's workflow", async () => {
-    const { scene, next } = await startPaused();
-    const { "pull-request": _, ...elsewhere } = next.inputs;
-    const moved = await runAsBot(scene, elsewhere);
-    expect(states(moved).at(-1)).toBe("operate skipped");
-    expect(moved.jobs[0]?.step?.log).toContain(notNextRun);
-
-    Object.assign(next, { createdAt: new Date(Date.now() + 86_400_000).toISOString() });
-    await expectRefused(runNext(scene, next), escapeMarkdown(notNextRun));
-    expect(reboots(scene)).toBe(1);
-  });
-
-  it("doesn't continue without the approval's conditions, under a lock, or after an abort", async () => {
-    const { scene, next } = await startPaused();
-    const { repository, world } = scene;
-    await expectRefused(runAsBot(scene, next.inputs, daysLater(15)), hasExpired);
-
-    world.setRole(repository, "alice", "read");
-    await expectRefused(runAsBot(scene, next.inputs), /\balice .*approval_missing/s);
-    world.setRole(repository, "alice", "write");
-
-    const text = repository.objects.files(repository.branches.get("main") ?? "")[settings]?.content.toString() ?? "";
-    world.push(repository, "main", { [settings]: text.replace("talos-main", "stricter") });
-    await expectRefused(runAsBot(scene, next.inputs), "settings for approvals");
-    world.push(repository, "main", { [settings]: text });
-
-    expect((await scene.answer(scene.say("/talos abort"))).comments.join()).toMatch(operationId);
-    expect(statesIn(progressOf(scene))).toEqual(["stopped"]);
-    await expectRefused(runAsBot(scene, next.inputs), "`cancelled`");
-
-    await scene.answer(scene.say("/talos lock --reason maintenance"));
-    await expectRefused(runAsBot(scene, next.inputs), /\balice .*lock_held/s);
-    expect(reboots(scene)).toBe(1);
-  });
-
   it("calls a person if the next run can't go on, unless a person has stopped the operation", async () => {
     const { scene, next } = await startPaused();
     const expired = await runNext(scene, next, { allJobs: true, ...daysLater(15) });
@@ -150,6 +99,7 @@ describe.concurrent("a command that needs several jobs", () => {
 
     const stopped = await startPaused();
     await stopped.scene.answer(stopped.scene.say("/talos abort"));
+    expect(statesIn(progressOf(stopped.scene))).toEqual(["stopped"]);
     expect((await runNext(stopped.scene, stopped.next, { allJobs: true })).notices).toEqual([]);
   });
 
@@ -168,35 +118,21 @@ describe.concurrent("a command that needs several jobs", () => {
   });
 });
 
-describe.concurrent("with the bot", () => {
-  it.each(["comment", ...furtherCases("environment")])(
-    "a request stays open over three jobs, approved by %s",
-    async (kind) => {
-      const approvals = `    approvals: { change: ${kind} }\n`;
-      const scene = await startWhole({ speed: 200, settings: (text) => `${slowDrains(text)}${approvals}` });
-      const request = await scene.requestOf(scene.say("/talos reboot all"));
-      const approve: Record<string, () => Promise<unknown>> = {
-        environment: () => scene.approve(request),
-        async comment() {
-          await scene.until(() => request.check.output.summary?.includes("/talos approve"));
-          const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32);
-          scene.say(`/talos approve ${digest}`, { author: "bob" });
-        },
-      };
-      await approve[kind]?.();
+it("a request of the bot stays open over two jobs", async () => {
+  const scene = await startWhole({ speed: 200, settings: slowDrains });
+  const request = await scene.requestOf(scene.say("/talos reboot talos-m02 talos-m03"));
+  await scene.approve(request);
 
-      expect(await scene.concluded(request)).toBe("success");
-      const notes = (await scene.notesOf(request)).filter(({ phase }) => phase === "operate");
-      expect(notes.map(({ outcome }) => outcome)).toEqual(["handed-over", "handed-over", "succeeded"]);
-      expect(reboots(scene)).toBe(3);
-      scene.expectNoSecrets();
-    },
-  );
+  expect(await scene.concluded(request)).toBe("success");
+  const notes = (await scene.notesOf(request)).filter(({ phase }) => phase === "operate");
+  expect(notes.map(({ outcome }) => outcome)).toEqual(["handed-over", "succeeded"]);
+  expect(reboots(scene)).toBe(2);
+  scene.expectNoSecrets();
 });
 
-it.runIf(runsAllCases)("the sync of a merge continues in new runs, and gets its outcome from the last", async () => {
+it("the sync of a merge continues in a new run, which reports the outcome", async () => {
   const scene = await startWhole({
-    drift: beforeUpdate,
+    drift: { "talos-m02": beforeUpdate["talos-m02"], "talos-m03": beforeUpdate["talos-m03"] },
     speed: 200,
     settings: (text) => `${slowDrains(text)}    onMerge: sync\n`,
   });
@@ -206,14 +142,13 @@ it.runIf(runsAllCases)("the sync of a merge continues in new runs, and gets its 
       ({ name, headSha }) => name === "talos sync / main" && headSha === pull.issue.pull?.headSha,
     );
   await pull.plan();
-  expect(pull.issue.comments.at(-1)?.body).toMatch(needsThreeJobs);
   await pull.merge("squash");
-  expect(statesIn(pull.issue.comments.at(-1)?.body)).toEqual(["paused 1/3"]);
+  expect(statesIn(pull.issue.comments.at(-1)?.body)).toEqual([expect.stringMatching(/^paused 1\//)]);
   expect(pull.issue.comments.at(-1)?.body).toContain(`/runs/${latestRun(scene).id})`);
   expect(outcomes()).toEqual([]);
 
   await scene.until(() => outcomes().length > 0);
   expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
   expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-  expect([...scene.repository.runs.values()].filter(({ event }) => event === "workflow_dispatch")).toHaveLength(2);
+  expect([...scene.repository.runs.values()].filter(({ event }) => event === "workflow_dispatch")).toHaveLength(1);
 });

@@ -10,7 +10,6 @@ import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads
 import type { Issue } from "../../simulators/github/state.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { furtherCases } from "../support/all-cases.ts";
 import { atEnd } from "../support/at-end.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { openPull, settings } from "../support/drive-action.ts";
@@ -33,27 +32,24 @@ test("the first part of the sidebar is the tutorial's path, with at most 5,000 w
   expect(pages.join(" ").match(/\S+/g)?.length).toBeLessThanOrEqual(5000);
 });
 
-test.each([...furtherCases("Docker"), "Tailscale"])(
-  "with %s, one setup gets Renovate's patch onto the nodes in the window",
-  async (runner) => {
-    const day = await followFirstSteps(runner);
-    const issue = await openUpdate(day);
-    expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
+test("with Tailscale, one setup gets Renovate's patch onto the nodes in the window", async () => {
+  const day = await followFirstSteps("Tailscale");
+  const issue = await openUpdate(day);
+  expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
 
-    await mergeAs(day, "renovate[bot]", issue);
-    expect(day.cluster.writes()).toEqual([]);
-    const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
-    expect(waits, "only a runner that costs nothing waits so long").toBe(runner === "Docker");
+  await mergeAs(day, "renovate[bot]", issue);
+  expect(day.cluster.writes()).toEqual([]);
+  const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
+  expect(waits, "only a runner that costs nothing waits so long").toBe(false);
 
-    // A job asks GitHub when it has started, to know how much time is left. So both clocks move.
-    const laterMs = 7 * hourMs;
-    Object.assign(day.world.state, { now: () => new Date(Date.now() + laterMs) });
-    await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs });
-    expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-    expect(dashboardsOf(day).map(({ comments }) => comments)).toEqual([[]]);
-    expect(day.phone.requests, "only the test message").toHaveLength(1);
-  },
-);
+  // A job asks GitHub when it has started, to know how much time is left. So both clocks move.
+  const laterMs = 7 * hourMs;
+  Object.assign(day.world.state, { now: () => new Date(Date.now() + laterMs) });
+  await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs });
+  expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+  expect(dashboardsOf(day).map(({ comments }) => comments)).toEqual([[]]);
+  expect(day.phone.requests, "only the test message").toHaveLength(1);
+});
 
 test("after the page that adds a reviewer, a command runs in the reviewer's environment", async () => {
   const day = await followFirstSteps("Docker");

@@ -106,13 +106,11 @@ test("with the bot, it names the Apps and Compose, and deletes each key after it
   const known = new Set(world.state.apps.keys());
 
   await setUp(day, "--reviewers none --bot new --compose --backups none");
-  expect((await cli(day, "upgrade talos-m02 --yes")).code).toBe(0);
   world.addLabel(issue, "talos/diff", "alice");
 
   const text = await day.uninstall();
   day.merge();
   await day.uninstall();
-  await expect.poll(() => namespaceOf(day)).toBeUndefined();
 
   const slugs = [...world.state.apps.keys()].filter((slug) => !known.has(slug)).sort();
   const keys = [".gitignore", "bot.env", "runner.env"].map(

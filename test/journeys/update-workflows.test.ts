@@ -67,5 +67,5 @@ test("a much older workflow takes backups but changes no node, and setup updates
 
   await day.setup(`${hinted} --yes`, storeEnvironment);
   expect(day.merge()[commands]).toMatch(/"extra\/\*\*".*runs-on: \[self-hosted, nas\].*MY_TOKEN: mine/s);
-  expect(await day.say(openPull(day), "/talos upgrade talos-m02")).toContain("operate done talos-chatops");
+  expect(await day.say(openPull(day), "/talos apply talos-m02 --mode staged")).toContain("operate done talos-chatops");
 });

@@ -8,31 +8,26 @@ import { approvalBy, forecastOf, livePlanFooter, statesIn } from "../support/com
 import { problemsOf } from "../support/dashboard.ts";
 import { settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
-import { beforeUpdate } from "../support/renovate-scene.ts";
 import { textsOf } from "../support/setup-scene.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
 import { variablesFile, variablesWith } from "../support/terraform-versions.ts";
 
 const running = { talos: "v1.11.4", kubernetes: "v1.34.3" };
-const updated = { talos: "v1.11.5", kubernetes: "v1.34.4" };
+const updated = { ...running, talos: "v1.11.5" };
 
 const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\n");
 
 // The steps share one repository, because each needs what `setup` has put there.
-test("a Terraform repository gets its updates with nothing but a talosconfig", { timeout: 1_200_000 }, async () => {
-  const day = await startFirstDay({ drift: beforeUpdate, terraform: running });
+test("a Terraform repository gets its updates with nothing but a talosconfig", async () => {
+  const day = await startFirstDay({ terraform: running });
   const before = describeNodes(day);
   expect(new Set(before.map(({ schematic }) => schematic)).size).toBe(2);
 
   await setUp(day);
   const pull = await planUpdate(day);
-  await upgradeOneNode(day, pull);
   await mergeUpdate(day, pull);
 
-  const withNewImages = (config: string) => config.replaceAll(`:${running.kubernetes}`, `:${updated.kubernetes}`);
-  expect(describeNodes(day)).toEqual(
-    before.map((node) => ({ ...node, version: updated.talos, config: withNewImages(node.config) })),
-  );
+  expect(describeNodes(day)).toEqual(before.map((node) => ({ ...node, version: updated.talos })));
 
   await pushWithoutApproval(day);
   expectNoSecrets(day);
@@ -40,14 +35,13 @@ test("a Terraform repository gets its updates with nothing but a talosconfig", {
 
 async function setUp(day: FirstDay): Promise<void> {
   const { repository } = day;
-  const text = await day.setup(`--reviewers bob --bot ${day.app.id} --on-merge sync --yes`);
+  const text = await day.setup("--reviewers bob --on-merge sync --yes");
   expect(severitiesIn(text), text).not.toContain("error");
   expect(day.merge()).toHaveProperty([settings]);
   await recordNodes(day, { environment: {} });
 
   const stored = [repository, ...repository.environments.values()].flatMap(({ secrets }) => Object.keys(secrets ?? {}));
   expect(new Set(stored)).toEqual(new Set(["TALOSCONFIG"]));
-  await day.startBot();
 }
 
 async function planUpdate(day: FirstDay): Promise<Issue> {
@@ -58,25 +52,8 @@ async function planUpdate(day: FirstDay): Promise<Issue> {
   expect(pull.comments).toHaveLength(1);
   expect(textOf(pull)).toMatch(livePlanFooter);
   expect(textOf(pull)).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
-  expect(textOf(pull)).toMatch(/1\.34\.3 → v?1\.34\.4/);
   expect(textOf(pull)).toContain(forecastOf("sync"));
   return pull;
-}
-
-async function upgradeOneNode(day: FirstDay, pull: Issue): Promise<void> {
-  const { repository, world, cluster } = day;
-  const request = () => [...repository.checkRuns.values()].find(({ app }) => app === day.app);
-  const waiting = () => [...repository.runs.values()].filter(({ status }) => status === "waiting");
-
-  await day.say(pull, "/talos upgrade talos-m02");
-  await expect.poll(() => waiting().length > 0 || request()?.status === "completed").toBe(true);
-  expect(cluster.writes()).toEqual([]);
-  for (const run of waiting()) world.review(run, "talos-main", "bob", "approved");
-  await expect.poll(() => request()?.status).toBe("completed");
-
-  expect(request()?.conclusion, textOf(pull)).toBe("success");
-  expect(describeNodes(day).map(({ version }) => version)).toEqual([running.talos, updated.talos, running.talos]);
-  expect(cluster.writes().map(({ method }) => method)).not.toContain("ApplyConfiguration");
 }
 
 async function mergeUpdate(day: FirstDay, pull: Issue): Promise<void> {

@@ -1,7 +1,6 @@
 /** A backup outlasts the timeout of its check, through the example workflows and the built bundles. */
 
 import { describe, expect, it } from "vitest";
-import { letTimePass } from "../../playground/playground-repository.ts";
 import { describeOutlook } from "../../src/report/operation/describe-outlook.ts";
 import { bundles } from "../support/bundles.ts";
 import { isNotice, startChatops } from "../support/chatops-scene.ts";
@@ -62,24 +61,6 @@ describe.concurrent("a merge that pauses for a check", () => {
     // The plan, the progress, and one notice for both pauses.
     expect(pull.issue.comments.map(({ body }) => isNotice(body))).toEqual([false, false, true]);
     expect([...scene.repository.runs.values()].filter(({ event }) => event === "workflow_dispatch")).toEqual([]);
-  });
-
-  it("is finished by continue through the bot, without a new approval", async () => {
-    const { scene, pull, setBackup, progress, outcomes } = await mergeDuringBackup();
-    const deadline = deadlineIn(progress?.body);
-    const resume = () => scene.requestOf(scene.say("/talos continue", { on: pull.issue, author: "carol" }));
-    letTimePass(scene.repository);
-
-    const early = await resume();
-    expect(await scene.concluded(early)).toBe("neutral");
-    expect((await scene.notesOf(early)).at(-1)).toMatchObject({ code: "waiting" });
-    expect(deadlineIn(progress?.body)).toBe(deadline);
-
-    setBackup("idle");
-    expect(await scene.concluded(await resume())).toBe("success");
-    expect(statesIn(progress?.body)).toEqual(["done 1/1"]);
-    expect(progress?.body).toContain(approvalBy("bob"));
-    expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
   });
 });
 

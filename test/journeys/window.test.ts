@@ -4,7 +4,6 @@ import { expect, test, vi } from "vitest";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { runsAllCases } from "../support/all-cases.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
@@ -44,7 +43,7 @@ async function startWaiting() {
   return { day, dashboard };
 }
 
-test.runIf(runsAllCases)("a schedule that no longer fits is told once, and setup repairs it", async () => {
+test("a schedule that no longer fits is told once, and setup repairs it", async () => {
   const day = await addWindow();
   await checkDrift(day);
   expect(commentsWith(day, "need an update")).toEqual([expect.stringMatching(/@alice.* setup /s)]);
@@ -69,7 +68,7 @@ test("the run that waits starts the sync when the window opens", async () => {
   expect(lastRun(day)).toBe(sync);
 });
 
-test.runIf(runsAllCases)("the only runner answers a command while a run waits", async () => {
+test("the only runner answers a command while a run waits", async () => {
   const { day } = await startWaiting();
   const waiting = () =>
     runsOf(day).filter(({ jobs }) => jobs.some((job) => job.name === "wait" && job.status === "in_progress"));
