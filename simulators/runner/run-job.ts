@@ -118,8 +118,7 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
     apiUrl,
     inputs: { ...action.defaults, "github-token": token, ...evaluateAll(step?.with, contexts) },
     environment: {
-      RUNNER_ENVIRONMENT: work.job.labels[0]?.startsWith("ubuntu-") ? "github-hosted" : "self-hosted",
-      ...execution.environment,
+      ...runnerVariables(work, execution),
       ...evaluateAll({ ...scope.workflow.env, ...step?.env }, contexts),
       ...(permissions["id-token"] === "write" &&
         idTokenUrl && { ACTIONS_ID_TOKEN_REQUEST_URL: idTokenUrl, ACTIONS_ID_TOKEN_REQUEST_TOKEN: token }),
@@ -133,6 +132,14 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
     signal,
     ...(cancelTimes && { cancelTimes }),
   });
+}
+
+/** GitHub's own runners don't have the home folder of the self-hosted one, where a talosconfig may be. */
+function runnerVariables({ job }: JobWork, { environment }: Execution): Readonly<Record<string, string>> {
+  if (!job.labels[0]?.startsWith("ubuntu-")) return { RUNNER_ENVIRONMENT: "self-hosted", ...environment };
+
+  const { HOME: _, ...shared } = environment;
+  return { RUNNER_ENVIRONMENT: "github-hosted", ...shared };
 }
 
 /** A job's token may do what the job declares, and nothing else. */

@@ -64,15 +64,10 @@ async function findFreePorts(): Promise<readonly string[]> {
 
 /** Runs the repository's workflows. In place of the lab's job, it starts the same nodes and registers a runner. */
 async function startActions({ world, server }: Awaited<ReturnType<typeof start>>, repository: Repository) {
-  const lab = await startNodes(await temporaryFolder(textsOf(repository)), await temporaryFolder());
+  const home = await temporaryFolder();
+  const lab = await startNodes(await temporaryFolder(textsOf(repository)), home);
   const artifacts = await startArtifactService(repository);
-  const { environment } = artifacts;
-  // The real lab has the talosconfig in its runner's home. Here, the hosted job for the offline diff would share that home.
-  world.state.listeners.add(() => {
-    for (const one of repository.environments.values()) {
-      Object.assign(one, { secrets: { ...one.secrets, TALOSCONFIG: lab.cluster.talosconfig } });
-    }
-  });
+  const environment = { ...artifacts.environment, HOME: home };
 
   const action = await readShippedAction(bundles);
   const stop = startWorkflows({ world, repository, action, environment, apiUrl: server.url });
