@@ -3,14 +3,7 @@ import { resolve } from "node:path";
 import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { programVariables } from "./test/real/support/programs.ts";
-import { runsAllCases } from "./test/support/all-cases.ts";
-import {
-  findSampledFiles,
-  furtherFiles,
-  journeyFiles,
-  journeySample,
-  longestFiles,
-} from "./test/support/journey-files.ts";
+import { findSampledFiles, journeyFiles, journeySample, longestFiles } from "./test/support/journey-files.ts";
 import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
@@ -60,8 +53,7 @@ function suiteOf(mode: string): TestUserConfig {
     const maxWorkers = availableParallelism();
     return { exclude: [...journeyFiles, realFiles], env: { ...env, FAST_RUN: "1" }, maxWorkers };
   }
-  if (mode === "journeys")
-    return { include: [...journeyFiles, ...findSampledFiles()], exclude: runsAllCases ? [] : furtherFiles, execArgv };
+  if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()], execArgv };
   if (mode === "sample") return { include: journeySample, execArgv };
   // Real servers keep a core busy, and miss their own deadlines if they get none.
   if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 2 };
@@ -71,7 +63,6 @@ function suiteOf(mode: string): TestUserConfig {
   return {
     include: tests,
     exclude: slowSafetyTests,
-    env: { ...env, ALL_CASES: "1" },
     sequence: { sequencer: LikelyFailuresFirst },
     // These tests start no bundle, where neither coverage nor mutants would reach.
     globalSetup: [],

@@ -28,20 +28,15 @@ export const journeyFiles = [
 /** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert, redaction and setup. */
 export const journeySample = [
   "main-path",
-  "journeys/{chatops,merge,operate,bad-change,plan-hides-secrets,setup}",
+  "journeys/{chatops,merge,operate-killed,bad-change,plan-hides-secrets,setup}",
   "cli/diff",
-].map((pattern) => `test/${pattern}.test.ts`);
-
-/** `npm run test:journeys` runs these only with `ALL_CASES=1`. Faster tests cover their rules, though not from end to end. */
-export const furtherFiles = [
-  "journeys/{absent-worker,batches,defrag,lagging-github,operate,operate-killed-*,sync,uninstall,versions,waiting}",
-  "journeys/bot-{clusters,recovery,write-faults}",
-  "playground/demo/accidents",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
 /** They start first, so that a run doesn't end with one busy worker. */
 export const longestFiles = [
   "journeys/promises",
+  "journeys/test-github",
+  "playground/demo/accidents",
   "journeys/four-weeks",
   "journeys/talos-suite",
   "journeys/merge-approval",
