@@ -109,7 +109,8 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
       event,
       {
         ...{ world, repository, actor, apiUrl: scene.server.url },
-        action: { main, post, defaults: defaultInputs() },
+        // A test that cancels its run is about the process itself.
+        action: { main, post, defaults: defaultInputs(), newProcesses: given.signal !== undefined },
         review,
         ...given,
       },
