@@ -107,8 +107,3 @@ export const runsTarget = (facts: NodeFacts, target: NodeTarget) => reachedState
 export function isSettled(reading: ObservedNode["reading"]): boolean {
   return reading.kind === "read" && reading.facts.stage === "running" && reading.facts.ready;
 }
-
-/** Lists the nodes that aren't running and ready, apart from the named ones. */
-export function findDownNodes(nodes: readonly ObservedNode[], except: readonly string[] = []): readonly ObservedNode[] {
-  return nodes.filter(({ node, reading }) => !except.includes(node.name) && !isSettled(reading));
-}

@@ -2,7 +2,6 @@ import pMap from "p-map";
 import type { Node } from "../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "./etcd-outage.ts";
 import type { NodeTarget } from "./intent.ts";
-import { isSettled } from "./node-state.ts";
 import type { ClusterObservation, KubernetesReading, NodeFacts, ObservedNode } from "./observation.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope, NodeProbe } from "./probes.ts";
 
@@ -54,18 +53,15 @@ export function observeInKubernetes(
   return kubernetes.observe({ signal, node: name, podsOn, namespace: "kube-system" });
 }
 
-/** Checks with one call that a node is as it was in its last reading: silent, or at the same stage and not ready. */
-export async function isStillDown(
+/** Checks with one call that a node is still silent, or has the stage and the readiness of its last reading. */
+export async function hasSameStatus(
   { node, reading }: ObservedNode,
   { nodes }: Pick<ClusterProbes, "nodes">,
   { signal }: Abortable,
 ): Promise<boolean> {
-  if (isSettled(reading)) return false;
-
   const status = await nodes.machineStatus(node, { signal });
   if (reading.kind !== "read") return status === undefined;
-  if (status?.stage !== reading.facts.stage) return false;
-  return status.stage !== "running" || !status.ready;
+  return status?.stage === reading.facts.stage && status.ready === reading.facts.ready;
 }
 
 /** Reads Kubernetes, and asks once more if the answer is lost. */

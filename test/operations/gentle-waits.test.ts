@@ -1,6 +1,6 @@
 /** A wait asks only for what it waits for. Nothing starts before everything has been read again. */
 import { describe, expect, it } from "vitest";
-import { afterPlan } from "../support/world/at-step.ts";
+import { afterPlan, atStep } from "../support/world/at-step.ts";
 import { nodesOf } from "../support/world/large-cluster.ts";
 import { operateScene, type RunOptions } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
@@ -83,6 +83,20 @@ describe("a wait for a check", () => {
     expect(world.time.now()).toBeLessThan(recovery.endsAt);
   });
 
+  it.each([62, 77, 87])("reverts a changed node that fails for moments from second %i on", async (firstSecond) => {
+    const { world, sync, rebooted, duringRecovery } = await sceneOf(3 * minute);
+    const flap = () => {
+      if (world.log.some((line) => line.startsWith("rollback "))) return;
+      const changed = Object.assign(world.at(rebooted()[0] ?? ""), { kubeletReady: false });
+      world.time.after(10_000, () => Object.assign(changed, { kubeletReady: true }));
+      world.time.after(30_000, flap);
+    };
+    duringRecovery(firstSecond * 1000, flap);
+
+    expect(await sync()).toBe("failed");
+    expect(rebooted()).toHaveLength(1);
+  });
+
   it("ends within seconds of a stop", async () => {
     const { world, sync, recovery, duringRecovery } = await sceneOf(3 * minute);
     const stop = new AbortController();
@@ -103,10 +117,14 @@ describe("a wait for a node", () => {
     expect(counts.nodeReadings - usual.nodeReadings).toBeLessThanOrEqual(3 * (5 * 4 + 1));
   });
 
-  it("lists the pods only once a minute while another member is down", async () => {
+  it.each([
+    { when: "before the first node", at: afterPlan },
+    { when: "during a drain", at: (act: () => void) => atStep("m2", "drain", act) },
+    { when: "between two nodes", at: (act: () => void) => atStep("m2", "uncordon", act) },
+  ])("lists the pods only once a minute if another member goes down $when", async ({ at }) => {
     const usual = await countWithoutWaits();
     const { world, sync, counts } = await sceneOf(0);
-    const outage = afterPlan(() => {
+    const outage = at(() => {
       world.goDown(world.at("m3"), "down");
       world.time.after(5 * minute, () => world.boot(world.at("m3")));
     });

@@ -1,8 +1,10 @@
+import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Verdict } from "../rules/judge-gates.ts";
 import { describeWait } from "../rules/wait-or-pause.ts";
 import { waitingCode } from "../state/operation-record.ts";
-import { poll, type Timing } from "./poll.ts";
+import type { Execution } from "./execution.ts";
+import { type ClusterPoll, pollCluster } from "./poll-cluster.ts";
 import type { Detail } from "./record-progress.ts";
 
 /**
@@ -10,14 +12,18 @@ import type { Detail } from "./record-progress.ts";
  *
  * @throws UserError `gate_refused`, or `waiting` after the timeout
  */
-export async function awaitGates(judge: () => Promise<Verdict>, timing: Timing, seconds: number, detail: Detail) {
-  const attempt = async () => {
-    const verdict = await judge();
+export async function awaitGates(
+  judge: (observation: ClusterObservation) => Verdict,
+  execution: Execution,
+  { detail, ...options }: Required<ClusterPoll> & { readonly detail: Detail },
+) {
+  const attempt = async (observation: ClusterObservation) => {
+    const verdict = judge(observation);
     if (verdict.kind !== "wait") return verdict;
     detail(`waiting: ${verdict.waits[0]?.message}`);
     return undefined;
   };
-  requireGo((await poll(attempt, timing, seconds)) ?? (await judge()));
+  requireGo((await pollCluster(attempt, execution, options)) ?? judge(await options.observe()));
 }
 
 /** Throws unless the verdict is to go ahead. @throws UserError `gate_refused`, `waiting` */

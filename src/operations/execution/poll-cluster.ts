@@ -1,44 +1,76 @@
-/** Keeps a wait from reading the whole cluster again and again while a node is down. */
+/** Lets a wait watch the cluster with a few small calls, instead of reading all of it again and again. */
+import { isDeepStrictEqual } from "node:util";
 import pMap from "p-map";
-import { findDownNodes } from "../../health/node-state.ts";
-import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
-import { isStillDown } from "../../health/observe-cluster.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { isSettled } from "../../health/node-state.ts";
+import type { ClusterObservation, KubernetesReading, ObservedNode } from "../../health/observation.ts";
+import { hasSameStatus } from "../../health/observe-cluster.ts";
 import type { Execution } from "./execution.ts";
 import { poll } from "./poll.ts";
 
-/** During a long wait, another node may fail, the window may close, or a newer commit may arrive. */
+/** The small calls don't show everything, such as a broken pod, a closed window or a newer commit. */
 const rereadMs = 60_000;
+/** How many of the changed nodes are asked. For the others, their Nodes have to do. */
+const recentCount = 3;
 const concurrency = 8;
 
-/** Polls with a new observation for each attempt. While nodes are down, it waits for them between two attempts. */
+export interface ClusterPoll {
+  readonly seconds: number;
+  /** Default: every node and every pod. */
+  readonly observe?: () => Promise<ClusterObservation>;
+}
+
+/** Polls with a new observation for each attempt. While a node is down, it makes an attempt only if `isRereadDue`. */
 export function pollCluster<T>(
   attempt: (observation: ClusterObservation) => Promise<T | undefined>,
   execution: Execution,
-  seconds: number,
+  { seconds, observe = () => execution.observer.all() }: ClusterPoll,
 ): Promise<T | undefined> {
-  const { observer, intent, clock } = execution;
-  let down: readonly ObservedNode[] = [];
+  let last: ClusterObservation | undefined;
   let readAt = 0;
 
   const attemptIfDue = async () => {
-    if (down.length > 0 && !(await isRereadDue(down, readAt, execution))) return undefined;
+    if (last && hasDownNode(last, execution) && !(await isRereadDue(last, readAt, execution))) return undefined;
 
-    readAt = clock.now();
-    const observation = await observer.all();
-    down = findDownNodes(observation.nodes, intent.absent);
-    return attempt(observation);
+    readAt = execution.clock.now();
+    last = await observe();
+    return attempt(last);
   };
   return poll(attemptIfDue, execution, seconds);
 }
 
+/** Checks for a node that isn't ready, although the operation has neither left it out nor taken it down. */
+export function hasDownNode(observation: ClusterObservation, execution: Execution): boolean {
+  return observation.nodes.some((observed) => isDown(observed, observation, execution));
+}
+
+function isDown(observed: ObservedNode, { kubernetes }: ClusterObservation, { intent, underWay }: Execution): boolean {
+  const { name } = observed.node;
+  if (intent.absent?.includes(name) || underWay.has(name)) return false;
+  return !isSettled(observed.reading) || findKubernetesNode(observed, kubernetes)?.ready === false;
+}
+
 /**
- * Checks whether a wait has to read the cluster again: its observation is a minute old, or an awaited node has moved on.
- * @param readAt Unix milliseconds
+ * Checks whether a wait has to read the cluster again: a Node or a machine's status has changed, or a minute has passed.
+ *
+ * It also asks the latest changed nodes. For example, the new kubelet on m01 fails for ten seconds in every minute
+ * while Ceph recovers. A reading once a minute could miss that, and m02 would get the change too.
+ * @param readAt when `last` was read, in Unix milliseconds
  */
-export async function isRereadDue(awaited: readonly ObservedNode[], readAt: number, execution: Execution) {
-  const { ports, clock } = execution;
+export async function isRereadDue(last: ClusterObservation, readAt: number, execution: Execution): Promise<boolean> {
+  const { journal, ports, clock, signal } = execution;
   if (clock.now() - readAt >= rereadMs) return true;
 
-  const areDown = await pMap(awaited, (observed) => isStillDown(observed, ports.probes, execution), { concurrency });
-  return areDown.includes(false);
+  const changed = journal.nodes().flatMap(({ name, verified }) => (verified ? [name] : []));
+  const isWatched = (observed: ObservedNode) =>
+    changed.slice(-recentCount).includes(observed.node.name) || isDown(observed, last, execution);
+  const [kubernetes, areSame] = await Promise.all([
+    ports.probes.kubernetes.observe({ signal, podsOn: [] }),
+    pMap(last.nodes.filter(isWatched), (one) => hasSameStatus(one, ports.probes, { signal }), { concurrency }),
+  ]);
+  return areSame.includes(false) || !isDeepStrictEqual(nodesIn(kubernetes), nodesIn(last.kubernetes));
+}
+
+function nodesIn(kubernetes: KubernetesReading) {
+  return kubernetes.kind === "read" ? kubernetes.facts.nodes : undefined;
 }

@@ -107,3 +107,8 @@ export function toWait({ check, finding, seconds, log }: FailedCheck): Wait {
     seconds,
   };
 }
+
+/** Checks whether a wait is for one of the user's checks. */
+export function isForCheck({ obstacle }: Wait): boolean {
+  return obstacle === "check_false" || obstacle === "check_broken" || obstacle === "check_unreadable";
+}

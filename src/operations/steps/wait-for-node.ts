@@ -2,10 +2,10 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
-import { hasRebooted, runsTarget } from "../../health/node-state.ts";
+import { hasRebooted, isSettled, runsTarget } from "../../health/node-state.ts";
 import { isLoss, isMissingAnswer, type Symptom, stateOf } from "../../health/node-symptoms.ts";
-import type { KubernetesReading, NodeFacts, NodeReading } from "../../health/observation.ts";
-import { isStillDown } from "../../health/observe-cluster.ts";
+import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
+import { hasSameStatus } from "../../health/observe-cluster.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
 import { type Problem, UserError } from "../../shared/errors.ts";
 import { durationText } from "../../shared/plain-text.ts";
@@ -73,16 +73,16 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
 /** Within one stage, only the whole node shows progress, or a service that keeps failing. */
 const rereadSeconds = 15;
 
-/** Returns a function that reads the whole node only if that may show something new, and otherwise returns undefined. */
+/** Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same. */
 function watchBoot({ node, ports, clock, signal }: BasicNodeContext, timeoutSeconds: number) {
-  let reading: NodeReading | undefined;
+  let booting: ObservedNode | undefined;
   let dueAt = 0;
 
   return async (): Promise<NodeReading | undefined> => {
-    const recent = clock.now() < dueAt ? reading : undefined;
-    if (recent && (await isStillDown({ node, reading: recent }, ports.probes, { signal }))) return undefined;
+    if (booting && clock.now() < dueAt && (await hasSameStatus(booting, ports.probes, { signal }))) return undefined;
 
-    reading = await ports.probes.nodes.observe(node, { signal });
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    booting = isSettled(reading) ? undefined : { node, reading };
     // With a short timeout, progress must still be seen in time.
     dueAt = clock.now() + Math.min(rereadSeconds, timeoutSeconds / 10) * 1000;
     return reading;

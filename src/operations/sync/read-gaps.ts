@@ -33,7 +33,8 @@ export async function readGaps(goals: readonly NodeGoal[], execution: Execution)
   };
 
   const attempt = (observation: ClusterObservation) => read(observation).catch(ignoreSilence);
-  return (await pollCluster(attempt, execution, cluster.operations.rebootSeconds)) ?? read(await observer.all());
+  const start = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
+  return start ?? read(await observer.all());
 }
 
 async function readGap(goal: NodeGoal, observation: ClusterObservation, execution: Execution): Promise<NodeGap> {

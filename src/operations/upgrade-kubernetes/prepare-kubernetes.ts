@@ -132,7 +132,7 @@ export async function planKubernetesRound(
     const mayClear = errorsOf(planned.gates).some((error) => obstacleOf(error) !== undefined);
     return mayClear ? undefined : planned;
   };
-  const cleared = await pollCluster(attempt, execution, cluster.operations.rebootSeconds);
+  const cleared = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
   const round = cleared ?? (await planOn(await execution.observer.all()));
   requireGo(judgeErrors(errorsOf(round.gates)));
 

@@ -1,6 +1,7 @@
 /** Gives a node's work its steps, writes, gates and verification. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain, isOnlyEtcdDown, isRepair } from "../../../health/repair.ts";
 import { awaitGates } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
@@ -13,6 +14,7 @@ import {
   rebootedSince,
   type Verification,
 } from "../../execution/node-task.ts";
+import type { Detail } from "../../execution/record-progress.ts";
 import { judgeGates } from "../../rules/judge-gates.ts";
 import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import type { StepName } from "../../state/operation.ts";
@@ -119,7 +121,7 @@ export function createNodeContext(
     holdLock: () => journal.hold({ signal }),
     skip: (step, detail) => progress.skip(name, step, detail),
     gate: (seconds = cluster.operations.rebootSeconds) =>
-      progress.step(name, "check", (detail) => awaitGates(() => judgeNow(view, execution), execution, seconds, detail)),
+      progress.step(name, "check", (detail) => awaitNodeGates(view, execution, seconds, detail)),
     endPreparation,
     awaitCordons,
     snapshot: async () => {
@@ -140,15 +142,16 @@ function verifyChange(context: NodeContext, options: Verification | undefined, i
   );
 }
 
-async function judgeNow({ node, started }: NodeView, { observer, intent, cluster, underWay, journal }: Execution) {
-  const observation = await observer.around([node]);
-  const entries = [started, journal.entry(node.name)];
-  return judgeGates(node, {
-    cluster: observation,
-    intent,
-    settings: cluster.operations,
-    underWay: [...underWay],
-    formerHosts: journal.current().formerHosts,
-    entries,
-  });
+function awaitNodeGates({ node, started }: NodeView, execution: Execution, seconds: number, detail: Detail) {
+  const { observer, intent, cluster, underWay, journal } = execution;
+  const judge = (observation: ClusterObservation) =>
+    judgeGates(node, {
+      cluster: observation,
+      intent,
+      settings: cluster.operations,
+      underWay: [...underWay],
+      formerHosts: journal.current().formerHosts,
+      entries: [started, journal.entry(node.name)],
+    });
+  return awaitGates(judge, execution, { seconds, detail, observe: () => observer.around([node]) });
 }

@@ -3,7 +3,7 @@
 import pMap from "p-map";
 import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
 import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
-import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { checkStop, type Execution, reasonOf } from "../../execution/execution.ts";
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
@@ -37,9 +37,9 @@ export interface SituationReader {
   readAll(): Promise<Situation>;
   /**
    * Runs the checks again, and keeps the rest of `last`. The result may only prolong a wait.
-   * @returns undefined if one of the nodes that were down has moved on, or `last` is a minute old
+   * @returns undefined if the cluster has to be read again
    */
-  readAwaited(nodes: readonly ObservedNode[], last: Situation): Promise<Situation | undefined>;
+  recheck(last: Situation): Promise<Situation | undefined>;
 }
 
 /** Creates the reader of one rollout. */
@@ -77,14 +77,14 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
     };
   };
 
-  const readAwaited = async (nodes: readonly ObservedNode[], last: Situation) => {
-    if (await isRereadDue(nodes, readAllAt, execution)) return undefined;
+  const recheck = async (last: Situation) => {
+    if (await isRereadDue(last.cluster, readAllAt, execution)) return undefined;
 
     const checks = await readChecks(toBoard(plan, journal.current(), last), checkJobs, execution);
     return { ...last, checks, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
   };
 
-  return { readAll, readAwaited };
+  return { readAll, recheck };
 }
 
 /** Reads the nodes that are next, as the last observation has shown them. Before the end, it reads every node once. */

@@ -4,9 +4,9 @@ import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
-import { findAwaitedNodes } from "../../rules/awaited-nodes.ts";
+import { hasDownNode } from "../../execution/poll-cluster.ts";
 import { decide } from "../../rules/decide.ts";
-import { outdatesChecks } from "../../rules/judge-checks.ts";
+import { isForCheck, outdatesChecks } from "../../rules/judge-checks.ts";
 import type { Decision, Rollout, RolloutEnd, Situation, Wait } from "../../rules/rollout.ts";
 import { toWork } from "../../rules/work.ts";
 import { hasGoneWrong } from "../../state/operation.ts";
@@ -79,32 +79,35 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
   }
 }
 
+interface Loop extends Activity {
+  readonly plan: Rollout;
+  readonly reader: SituationReader;
+}
+
 /**
  * Waits, and reads only what it waits for, until `decide` might want something else.
  * That other decision is dropped, because nothing may start or end on a partial reading.
  */
-async function keepWaiting(
-  firstWaits: readonly Wait[],
-  seen: Situation,
-  {
-    plan,
-    reader,
-    actions,
-    waiting,
-    checkJobs,
-  }: Activity & { readonly plan: Rollout; readonly reader: SituationReader },
-  { journal, clock }: Execution,
-): Promise<void> {
+async function keepWaiting(firstWaits: readonly Wait[], seen: Situation, loop: Loop, execution: Execution) {
+  const { plan, reader, actions, waiting, checkJobs } = loop;
+  const { journal, clock } = execution;
+
   for (let waits = firstWaits; ; ) {
     if (seen.checks !== undefined && seen.running.size === 0) checkJobs.start();
-    const awaited = findAwaitedNodes(waits, plan, seen);
-    await waiting.until(waits, actions.whenOneEnds(), { readsAll: awaited === undefined });
+    const readsAll = needsFullReading(waits, seen, execution);
+    await waiting.until(waits, actions.whenOneEnds(), { readsAll });
 
-    const partial = awaited && (await reader.readAwaited(awaited, seen));
+    const partial = readsAll ? undefined : await reader.recheck(seen);
     const next = partial && decide(plan, journal.current(), partial, clock.now());
     if (next?.kind !== "wait") return;
     waits = next.waits;
   }
+}
+
+/** Small calls show when a check passes or a node is back. They don't show the end of other waits, such as etcd's lag. */
+function needsFullReading(waits: readonly Wait[], { running, cluster }: Situation, execution: Execution): boolean {
+  if (waits.length === 0 || running.size > 0) return true;
+  return !waits.every(isForCheck) && !hasDownNode(cluster, execution);
 }
 
 function isEnding(decision: Decision): decision is RolloutEnd {
