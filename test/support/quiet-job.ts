@@ -1,4 +1,5 @@
 import { context } from "@actions/github";
+import { vi } from "vitest";
 import { type Job, openJob } from "../../src/action/job/open-job.ts";
 import { createRunLog } from "../../src/action/job/run-log.ts";
 
@@ -9,6 +10,7 @@ export function quietJob(environment: NodeJS.ProcessEnv = {}): Job {
     GITHUB_API_URL: "http://127.0.0.1:9",
     GITHUB_REPOSITORY: "acme/home-ops",
   };
+  hideWorkflowCommands();
   const log = createRunLog(() => undefined);
   const variables = { ...defaults, ...environment };
   const job = withVariables(variables, () =>
@@ -17,6 +19,16 @@ export function quietJob(environment: NodeJS.ProcessEnv = {}): Job {
   // Otherwise each comment or review that is missing on purpose would be awaited for four real seconds.
   Object.assign(job.repository.github, { secondMs: 1 });
   return job;
+}
+
+/** Drops lines such as `::add-mask::` until the next test. The toolkit writes them to stdout, where a runner obeys them. */
+function hideWorkflowCommands(): void {
+  if (vi.isMockFunction(process.stdout.write)) return;
+
+  const write = process.stdout.write.bind(process.stdout);
+  vi.spyOn(process.stdout, "write").mockImplementation(
+    (text, ...rest) => String(text).startsWith("::") || write(text, ...rest),
+  );
 }
 
 // The toolkit exports only an instance, which has read the variables already.
