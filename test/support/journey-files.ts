@@ -25,12 +25,10 @@ export const journeyFiles = [
   "operations/{bootstrap/{helmfile,objects},new-pods,time-limit}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
-/** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert, redaction and setup. */
-export const journeySample = [
-  "main-path",
-  "journeys/{chatops,merge,operate-killed,bad-change,plan-hides-secrets,setup}",
-  "cli/diff",
-].map((pattern) => `test/${pattern}.test.ts`);
+/** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert and setup. */
+export const journeySample = ["main-path", "journeys/{chatops,merge,operate-killed,bad-change,setup}", "cli/diff"].map(
+  (pattern) => `test/${pattern}.test.ts`,
+);
 
 /** They start first, so that a run doesn't end with one busy worker. */
 export const longestFiles = [
