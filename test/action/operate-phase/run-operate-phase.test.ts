@@ -1,5 +1,5 @@
 /** The operate job refuses what nobody has approved. It runs in this process, on an in-memory cluster. */
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
@@ -8,12 +8,21 @@ import { executeCommand, runOperatePhase } from "../../../src/action/operate-pha
 import { syncMerges } from "../../../src/action/operate-phase/sync-merges.ts";
 import { verifyOperation } from "../../../src/action/operate-phase/verify-operation.ts";
 import { withSecretScope } from "../../../src/diff/redaction/secret-scope.ts";
+import type { ClusterLock } from "../../../src/operations/ports/cluster-lock.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
 import { World } from "../../support/world/world.ts";
 
 const ignore = async () => undefined;
+const permissions = {
+  contents: "write",
+  pull_requests: "write",
+  issues: "write",
+  checks: "write",
+  actions: "read",
+} as const;
 const cancel = { ...calm, stop: calm.signal, enableGracePeriod: ignore, end: ignore };
 
 /** Opens the job for a sync of the latest push. The environment has a reviewer, who hasn't approved it. */
@@ -29,18 +38,21 @@ async function openOperateJob(change: Partial<PlannedOperation>, { settings = "o
     ...{ sha, push: repository.activity[0]?.id, digest: "0".repeat(64) },
     ...change,
   };
+  const workflowRun = startRun(world.state, repository, start);
   const job = run({
     GITHUB_SHA: sha,
-    GITHUB_RUN_ID: String(startRun(world.state, repository, start).id),
+    GITHUB_RUN_ID: String(workflowRun.id),
+    "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, permissions).value,
     GITHUB_RUN_ATTEMPT: attempt,
     INPUT_OPERATION: JSON.stringify(operation),
     "INPUT_PLAN-DIGEST": "0".repeat(64),
   });
   const event = { author: comment.user, lines: [operation.command] };
-  return { job: { ...job, connector: inMemory(job.connector) }, operation, event };
+  const { connector, lock } = inMemory(job.connector);
+  return { job: { ...job, connector }, operation, event, lock, world, repository, workflowRun };
 }
 
-function inMemory(connector: Connector): Connector {
+function inMemory(connector: Connector) {
   const world = new World({});
   const ports = {
     ...portsOf(world, world.process("job"), {}),
@@ -48,7 +60,20 @@ function inMemory(connector: Connector): Connector {
     audit: { readHistory: async () => [], saveEntry: ignore, removeEntry: ignore, postEvent: ignore },
     notifier: { send: async () => [], holdSilences: async () => [], endSilences: async () => [] },
   };
-  return { ...connector, withCluster: (_cluster, _files, work) => withSecretScope((scope) => work(ports, scope)) };
+  const withCluster: Connector["withCluster"] = (_cluster, _files, work) =>
+    withSecretScope((scope) => work(ports, scope));
+  return { connector: { ...connector, withCluster }, lock: ports.write.lock };
+}
+
+/** Lets the job find the lock held, and free a moment later. Returns its attempts to acquire the lock. */
+function queueOnce(lock: ClusterLock, meanwhile: () => unknown) {
+  return vi
+    .spyOn(lock, "acquire")
+    .mockImplementation(async () => expect.fail("it has gone on"))
+    .mockImplementationOnce(async () => {
+      meanwhile();
+      throw new UserError("The cluster is locked", { code: "lock_held" });
+    });
 }
 
 describe("syncMerges() for a sync that has asked for a review", () => {
@@ -76,4 +101,28 @@ it("executeCommand() doesn't release another lock than the approved one", async 
   const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
 
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "plan_changed" });
+});
+
+describe("after queueing for the lock,", () => {
+  it("executeCommand() refuses a requester who has lost permission", async () => {
+    const reboot = { command: "reboot talos-m02", environment: "" };
+    const { job, operation, event, lock, world, repository } = await openOperateJob(reboot, {
+      settings: "approvals: { change: none }",
+    });
+    const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
+    queueOnce(lock, () => world.setRole(repository, "alice", "triage"));
+
+    await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "permission_denied" });
+  });
+
+  it("syncMerges() doesn't use a review that a newer push has overtaken", async () => {
+    const { job, lock, world, repository, workflowRun } = await openOperateJob({});
+    workflowRun.reviews.push({ state: "approved", user: world.addUser("bob"), environment: "talos-main", comment: "" });
+    const attempts = queueOnce(lock, () =>
+      world.push(repository, "main", { "talos/a.yaml": "2" }, { author: "alice" }),
+    );
+
+    await syncMerges(job, cancel);
+    expect(attempts).toHaveBeenCalledOnce();
+  });
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { fieldsOf } from "../../../src/action/payload.ts";
 import { parseRecord } from "../../../src/chatops/request-record.ts";
 import type { WebhookEvent } from "../../support/follow-scene.ts";
+import { clusterSettings } from "../../support/request-scene.ts";
 import { dyingAfter, type RequestsScene, startRequestsScene } from "../../support/requests-scene.ts";
 import { sampleCases } from "../../support/sample-in-fast-run.ts";
 
@@ -160,6 +161,14 @@ describe("onComment()", () => {
     await scene.deliver(told);
     expect(scene.answers()).toEqual([expect.stringContaining(`\`${code}\``)]);
     expect(scene.requests()).toEqual([]);
+  });
+
+  it("stays silent if the settings name another App", async () => {
+    const scene = await startRequestsScene();
+    const settings = `bot: { appId: ${scene.app.id + 1} }\n${clusterSettings}`;
+    scene.world.push(scene.repository, "main", { ".github/talos-chatops.yaml": settings });
+    const { id } = await scene.say("/talos reboot talos-m01");
+    expect([scene.answers(), scene.requests(), scene.reactions(id)]).toEqual([[], [], []]);
   });
 
   it("uses the default branch's settings, not the pull request's", async () => {

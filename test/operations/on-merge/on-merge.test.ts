@@ -1,11 +1,12 @@
 import { describe, expect, it, vi } from "vitest";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
-import { cancelOpenPush, followMerges } from "../../../src/operations/on-merge/on-merge.ts";
+import { cancelOpenPush, followMerges, reasonToYield, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
 import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
 import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
 import { rulesOf } from "../../../src/operations/state/approval.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
 import { type MergeScene, mergeScene, oneNode, type Pull, type Values } from "../../support/world/merge-scene.ts";
 import { portsOf } from "../../support/world/operate-scene.ts";
@@ -273,6 +274,22 @@ describe("the people behind a merge", () => {
     expect(pull).toMatchObject(asked(reason));
   });
 
+  it("don't include a reviewer who has approved before a plan showed every change", async () => {
+    const scene = await mergeScene(oneNode);
+    Object.assign(scene.reviewers, { logins: ["bob"] });
+    const change = { names: ["unseen"], sysctl: 2 };
+    await scene.command("sync", { names: change.names });
+    scene.review(await scene.open(change), "bob");
+    await scene.command("sync");
+
+    // The same pull request gets a second plan, which shows the names too.
+    const { plans = [], reviews } = scene.pulls.pop() ?? {};
+    const pull = await scene.open(change);
+    scene.merge(Object.assign(pull, { plans: [...plans, ...pull.plans], reviews }));
+    await scene.run();
+    expect(pull).toMatchObject(asked("No reviewer"));
+  });
+
   it.each([
     { when: "before the plan", shiftMs: -5_000 },
     { when: "after the merge", shiftMs: 5_000 },
@@ -424,6 +441,17 @@ describe("a sync that waits for its window", () => {
     expect(upgraded(scene)).toBe(4);
   });
 
+  it("isn't resumed if the pull request of its command was closed", async () => {
+    const scene = await startedByCommand();
+    await scene.world.time.elapse(dayMs - 30 * 60_000);
+    const context = scene.contextOf(scene.process());
+    const decision = await followMerges({
+      ...context,
+      history: { ...context.history, readHead: async () => undefined },
+    });
+    expect(decision).toMatchObject({ kind: "notify", notice: { kind: "outdated" } });
+  });
+
   it("stays aborted if its change is merged only later", async () => {
     const scene = await startedByCommand();
     scene.pushUnseen({ talos: "v1.13.8" });
@@ -434,6 +462,48 @@ describe("a sync that waits for its window", () => {
     await runInNextWindow(scene);
     expect([pull, upgraded(scene)]).toMatchObject([asked("was aborted"), 1]);
   });
+});
+
+describe("an approved merge", () => {
+  const unreadable = { readHead: () => Promise.reject(new UserError("GitHub is down", { code: "timeout" })) };
+
+  async function approved() {
+    const scene = await mergeScene(oneNode);
+    scene.merge(await scene.open({ sysctl: 2 }));
+    const context = scene.contextOf(scene.process());
+    const decision = await followMerges(context);
+    return { scene, context, sync: decision.kind === "execute" ? decision.sync : expect.fail(decision.kind) };
+  }
+
+  it("waits for a cluster under `after`", async () => {
+    const { context } = await approved();
+    const decision = await followMerges({ ...context, cluster: { ...context.cluster, after: ["staging"] } });
+    expect(decision).toMatchObject({ kind: "notify", notice: { kind: "held" } });
+  });
+
+  it("never queues for the lock, because its decision would be out of date", async () => {
+    const { scene, context, sync } = await approved();
+    const { onQueued, onDequeued } = syncPorts(sync, context);
+    await expect(onQueued?.(scene.process().holder)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(onDequeued?.()).rejects.toMatchObject({ code: "lock_held" });
+  });
+
+  it("pauses if it is held, or if the default branch can't be read", async () => {
+    const { context, sync } = await approved();
+    const blind = { ...context, history: { ...context.history, ...unreadable } };
+    expect(await syncPorts({ ...sync, hold: "staging" }, context).reasonToPause?.()).toMatchObject({ code: "held" });
+    expect(await syncPorts(sync, blind).reasonToPause?.()).toMatchObject({ code: "superseded" });
+    expect(await reasonToYield(blind)).toMatchObject({ code: "superseded" });
+  });
+});
+
+it("reasonToYield() pauses a command's sync only for a push to the cluster's files", async () => {
+  const scene = await mergeScene(oneNode);
+  const context = scene.contextOf(scene.process());
+  scene.push({});
+  expect(await reasonToYield(context)).toBeUndefined();
+  scene.push({ sysctl: 2 });
+  expect(await reasonToYield(context)).toMatchObject({ code: "superseded" });
 });
 
 describe("several merges", () => {

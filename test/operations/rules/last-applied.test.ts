@@ -1,0 +1,78 @@
+/** What a sync may change without asking. */
+import { describe, expect, it } from "vitest";
+import type { ComparedField } from "../../../src/diff/compare-fields.ts";
+import { findConflicts, recordFor, withGit, withLeft, withSent } from "../../../src/operations/rules/last-applied.ts";
+import {
+  findStopCause,
+  followGit,
+  withoutCommanded,
+  withStopped,
+} from "../../../src/operations/rules/stopped-changes.ts";
+import { node } from "../../support/observed-cluster.ts";
+
+/** A field that Git changes from 10 to 20. */
+function field(changes: Partial<ComparedField> = {}): ComparedField {
+  return { id: "a", name: "a", part: "config", wanted: "20", written: "20", live: ["10"], ...changes };
+}
+
+const on = (name: string, ...fields: readonly ComparedField[]) => [{ node: node(name), fields }];
+const change = on("c-w1", field());
+const reverted = on("c-w1", field({ wanted: "10", written: "10" }));
+
+describe("findConflicts()", () => {
+  const inSync = withGit(
+    recordFor(undefined, () => "key"),
+    reverted,
+  );
+  const sent = withSent(withGit(inSync, change), change);
+  const left = (value: string) => withLeft(sent, on("c-w1", field({ live: [value] })), () => false);
+
+  it.each([
+    { name: "a change in Git", causes: [] },
+    { name: "a value set by hand", now: { live: ["7"] }, causes: ["by_hand"] },
+    { name: "a value staged by hand", now: { live: ["10", "7"] }, causes: ["by_hand"] },
+    { name: "a secret that has changed in its store", now: { written: "10" }, causes: ["not_from_git"] },
+    { name: "a record with another key", applied: recordFor(inSync, () => "other"), causes: ["no_record"] },
+    { name: "a value that a lost runner has sent", applied: sent, now: { wanted: "30", live: ["20"] }, causes: [] },
+    { name: "a change that was undone by hand", applied: left("20"), causes: ["by_hand"] },
+    { name: "a value set by hand during a sync", applied: left("7"), now: { live: ["7"] }, causes: ["by_hand"] },
+  ])("finds $causes for $name", ({ applied = inSync, now, causes }) => {
+    const nodes = on("c-w1", field(now));
+    expect(findConflicts(withGit(applied, nodes), nodes).map(({ cause }) => cause)).toEqual(causes);
+  });
+});
+
+describe("a stopped change", () => {
+  const failed = withStopped([], change, { cause: "failed", wasInGit: true });
+  const trial = withStopped([], change, { cause: "failed" });
+
+  it.each([
+    { cause: "failed", part: "config", stays: undefined },
+    { cause: "failed", part: "talos", stays: "failed" },
+    { cause: "aborted", part: "config", stays: "aborted" },
+  ] as const)("that has $cause in $part is $stays after Git edits another of its fields", ({ cause, part, stays }) => {
+    const kept = field({ id: "b", part });
+    const stops = withStopped([], on("c-w1", field(), kept), { cause });
+    expect(findStopCause(stops, on("c-w1", field({ written: "30" }), kept))(kept)).toBe(stays);
+  });
+
+  it("waits on the other nodes too, even if its own can't be read", () => {
+    expect(findStopCause(failed, on("c-w2", field()))(field())).toBe("failed");
+  });
+
+  it("is forgotten only if the default branch has wanted it, and no longer does", () => {
+    expect(followGit(followGit(trial, change), reverted)).toEqual([]);
+    expect(followGit(followGit(trial, on("c-w2", field())), reverted)).toEqual(trial);
+  });
+
+  it("isn't pushed out by many trials", () => {
+    expect(withStopped([...failed, ...Array(20).fill(trial).flat()], change, { cause: "failed" })[0]).toEqual(
+      failed[0],
+    );
+  });
+
+  it("is freed only by a command for the same change on the same node", () => {
+    const commands = [change, reverted, on("c-w2", field())];
+    expect(commands.map((nodes) => withoutCommanded(failed, nodes))).toEqual([[], failed, failed]);
+  });
+});
