@@ -34,17 +34,25 @@ describe("the log of a Job", () => {
     return (await operate("reboot w1"))?.progress.reason?.log;
   };
 
-  it("hides the secret of a node that the operation doesn't touch, and nothing else", async () => {
+  it.each(["config", "staged"] as const)("hides only the secret of an untouched node: %s", async (place) => {
     const config = `version: v1alpha1
 machine:
   type: worker
   registries: { config: { r.example.com: { auth: { password: purplemonkeydishwasher } } } }
 `;
     const log = await logOf((world) => {
-      world.at("w2").config = Buffer.from(config);
+      world.at("w2")[place] = Buffer.from(config);
     }, "purplemonkeydishwasher output=full");
 
     expect(log).toBe("Log of the Job default/before:\n<value> output=full");
+  });
+
+  it("hides a credential of the run", async () => {
+    const { world, operate } = await sceneWith(["before"]);
+    script(world, { before: { ...fails, log: ["denied purplemonkeydishwasher"] } });
+    const result = await operate("reboot w1", { probes: () => ({ credentials: ["purplemonkeydishwasher"] }) });
+
+    expect(result?.progress.reason?.log).toMatch(/denied <[^<>]+>$/);
   });
 
   it("isn't shown if the secrets of a node are unknown", async () => {

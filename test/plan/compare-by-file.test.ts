@@ -314,6 +314,11 @@ describe("no secret survives in the diff of a file", () => {
 
   test.each([
     ["controlplane.yaml", "machine:\n  token: @\n  ca:\n    key: @\ncluster:\n  secret: @\n"],
+    ["a.yaml", "machine:\n  install: {}\n---\napiVersion: v1\nkind: Secret\nstringData:\n  cluster: @\n"],
+    [
+      "a.yaml",
+      "machine:\n  install: {}\n---\napiVersion: v1\nkind: Secret\nstringData:\n  a: { apiVersion: v1, kind: Other, name: @ }\n",
+    ],
     ["a.yaml", "machine:\n  install: {}\n---\napiVersion: v1\nkind: Secret\nstringData:\n  name: @\n"],
     ["a.yaml", "machine:\n  token: [@\n"],
     [

