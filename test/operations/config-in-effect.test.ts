@@ -174,6 +174,21 @@ test.each([
   expect(world.nodes.filter(isChanged)).toEqual([]);
 });
 
+test("a try on a damaged node is confirmed only if new connections work", async () => {
+  const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+  const w1 = world.at("w1");
+  world.defects = (one) => [{ part: isChanged(one) ? "new-connections" : "node" }];
+  world.follow(w1);
+  await world.time.elapse(1000);
+  const process = world.process("repair");
+  const writesOfChange: string[] = [];
+  process.afterWrite = (what) => what.startsWith("apply") && isChanged(w1) && writesOfChange.push(what);
+
+  await operate("apply w1", { process });
+
+  expect(writesOfChange).toEqual(["apply-try w1"]);
+});
+
 test.each([
   { controller: "k8s.KubeletSpecController", codes: ["config_not_in_effect"] },
   { controller: "k8s.ControlPlaneStaticPodController", codes: ["config_not_in_effect"] },

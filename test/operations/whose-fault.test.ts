@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { eventOf } from "../../src/report/notice/describe-ending.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import {
   changedIn,
   hasChange,
@@ -102,6 +103,17 @@ describe("an app", () => {
       "waiting",
       "succeeded",
     ]);
+  });
+
+  it("that goes down with a config fails the operation if the revert fails", async () => {
+    const { world, operate } = await lacking(sysctl, ["app"]);
+    const process = world.process("laptop");
+    process.afterWrite = (what) => {
+      if (what !== "apply-no-reboot m2") return;
+      world.unreachable.add("m2");
+      throw new UserError("m2 doesn't answer", { code: "unreachable" });
+    };
+    expect(outcomeOf(await operate("sync", { process }))).toBe("canary_not_reverted");
   });
 
   it.each(["continue", "sync"])("that stays down proves the harm on a second node, after `%s`", async (command) => {

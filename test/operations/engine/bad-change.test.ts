@@ -2,12 +2,13 @@ import { describe, expect, it } from "vitest";
 import type { OperationResult } from "../../../src/operations/operate.ts";
 import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
-import { operateScene, type Scene } from "../../support/world/operate-scene.ts";
+import { operateScene, type Scene, type SceneOptions } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 import type { WorldNode } from "../../support/world/world.ts";
 
 const config = versionedConfig();
 const withFlag = (flag: string) => config.replace("  apiServer:\n", `  apiServer:\n    extraArgs: { ${flag}: x }\n`);
+const withEtcd = (text: string, tag: string) => text.replace("  apiServer:\n", `  etcd: { image: etcd:${tag} }\n$&`);
 const badFlag = { config, desired: withFlag("no-such-flag") };
 const labelled = (label: string) => syncing({}, { machine: `  nodeLabels: { test: ${label} }\n` });
 const upgrade = syncing({}, { talos: "v1.13.9" });
@@ -180,6 +181,65 @@ describe("the revert", () => {
   });
 });
 
+describe("the revert after a kill", () => {
+  async function continueAfter(options: SceneOptions, writes: number) {
+    const scene = await operateScene(options);
+    scene.world.defects = (one) =>
+      one.runs.version === "v1.13.9" || String(one.config).includes("needs-reboot") ? [{ part: "kubelet" }] : [];
+    const process = scene.world.process("killed");
+    process.afterWrite = () => Object.assign(process, { dead: changesIn(scene).length === writes });
+    expect(await scene.operate("sync w1", { process })).toBeUndefined();
+    return { scene, reason: (await scene.continue())?.progress.reason };
+  }
+
+  it.each([
+    { when: "the new config is staged", writes: 1 },
+    { when: "the previous config is staged", writes: 3 },
+    { when: "the rollback has begun", writes: 4 },
+  ])("restores the config, and rolls back once, if $when", async ({ writes }) => {
+    const { scene, reason } = await continueAfter(upgrade, writes);
+
+    expect([reason?.code, configOf(scene, "w1")]).toEqual(["canary_failed", config]);
+    expect(scene.world.at("w1")).toMatchObject({ runs: { version: "v1.13.8" }, cordon: undefined, staged: undefined });
+    expect(changesIn(scene).filter((line) => line.startsWith("rollback"))).toEqual(["rollback w1"]);
+  });
+
+  it("rolls Talos back, and says that the previous config is lost", async () => {
+    const { reason } = await continueAfter(upgrade, 2);
+    expect(reason?.message).toMatch(/w1 runs v1\.13\.8, .* new config/);
+  });
+
+  it("writes nothing if the lost config was the only way back", async () => {
+    const { scene, reason } = await continueAfter(syncing({}, { machine: needsReboot }), 2);
+    expect(reason).toMatchObject({ code: "canary_not_reverted", message: expect.stringContaining("was lost") });
+    expect(changesIn(scene)).toEqual(["apply-staged w1", "reboot w1"]);
+  });
+});
+
+describe("a config that an unverified change has left", () => {
+  it.each<[string, (scene: Scene) => unknown, boolean]>([
+    ["is a way back if it works", () => undefined, true],
+    ["is no way back if a check fails", (scene) => setCheck(scene, () => false), false],
+    [
+      "is no way back if the node has a symptom",
+      ({ world }) => Object.assign(world.at("w1"), { kubeletReady: false }),
+      false,
+    ],
+  ])("%s", async (_, harm, isRestored) => {
+    const options = { ...sysctl, settings: check };
+    const scene = await operateScene(options);
+    setCheck(scene, () => true);
+    await scene.operate("apply w1 --mode no-reboot", killedAfter(scene, "apply-no-reboot w1"));
+    await scene.world.time.elapse(120_000);
+    harm(scene);
+
+    options.desired = labelled("breaks-kubelet").desired;
+    await scene.operate("sync w1");
+    expect(changesIn(scene).length).toBeGreaterThan(1);
+    expect(configOf(scene, "w1").includes("sysctls")).toBe(isRestored);
+  });
+});
+
 describe("a node that fails after it was done", () => {
   it.each([
     { line: "sync", states: { w1: "failed", m2: "keeps-bad-change", m3: "not-started", m1: "not-started" } },
@@ -243,11 +303,27 @@ describe("a node that fails after it was done", () => {
     },
     { name: "after a dangerous change", line: "sync --allow keys", options: upgrade },
     { name: "after a boot with another network", line: "sync --allow network", options: upgrade },
+    { name: "after a boot with another control plane", line: "sync --allow control-plane", options: upgrade },
+    {
+      name: "if etcd has another image",
+      line: "sync",
+      options: { config: withEtcd(config, "v3.5.0"), desired: withEtcd(upgrade.desired, "v3.6.0") },
+    },
     { name: "if etcd may be newer", line: "upgrade all", options: syncing({}, { talos: "v1.14.0" }) },
   ])("keeps the change $name", async ({ line, options }) => {
     const scene = await operateScene(options);
     const result = await scene.operate(line, breakAfter(scene, "uncordon m1", "m2"));
     expect([result?.progress.reason?.code, changesIn(scene).at(-1)]).toEqual(["node_failed", "reboot m1"]);
+  });
+
+  it.each([
+    { consent: "disks", isKept: true },
+    { consent: "identity", isKept: true },
+    { consent: "network", isKept: false },
+  ])("keeps a config without a reboot after --allow $consent: $isKept", async ({ consent, isKept }) => {
+    const scene = await operateScene(sysctl);
+    await scene.operate(`sync --allow ${consent}`, breakAfter(scene, "apply-no-reboot m2", "w1"));
+    expect(configOf(scene, "w1") !== config).toBe(isKept);
   });
 
   it.each<[string, (one: WorldNode) => Partial<WorldNode>]>([
@@ -329,6 +405,8 @@ describe("the log of what failed", () => {
   it.each([
     "container &Container{Name:db,Env:[]EnvVar{EnvVar{Name:DB,Value:correcthorse,},},} start failed",
     '{"msg":"ExecSync cmd from runtime service failed","cmd":["redis-cli","-a","correcthorse"]}',
+    '"Hook failed" command=["login","correcthorse"]',
+    '"Exec lifecycle hook failed" execCommand=["login","correcthorse"]',
     '"Probe failed" output="login as correcthorse"',
   ])("has nothing that the kubelet quotes from a workload: %s", async (logged) => {
     expect(await logAfter("sync w1", logged)).not.toContain("correcthorse");

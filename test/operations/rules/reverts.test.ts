@@ -1,0 +1,186 @@
+/** Which nodes are reverted after c-m3 has failed with a change. */
+import { describe, expect, it } from "vitest";
+import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
+import type { Symptom } from "../../../src/health/node-symptoms.ts";
+import { toBoard } from "../../../src/operations/rules/board.ts";
+import { describeCarriers, nextToUndo } from "../../../src/operations/rules/carriers.ts";
+import { canRevert } from "../../../src/operations/rules/judge-failure.ts";
+import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
+import { chooseWitnesses, hasOtherRebooted } from "../../../src/operations/rules/whose-fault.ts";
+import { windDown } from "../../../src/operations/rules/wind-down.ts";
+import { toWork, type Work } from "../../../src/operations/rules/work.ts";
+import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
+import {
+  type ClusterChanges,
+  intent,
+  node,
+  nodeIntent,
+  observedCluster,
+  silent,
+} from "../../support/observed-cluster.ts";
+
+const names = ["c-m1", "c-m2", "c-m3"];
+const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
+const showing = (kind: Symptom["kind"]) => ({ symptoms: [{ kind, text: "" }] });
+
+interface Case {
+  readonly autoRevert?: boolean;
+  readonly failure?: Partial<Failure>;
+  /** What the journal has on c-m3. */
+  readonly failed?: Partial<NodeRecord>;
+  /** What the journal has on c-m1. */
+  readonly first?: Partial<NodeRecord>;
+  readonly work?: Partial<Work>;
+  readonly cluster?: ClusterChanges;
+  readonly undoable?: readonly string[];
+}
+
+function afterFailure({ autoRevert = true, failed, first, cluster, undoable = names, ...more }: Case) {
+  const sync = intent("sync", names);
+  const work = sync.nodes.map((one) => ({
+    ...toWork({ intent: one, summary: "", unchanged: false, revertible: true }, sync, undefined),
+    ...more.work,
+  }));
+  const plan = { work, intent: sync, settings: toOperations({ autoRevert }), owned: new Set(names) };
+
+  const fields = ["flag", "sysctl"];
+  const nodes: NodeRecord[] = [
+    { name: "c-m1", phase: { kind: "done" }, verified: true, fields, ...first },
+    { name: "c-m2", phase: { kind: "done" }, verified: true, fields },
+    { name: "c-m3", phase: { kind: "changing", before }, steps: ["apply"], fields, ...failed },
+  ];
+  const failure: Failure = { code: "node_timeout", message: "", action: "change", ...showing("node"), ...more.failure };
+  const failures = new Map([["c-m3", failure]]);
+  const seen: Situation = {
+    ...{ cluster: observedCluster(names, cluster), statuses: new Map(), checks: [], running: new Set(), startedAt: 0 },
+    ...{ isFailing: true, failures, reversible: new Set(names), undoable: new Set(undoable), waitingSince: new Map() },
+  };
+  return { failure, failures, board: toBoard(plan, { nodes }, seen) };
+}
+
+describe("canRevert()", () => {
+  const inTry = { phase: { kind: "changing", before, revertsAt: 1 } } as const;
+  const noQuorum = { readings: { "c-m1": silent, "c-m2": silent } };
+
+  function judge(one: Case) {
+    const { failure, board } = afterFailure(one);
+    return canRevert(board.members.get("c-m3") ?? expect.fail("c-m3 is no member"), failure, board);
+  }
+
+  it.each<[string, Case]>([
+    ["with a new symptom", {}],
+    ["that fails after it was verified", { failure: { action: "watch" } }],
+    ["while one other member is down", { cluster: { readings: { "c-m1": silent } } }],
+    ["in a try, even without autoRevert", { failed: inTry, autoRevert: false }],
+    ["that Talos has rolled back with the new config", { failure: showing("system") }],
+    ["that this operation has changed in an earlier run", { work: { unchanged: true } }],
+  ])("reverts a node %s", (_, one) => {
+    expect(judge(one)).toBe(true);
+  });
+
+  it.each<[string, Case]>([
+    ["without symptoms", { failure: { symptoms: undefined } }],
+    ["whose revert has failed", { failure: { action: "revert" } }],
+    ["whose undo has failed", { failure: { action: "undo" } }],
+    ["after the others have lost the quorum", { cluster: noQuorum }],
+    ["that was verified, after the others have lost the quorum", { failure: { action: "watch" }, cluster: noQuorum }],
+    ["that was verified, without autoRevert", { failure: { action: "watch" }, autoRevert: false }],
+    ["whose plan has no revert, even in a try", { failed: inTry, work: { revertible: false } }],
+    ["that would take the runner down", { work: { takesRunnerDown: true } }],
+    ["without a good config", { failed: { phase: { kind: "changing", before: { ...before, config: undefined } } } }],
+    ["that another operation has changed", { work: { unchanged: true }, failed: { steps: ["cordon", "uncordon"] } }],
+    [
+      "that Talos has rolled back, and that got no config",
+      { failure: showing("system"), failed: { steps: ["reboot"] } },
+    ],
+    ["that Talos has rolled back, without autoRevert", { failure: showing("system"), autoRevert: false }],
+  ])("doesn't revert a node %s", (_, one) => {
+    expect(judge(one)).toBe(false);
+  });
+});
+
+describe("describeCarriers()", () => {
+  const both = ["c-m1", "c-m2"];
+  const upgrade = nodeIntent("c-m3", { target: { image: "installer:v1.13.9", version: "v1.13.9" } });
+
+  it.each<[string, Case, readonly string[]]>([
+    ["names a node that shares one field with the bad change", { first: { fields: ["flag", "label"] } }, both],
+    ["names them after an interrupted revert", { failure: { action: "revert", symptoms: undefined } }, both],
+    ["leaves out the failed node", { failed: { verified: true } }, both],
+    ["leaves out a node with other fields", { first: { fields: ["label"] } }, ["c-m2"]],
+    ["leaves out a node that wasn't verified", { first: { verified: undefined } }, ["c-m2"]],
+    ["names none after a failure that did no harm", { failure: { symptoms: undefined } }, []],
+    ["names none if a new Talos may be the cause", { work: { intent: upgrade } }, []],
+  ])("%s", (_, one, carriers) => {
+    const { failures, board } = afterFailure(one);
+    expect([...describeCarriers(failures, board).keys()]).toEqual(carriers);
+  });
+});
+
+describe("nextToUndo()", () => {
+  it.each<Case & { name: string; isProven?: boolean; next?: string }>([
+    { name: "starts with the last carrier", next: "c-m2" },
+    { name: "skips one that can't be undone", undoable: ["c-m1"], next: "c-m1" },
+    { name: "undoes none without autoRevert", autoRevert: false },
+    { name: "undoes no healthy one without proof", isProven: false },
+    {
+      name: "undoes a broken one without proof",
+      isProven: false,
+      cluster: { kubernetesNodes: { "c-m1": { ready: false } } },
+      next: "c-m1",
+    },
+  ])("$name", ({ isProven = true, next, ...one }) => {
+    const { failures, board } = afterFailure(one);
+    expect(nextToUndo(failures, board, isProven)).toBe(next);
+  });
+});
+
+describe("windDown()", () => {
+  const reverting = { failed: { phase: { kind: "reverting", before, failure: "" } } } as const;
+  const interrupted = { failures: new Map(), isFailing: false };
+  const starts = (kind: string, name: string) => ({ actions: [{ kind, node: name }] });
+
+  it.each<[string, Case, Partial<Situation>, object]>([
+    ["finishes an interrupted revert", reverting, interrupted, starts("revert", "c-m3")],
+    [
+      "doesn't finish it on the runner's node",
+      { ...reverting, work: { takesRunnerDown: true } },
+      interrupted,
+      { kind: "blame" },
+    ],
+    [
+      "reverts an earlier node only while no other one changes",
+      { failure: { action: "watch" } },
+      { running: new Set(["c-m1"]) },
+      { kind: "wait" },
+    ],
+    [
+      "undoes a carrier if the revert has helped",
+      { failure: { action: "revert", code: "canary_failed" } },
+      {},
+      starts("undo", "c-m2"),
+    ],
+    ["stops if it hasn't", { failure: { action: "revert", code: "canary_not_reverted" } }, {}, { kind: "stop" }],
+  ])("%s", (_, one, seen, decision) => {
+    const { board } = afterFailure(one);
+    expect(windDown({ ...board, seen: { ...board.seen, ...seen } }, 0)).toMatchObject(decision);
+  });
+});
+
+it.each<[string, NodeRecord["phase"], string]>([
+  ["prefers a node without the change", { kind: "pending" }, "c-m2"],
+  ["never takes a node that is changing", { kind: "changing", before }, "c-m1"],
+])("chooseWitnesses() %s", (_, phase, witness) => {
+  const entries: NodeRecord[] = [
+    { name: "c-m1", phase: { kind: "done" }, step: "apply" },
+    { name: "c-m2", phase },
+  ];
+  const nodes = names.map((name) => node(name));
+  expect(chooseWitnesses(node("c-m3"), nodes, entries)).toEqual([node(witness)]);
+});
+
+it("hasOtherRebooted() counts only another node's boot since the change", () => {
+  const bootTime = 1_800_000_000;
+  const cluster = observedCluster(names, { facts: { "c-m3": { bootTime } } });
+  expect(names.filter((name) => hasOtherRebooted(node(name), bootTime * 1000, cluster))).toEqual(["c-m1", "c-m2"]);
+});
