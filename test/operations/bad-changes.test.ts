@@ -40,6 +40,20 @@ it("a node whose config was taken off again is healthy, but not done", async () 
   expect([scene.states, await unhealthy(scene)]).toEqual([["reverted", "reverted", "failed"], []]);
 });
 
+it("no further config is taken off after a node has failed without its own", async () => {
+  const { world, operate } = await operateScene({ ...syncing({}, { machine: needsNoReboot }), nodes });
+  const changed = new Set<string>();
+  world.defects = ({ node: { name }, config }) => {
+    const hasChange = Buffer.from(config).includes("max_map");
+    if (hasChange) changed.add(name);
+    const isBroken = hasChange ? name === "w3" : name === "w2" && changed.has(name);
+    return isBroken ? [{ part: "node" }] : [];
+  };
+
+  const result = await operate("sync workers");
+  expect(result?.progress.nodes.map(({ state }) => state)).toEqual(["keeps-bad-change", "failed", "failed"]);
+});
+
 describe("a node that keeps a bad change", () => {
   it("is named by `status` and `health`, with the command", async () => {
     const scene = await withCarriers();
@@ -51,6 +65,13 @@ describe("a node that keeps a bad change", () => {
     for (const text of [renderStatusTerminal(report, plain), renderHealthTerminal(report, plain)]) {
       expect(text).toMatch(/w1 still has the change that has failed on w3.*`sync`/s);
     }
+  });
+
+  it("is named although it didn't answer when the change was stored", async () => {
+    const scene = await withCarriers();
+    const { world } = scene;
+    world.badChanges = world.badChanges?.map((change) => ({ ...change, nodes: [{ name: "w1" }] }));
+    expect(await unhealthy(scene)).toEqual(["w1"]);
   });
 
   it("is still named after a reboot, and after a sync of other nodes", async () => {

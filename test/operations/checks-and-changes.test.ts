@@ -62,6 +62,12 @@ describe("a bad config", () => {
     expect([(await operate("sync workers"))?.progress.state, having(world, "-bad")]).toEqual(["succeeded", []]);
   });
 
+  it("is reverted although another check was false before", async () => {
+    const { world, operate } = await sceneOf(sysctl, 2, check("Ceph"), check("Ingress", { more: reverts }));
+    world.resources = ({ kind }) => withStatus({ ok: kind === "Ingress" && having(world, "max_map").length === 0 });
+    expect([(await operate("sync workers"))?.progress.state, having(world, "max_map")]).toEqual(["failed", []]);
+  });
+
   it("is reverted although the message of its check keeps changing", async () => {
     const { world, operate } = await sceneOf(sysctl, 2, check("Pod", { more: reverts }));
     world.resources = () =>

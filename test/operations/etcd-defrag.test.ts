@@ -69,6 +69,14 @@ describe("etcd defrag", () => {
     expect(scene.defragmented()).toEqual(["m2", "m3", "m3", "m1"]);
   });
 
+  it("pauses no member if another one fails during the snapshot", async () => {
+    const { world, run, defragmented } = await start();
+    const afterWrite = (what: string) => what.startsWith("keep") && world.goDown(world.at("m3"), "off");
+
+    expect(await run("", { process: { ...world.process("laptop"), afterWrite } })).toMatchObject({ state: "paused" });
+    expect(defragmented()).toEqual([]);
+  });
+
   it("pauses if another member fails on the way", async () => {
     const { world, run, defragmented } = await start();
     const failure = atStep("m2", "verify", () => world.goDown(world.at("m1"), "off"));

@@ -169,6 +169,28 @@ describe("verifyResume()", () => {
     await expect(resuming).rejects.toMatchObject({ code: "permission_denied" });
   });
 
+  it("doesn't resume a destructive command for an approver who may not run it", async () => {
+    const { world, repository, issue, bot, request, event, sha, ...scene } = await planned("continue");
+    const verified = await scene.verify();
+    scene.settle(`${clusterSettings}    approvals: { change: comment, destroy: comment }\n`);
+    world.setRole(repository, "alice", "admin");
+    const approval = world.comment(issue, { author: "bob", body: `/talos approve ${digest.slice(0, 32)}` });
+    await bot.judge(request, approval, { digest });
+
+    const resume = async (command: string) => {
+      const context = openCommand(
+        { ...event, request: { stored: request, appId: bot.app.id } },
+        scene.run().repository,
+      );
+      const cluster = await context.clusterOf(verified.command);
+      const state = { kind: "free", record: { ...record, command, revision: sha } } as const;
+      return verifyResume(state, { ...verified, context, cluster }, noMerges);
+    };
+
+    await expect(resume(reboot)).resolves.toMatchObject({ command: reboot });
+    await expect(resume("reset talos-m02 --confirm talos-m02")).rejects.toMatchObject({ code: "permission_denied" });
+  });
+
   it("resumes only an operation on the planned commit", async () => {
     const { world, repository, sha, verify } = await planned("continue");
     const verified = await verify();
