@@ -41,6 +41,11 @@ it.each([
     names: /^kube-apiserver$/m,
   },
   { good: pod("{ containers: [{ name: a, image: a }] }"), bad: pod("{}"), names: /^default-a$/m },
+  {
+    good: pod("{ containers: [{ name: a, image: a }] }"),
+    bad: pod("{ containers: [{ name: a, image: 'registry.k8s.io/no-such:missing' }] }"),
+    names: /^default-a\b/m,
+  },
   { good: link("interface: eth0"), bad: link("interface: no-such0"), names: /^no-such0$/m },
   { good: link("interface: eth0"), bad: link("interface: no-such0"), names: /^default .* 10\.9\.0\.2 /m },
   {

@@ -8,8 +8,10 @@ import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
 import { rulesOf } from "../../../src/operations/state/approval.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
+import { jobManifest } from "../../support/job-manifest.ts";
+import { memoryFiles } from "../../support/memory-files.ts";
 import { type MergeScene, mergeScene, oneNode, type Pull, type Values } from "../../support/world/merge-scene.ts";
-import { portsOf } from "../../support/world/operate-scene.ts";
+import { portsOf, readCluster } from "../../support/world/operate-scene.ts";
 import { jobOf } from "../../support/world/over-jobs.ts";
 
 const upgrade = { talos: "v1.13.9" };
@@ -148,6 +150,17 @@ describe("a merge", () => {
     scene.merge(pull);
     await scene.run();
     expect([pull.outcome, reboots(scene)]).toEqual(["succeeded", 4]);
+  });
+
+  it("asks for approval if no control plane node has a key to sign with", async () => {
+    const scene = await mergeScene(oneNode);
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    const withoutKey = (config: string) => config.replace(/ +token: .*\n/, "");
+    scene.world.at("m1").config = Buffer.from(withoutKey(scene.configAt("0")));
+    const filesAt = (sha: string) => memoryFiles({ "talos/base.yaml": withoutKey(scene.configAt(sha)) }, sha);
+    const context = scene.contextOf(scene.process());
+    await followMerges({ ...context, history: { ...context.history, filesAt } });
+    expect([pull, scene.world.log]).toMatchObject([asked("key that signs"), []]);
   });
 
   it("is ignored if the setting is plan", async () => {
@@ -452,6 +465,18 @@ describe("a sync that waits for its window", () => {
     expect(decision).toMatchObject({ kind: "notify", notice: { kind: "outdated" } });
   });
 
+  it("isn't resumed if a Job was added", async () => {
+    const scene = await startedByCommand();
+    const { jobs } = await readCluster(scene.world, {
+      settings: "    jobs: [{ file: job.yaml, when: after }]\n",
+      files: { "job.yaml": jobManifest("planted") },
+    });
+    scene.cluster = { ...scene.cluster, jobs };
+    await scene.world.time.elapse(dayMs - 30 * 60_000);
+    const notice = { kind: "outdated", reason: expect.stringContaining("Jobs") };
+    expect(await followMerges(scene.contextOf(scene.process()))).toMatchObject({ kind: "notify", notice });
+  });
+
   it("stays aborted if its change is merged only later", async () => {
     const scene = await startedByCommand();
     scene.pushUnseen({ talos: "v1.13.8" });
@@ -479,6 +504,14 @@ describe("an approved merge", () => {
     const { context } = await approved();
     const decision = await followMerges({ ...context, cluster: { ...context.cluster, after: ["staging"] } });
     expect(decision).toMatchObject({ kind: "notify", notice: { kind: "held" } });
+  });
+
+  it("waits for a person's lock", async () => {
+    const { scene, context } = await approved();
+    const holder = { ...scene.process().holder, name: "bob" };
+    vi.spyOn(context.lock, "read").mockResolvedValue({ kind: "person", holder, since: "2026-01-01T00:00:00Z" });
+    const notice = { kind: "waiting", reason: expect.stringContaining("bob") };
+    expect(await followMerges(context)).toMatchObject({ kind: "notify", notice });
   });
 
   it("never queues for the lock, because its decision would be out of date", async () => {
