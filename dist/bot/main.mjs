@@ -19303,7 +19303,7 @@ var require_Bottleneck = __commonJS({
         });
       };
     }
-    var Bottleneck5;
+    var Bottleneck4;
     var DEFAULT_PRIORITY;
     var Events2;
     var Job;
@@ -19325,8 +19325,8 @@ var require_Bottleneck = __commonJS({
     Events2 = require_Events();
     States = require_States();
     Sync = require_Sync();
-    Bottleneck5 = function() {
-      class Bottleneck6 {
+    Bottleneck4 = function() {
+      class Bottleneck5 {
         constructor(options2 = {}, ...invalid3) {
           var storeInstanceOptions, storeOptions;
           this._addToQueue = this._addToQueue.bind(this);
@@ -19348,7 +19348,7 @@ var require_Bottleneck = __commonJS({
               storeInstanceOptions = parser2.load(options2, this.localStoreDefaults, {});
               return new LocalDatastore(this, storeOptions, storeInstanceOptions);
             } else {
-              throw new Bottleneck6.prototype.BottleneckError(`Invalid datastore type: ${this.datastore}`);
+              throw new Bottleneck5.prototype.BottleneckError(`Invalid datastore type: ${this.datastore}`);
             }
           }.call(this);
           this._queues.on("leftzero", () => {
@@ -19362,7 +19362,7 @@ var require_Bottleneck = __commonJS({
         }
         _validateOptions(options2, invalid3) {
           if (!(options2 != null && typeof options2 === "object" && invalid3.length === 0)) {
-            throw new Bottleneck6.prototype.BottleneckError("Bottleneck v2 takes a single object argument. Refer to https://github.com/SGrondin/bottleneck#upgrading-to-v2 if you're upgrading from Bottleneck v1.");
+            throw new Bottleneck5.prototype.BottleneckError("Bottleneck v2 takes a single object argument. Refer to https://github.com/SGrondin/bottleneck#upgrading-to-v2 if you're upgrading from Bottleneck v1.");
           }
         }
         ready() {
@@ -19578,10 +19578,10 @@ var require_Bottleneck = __commonJS({
             return waitForExecuting(1);
           });
           this._receive = function(job2) {
-            return job2._reject(new Bottleneck6.prototype.BottleneckError(options2.enqueueErrorMessage));
+            return job2._reject(new Bottleneck5.prototype.BottleneckError(options2.enqueueErrorMessage));
           };
           this.stop = () => {
-            return this.Promise.reject(new Bottleneck6.prototype.BottleneckError("stop() has already been called"));
+            return this.Promise.reject(new Bottleneck5.prototype.BottleneckError("stop() has already been called"));
           };
           return done;
         }
@@ -19612,11 +19612,11 @@ var require_Bottleneck = __commonJS({
               job2.doDrop();
               return true;
             } else if (reachedHWM) {
-              shifted = strategy === Bottleneck6.prototype.strategy.LEAK ? _this2._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck6.prototype.strategy.OVERFLOW_PRIORITY ? _this2._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck6.prototype.strategy.OVERFLOW ? job2 : void 0;
+              shifted = strategy === Bottleneck5.prototype.strategy.LEAK ? _this2._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck5.prototype.strategy.OVERFLOW_PRIORITY ? _this2._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck5.prototype.strategy.OVERFLOW ? job2 : void 0;
               if (shifted != null) {
                 shifted.doDrop();
               }
-              if (shifted == null || strategy === Bottleneck6.prototype.strategy.OVERFLOW) {
+              if (shifted == null || strategy === Bottleneck5.prototype.strategy.OVERFLOW) {
                 if (shifted == null) {
                   job2.doDrop();
                 }
@@ -19631,7 +19631,7 @@ var require_Bottleneck = __commonJS({
         }
         _receive(job2) {
           if (this._states.jobStatus(job2.options.id) != null) {
-            job2._reject(new Bottleneck6.prototype.BottleneckError(`A job with the same id already exists (id=${job2.options.id})`));
+            job2._reject(new Bottleneck5.prototype.BottleneckError(`A job with the same id already exists (id=${job2.options.id})`));
             return false;
           } else {
             job2.doReceive();
@@ -19714,31 +19714,31 @@ var require_Bottleneck = __commonJS({
         }
       }
       ;
-      Bottleneck6.default = Bottleneck6;
-      Bottleneck6.Events = Events2;
-      Bottleneck6.version = Bottleneck6.prototype.version = require_version().version;
-      Bottleneck6.strategy = Bottleneck6.prototype.strategy = {
+      Bottleneck5.default = Bottleneck5;
+      Bottleneck5.Events = Events2;
+      Bottleneck5.version = Bottleneck5.prototype.version = require_version().version;
+      Bottleneck5.strategy = Bottleneck5.prototype.strategy = {
         LEAK: 1,
         OVERFLOW: 2,
         OVERFLOW_PRIORITY: 4,
         BLOCK: 3
       };
-      Bottleneck6.BottleneckError = Bottleneck6.prototype.BottleneckError = require_BottleneckError();
-      Bottleneck6.Group = Bottleneck6.prototype.Group = require_Group();
-      Bottleneck6.RedisConnection = Bottleneck6.prototype.RedisConnection = require_RedisConnection();
-      Bottleneck6.IORedisConnection = Bottleneck6.prototype.IORedisConnection = require_IORedisConnection();
-      Bottleneck6.Batcher = Bottleneck6.prototype.Batcher = require_Batcher();
-      Bottleneck6.prototype.jobDefaults = {
+      Bottleneck5.BottleneckError = Bottleneck5.prototype.BottleneckError = require_BottleneckError();
+      Bottleneck5.Group = Bottleneck5.prototype.Group = require_Group();
+      Bottleneck5.RedisConnection = Bottleneck5.prototype.RedisConnection = require_RedisConnection();
+      Bottleneck5.IORedisConnection = Bottleneck5.prototype.IORedisConnection = require_IORedisConnection();
+      Bottleneck5.Batcher = Bottleneck5.prototype.Batcher = require_Batcher();
+      Bottleneck5.prototype.jobDefaults = {
         priority: DEFAULT_PRIORITY,
         weight: 1,
         expiration: null,
         id: "<no-id>"
       };
-      Bottleneck6.prototype.storeDefaults = {
+      Bottleneck5.prototype.storeDefaults = {
         maxConcurrent: null,
         minTime: 0,
         highWater: null,
-        strategy: Bottleneck6.prototype.strategy.LEAK,
+        strategy: Bottleneck5.prototype.strategy.LEAK,
         penalty: null,
         reservoir: null,
         reservoirRefreshInterval: null,
@@ -19747,12 +19747,12 @@ var require_Bottleneck = __commonJS({
         reservoirIncreaseAmount: null,
         reservoirIncreaseMaximum: null
       };
-      Bottleneck6.prototype.localStoreDefaults = {
+      Bottleneck5.prototype.localStoreDefaults = {
         Promise,
         timeout: null,
         heartbeatInterval: 250
       };
-      Bottleneck6.prototype.redisStoreDefaults = {
+      Bottleneck5.prototype.redisStoreDefaults = {
         Promise,
         timeout: null,
         heartbeatInterval: 5e3,
@@ -19763,7 +19763,7 @@ var require_Bottleneck = __commonJS({
         clearDatastore: false,
         connection: null
       };
-      Bottleneck6.prototype.instanceDefaults = {
+      Bottleneck5.prototype.instanceDefaults = {
         datastore: "local",
         connection: null,
         id: "<no-id>",
@@ -19771,14 +19771,14 @@ var require_Bottleneck = __commonJS({
         trackDoneStatus: false,
         Promise
       };
-      Bottleneck6.prototype.stopDefaults = {
+      Bottleneck5.prototype.stopDefaults = {
         enqueueErrorMessage: "This limiter has been stopped and cannot accept new jobs.",
         dropWaitingJobs: true,
         dropErrorMessage: "This limiter has been stopped."
       };
-      return Bottleneck6;
+      return Bottleneck5;
     }.call(void 0);
-    module2.exports = Bottleneck5;
+    module2.exports = Bottleneck4;
   }
 });
 
@@ -33028,7 +33028,7 @@ var require_light = __commonJS({
       var Batcher_1 = Batcher;
       var require$$4$1 = () => console.log("You must import the full version of Bottleneck in order to use this feature.");
       var require$$8 = getCjsExportFromNamespace(version$2);
-      var Bottleneck5, DEFAULT_PRIORITY$1, Events$4, Job$1, LocalDatastore$1, NUM_PRIORITIES$1, Queues$1, RedisDatastore$1, States$1, Sync$1, parser$5, splice = [].splice;
+      var Bottleneck4, DEFAULT_PRIORITY$1, Events$4, Job$1, LocalDatastore$1, NUM_PRIORITIES$1, Queues$1, RedisDatastore$1, States$1, Sync$1, parser$5, splice = [].splice;
       NUM_PRIORITIES$1 = 10;
       DEFAULT_PRIORITY$1 = 5;
       parser$5 = parser2;
@@ -33039,8 +33039,8 @@ var require_light = __commonJS({
       Events$4 = Events_1;
       States$1 = States_1;
       Sync$1 = Sync_1;
-      Bottleneck5 = (function() {
-        class Bottleneck6 {
+      Bottleneck4 = (function() {
+        class Bottleneck5 {
           constructor(options2 = {}, ...invalid3) {
             var storeInstanceOptions, storeOptions;
             this._addToQueue = this._addToQueue.bind(this);
@@ -33062,7 +33062,7 @@ var require_light = __commonJS({
                 storeInstanceOptions = parser$5.load(options2, this.localStoreDefaults, {});
                 return new LocalDatastore$1(this, storeOptions, storeInstanceOptions);
               } else {
-                throw new Bottleneck6.prototype.BottleneckError(`Invalid datastore type: ${this.datastore}`);
+                throw new Bottleneck5.prototype.BottleneckError(`Invalid datastore type: ${this.datastore}`);
               }
             }).call(this);
             this._queues.on("leftzero", () => {
@@ -33076,7 +33076,7 @@ var require_light = __commonJS({
           }
           _validateOptions(options2, invalid3) {
             if (!(options2 != null && typeof options2 === "object" && invalid3.length === 0)) {
-              throw new Bottleneck6.prototype.BottleneckError("Bottleneck v2 takes a single object argument. Refer to https://github.com/SGrondin/bottleneck#upgrading-to-v2 if you're upgrading from Bottleneck v1.");
+              throw new Bottleneck5.prototype.BottleneckError("Bottleneck v2 takes a single object argument. Refer to https://github.com/SGrondin/bottleneck#upgrading-to-v2 if you're upgrading from Bottleneck v1.");
             }
           }
           ready() {
@@ -33273,10 +33273,10 @@ var require_light = __commonJS({
               return waitForExecuting(1);
             });
             this._receive = function(job2) {
-              return job2._reject(new Bottleneck6.prototype.BottleneckError(options2.enqueueErrorMessage));
+              return job2._reject(new Bottleneck5.prototype.BottleneckError(options2.enqueueErrorMessage));
             };
             this.stop = () => {
-              return this.Promise.reject(new Bottleneck6.prototype.BottleneckError("stop() has already been called"));
+              return this.Promise.reject(new Bottleneck5.prototype.BottleneckError("stop() has already been called"));
             };
             return done;
           }
@@ -33295,11 +33295,11 @@ var require_light = __commonJS({
               job2.doDrop();
               return true;
             } else if (reachedHWM) {
-              shifted = strategy === Bottleneck6.prototype.strategy.LEAK ? this._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck6.prototype.strategy.OVERFLOW_PRIORITY ? this._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck6.prototype.strategy.OVERFLOW ? job2 : void 0;
+              shifted = strategy === Bottleneck5.prototype.strategy.LEAK ? this._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck5.prototype.strategy.OVERFLOW_PRIORITY ? this._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck5.prototype.strategy.OVERFLOW ? job2 : void 0;
               if (shifted != null) {
                 shifted.doDrop();
               }
-              if (shifted == null || strategy === Bottleneck6.prototype.strategy.OVERFLOW) {
+              if (shifted == null || strategy === Bottleneck5.prototype.strategy.OVERFLOW) {
                 if (shifted == null) {
                   job2.doDrop();
                 }
@@ -33313,7 +33313,7 @@ var require_light = __commonJS({
           }
           _receive(job2) {
             if (this._states.jobStatus(job2.options.id) != null) {
-              job2._reject(new Bottleneck6.prototype.BottleneckError(`A job with the same id already exists (id=${job2.options.id})`));
+              job2._reject(new Bottleneck5.prototype.BottleneckError(`A job with the same id already exists (id=${job2.options.id})`));
               return false;
             } else {
               job2.doReceive();
@@ -33383,31 +33383,31 @@ var require_light = __commonJS({
             return this._store.__incrementReservoir__(incr);
           }
         }
-        Bottleneck6.default = Bottleneck6;
-        Bottleneck6.Events = Events$4;
-        Bottleneck6.version = Bottleneck6.prototype.version = require$$8.version;
-        Bottleneck6.strategy = Bottleneck6.prototype.strategy = {
+        Bottleneck5.default = Bottleneck5;
+        Bottleneck5.Events = Events$4;
+        Bottleneck5.version = Bottleneck5.prototype.version = require$$8.version;
+        Bottleneck5.strategy = Bottleneck5.prototype.strategy = {
           LEAK: 1,
           OVERFLOW: 2,
           OVERFLOW_PRIORITY: 4,
           BLOCK: 3
         };
-        Bottleneck6.BottleneckError = Bottleneck6.prototype.BottleneckError = BottleneckError_1;
-        Bottleneck6.Group = Bottleneck6.prototype.Group = Group_1;
-        Bottleneck6.RedisConnection = Bottleneck6.prototype.RedisConnection = require$$2;
-        Bottleneck6.IORedisConnection = Bottleneck6.prototype.IORedisConnection = require$$3;
-        Bottleneck6.Batcher = Bottleneck6.prototype.Batcher = Batcher_1;
-        Bottleneck6.prototype.jobDefaults = {
+        Bottleneck5.BottleneckError = Bottleneck5.prototype.BottleneckError = BottleneckError_1;
+        Bottleneck5.Group = Bottleneck5.prototype.Group = Group_1;
+        Bottleneck5.RedisConnection = Bottleneck5.prototype.RedisConnection = require$$2;
+        Bottleneck5.IORedisConnection = Bottleneck5.prototype.IORedisConnection = require$$3;
+        Bottleneck5.Batcher = Bottleneck5.prototype.Batcher = Batcher_1;
+        Bottleneck5.prototype.jobDefaults = {
           priority: DEFAULT_PRIORITY$1,
           weight: 1,
           expiration: null,
           id: "<no-id>"
         };
-        Bottleneck6.prototype.storeDefaults = {
+        Bottleneck5.prototype.storeDefaults = {
           maxConcurrent: null,
           minTime: 0,
           highWater: null,
-          strategy: Bottleneck6.prototype.strategy.LEAK,
+          strategy: Bottleneck5.prototype.strategy.LEAK,
           penalty: null,
           reservoir: null,
           reservoirRefreshInterval: null,
@@ -33416,12 +33416,12 @@ var require_light = __commonJS({
           reservoirIncreaseAmount: null,
           reservoirIncreaseMaximum: null
         };
-        Bottleneck6.prototype.localStoreDefaults = {
+        Bottleneck5.prototype.localStoreDefaults = {
           Promise,
           timeout: null,
           heartbeatInterval: 250
         };
-        Bottleneck6.prototype.redisStoreDefaults = {
+        Bottleneck5.prototype.redisStoreDefaults = {
           Promise,
           timeout: null,
           heartbeatInterval: 5e3,
@@ -33432,7 +33432,7 @@ var require_light = __commonJS({
           clearDatastore: false,
           connection: null
         };
-        Bottleneck6.prototype.instanceDefaults = {
+        Bottleneck5.prototype.instanceDefaults = {
           datastore: "local",
           connection: null,
           id: "<no-id>",
@@ -33440,14 +33440,14 @@ var require_light = __commonJS({
           trackDoneStatus: false,
           Promise
         };
-        Bottleneck6.prototype.stopDefaults = {
+        Bottleneck5.prototype.stopDefaults = {
           enqueueErrorMessage: "This limiter has been stopped and cannot accept new jobs.",
           dropWaitingJobs: true,
           dropErrorMessage: "This limiter has been stopped."
         };
-        return Bottleneck6;
+        return Bottleneck5;
       }).call(commonjsGlobal);
-      var Bottleneck_1 = Bottleneck5;
+      var Bottleneck_1 = Bottleneck4;
       var lib2 = Bottleneck_1;
       return lib2;
     }));
@@ -33588,7 +33588,7 @@ function routeMatcher(paths2) {
 function throttling(octokit, octokitOptions) {
   const {
     enabled = true,
-    Bottleneck: Bottleneck5 = import_light2.default,
+    Bottleneck: Bottleneck4 = import_light2.default,
     id: id5 = "no-id",
     timeout = 1e3 * 60 * 2,
     // Redis TTL: 2 minutes
@@ -33631,16 +33631,16 @@ function throttling(octokit, octokitOptions) {
     }
     initialized = true;
     if (groups3.global == null) {
-      createGroups(Bottleneck5, common);
+      createGroups(Bottleneck4, common);
     }
     state.global = state.global ?? groups3.global;
     state.auth = state.auth ?? groups3.auth;
     state.search = state.search ?? groups3.search;
     state.write = state.write ?? groups3.write;
     state.notifications = state.notifications ?? groups3.notifications;
-    state.retryLimiter = state.retryLimiter ?? new Bottleneck5();
+    state.retryLimiter = state.retryLimiter ?? new Bottleneck4();
     const events = {};
-    const emitter = new Bottleneck5.Events(events);
+    const emitter = new Bottleneck4.Events(events);
     events.on("secondary-limit", state.onSecondaryRateLimit);
     events.on("rate-limit", state.onRateLimit);
     events.on(
@@ -33734,30 +33734,30 @@ var init_dist_bundle7 = __esm({
     regex = routeMatcher(triggers_notification_paths_default);
     triggersNotification = regex.test.bind(regex);
     groups3 = {};
-    createGroups = function(Bottleneck5, common) {
-      groups3.global = new Bottleneck5.Group({
+    createGroups = function(Bottleneck4, common) {
+      groups3.global = new Bottleneck4.Group({
         id: "octokit-global",
         maxConcurrent: 10,
         ...common
       });
-      groups3.auth = new Bottleneck5.Group({
+      groups3.auth = new Bottleneck4.Group({
         id: "octokit-auth",
         maxConcurrent: 1,
         ...common
       });
-      groups3.search = new Bottleneck5.Group({
+      groups3.search = new Bottleneck4.Group({
         id: "octokit-search",
         maxConcurrent: 1,
         minTime: 2e3,
         ...common
       });
-      groups3.write = new Bottleneck5.Group({
+      groups3.write = new Bottleneck4.Group({
         id: "octokit-write",
         maxConcurrent: 1,
         minTime: 1e3,
         ...common
       });
-      groups3.notifications = new Bottleneck5.Group({
+      groups3.notifications = new Bottleneck4.Group({
         id: "octokit-notifications",
         maxConcurrent: 1,
         minTime: 3e3,
@@ -34079,6 +34079,29 @@ var init_dist_src5 = __esm({
   }
 });
 
+// src/adapters/github/limit-writes.ts
+function limitWrites(secondMs) {
+  return { write: createTokenBuckets(secondMs), notifications: createTokenBuckets(secondMs) };
+}
+function createTokenBuckets(refillMs) {
+  const buckets = /* @__PURE__ */ new Map();
+  const takeToken = async (id5) => {
+    const now = Date.now();
+    const last = buckets.get(id5) ?? { tokens: burst, at: now };
+    const tokens2 = Math.min(burst, last.tokens + Math.max(0, now - last.at) / refillMs) - 1;
+    buckets.set(id5, { tokens: tokens2, at: now });
+    if (tokens2 < 0) await new Promise((resolve2) => setTimeout(resolve2, -tokens2 * refillMs));
+  };
+  return { key: (id5) => ({ schedule: () => takeToken(id5) }) };
+}
+var burst;
+var init_limit_writes = __esm({
+  "src/adapters/github/limit-writes.ts"() {
+    "use strict";
+    burst = 20;
+  }
+});
+
 // src/adapters/github/create-client.ts
 function fetchWithin(timeoutMs) {
   return async (input, init2) => {
@@ -34099,6 +34122,7 @@ var init_create_client = __esm({
     init_dist_bundle6();
     init_dist_bundle7();
     init_dist_src5();
+    init_limit_writes();
     Client = Octokit2.plugin(retry, throttling);
   }
 });
@@ -58447,19 +58471,10 @@ init_create_client();
 init_errors();
 
 // src/bot/github/create-throttle.ts
-var import_bottleneck3 = __toESM(require_lib(), 1);
+init_limit_writes();
 var maxPauseSeconds = 120;
 var maxRetries = 2;
 function createThrottle({ log: log2, secondMs }) {
-  const burst = (id5, max) => new import_bottleneck3.default.Group({
-    id: `talos-chatops-${id5}`,
-    maxConcurrent: 1,
-    reservoir: max,
-    reservoirIncreaseInterval: 1e3,
-    reservoirIncreaseAmount: 1,
-    reservoirIncreaseMaximum: max,
-    timeout: 12e4
-  });
   const pause = (kind) => (seconds2, options2, _octokit, retryCount) => {
     const wait2 = seconds2 <= maxPauseSeconds && retryCount < maxRetries;
     log2.warn("GitHub's rate limit is reached", { kind, seconds: seconds2, waited: wait2, ...routeOf(options2) });
@@ -58467,8 +58482,7 @@ function createThrottle({ log: log2, secondMs }) {
   };
   return {
     enabled: true,
-    write: burst("write", 40),
-    notifications: burst("notifications", 20),
+    ...limitWrites(secondMs),
     onRateLimit: pause("primary"),
     onSecondaryRateLimit: pause("secondary"),
     retryAfterBaseValue: secondMs
