@@ -29,7 +29,7 @@ class JourneysFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const rank = ({ moduleId }: TestSpecification) => {
       if (longestFiles.some((file) => moduleId.endsWith(file))) return 0;
-      return /\/test\/(docs|fuzz|journeys|main-path|playground|real\/whole-cluster)/.test(moduleId) ? 1 : 2;
+      return /\/test\/(docs|fuzz|journeys|main-path|playground)/.test(moduleId) ? 1 : 2;
     };
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
@@ -55,8 +55,8 @@ function suiteOf(mode: string): TestUserConfig {
   }
   if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()], execArgv };
   if (mode === "sample") return { include: journeySample, execArgv };
-  // Real servers keep a core busy, and miss their own deadlines if they get none.
-  if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 2 };
+  // These tests often wait. But with many of them at once, real servers could miss their own deadlines.
+  if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 3 };
   if (mode !== "safety") return { exclude: [realFiles] };
 
   const { sources, guards, tests } = chooseSafetyArea();

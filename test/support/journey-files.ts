@@ -48,6 +48,12 @@ export const longestFiles = [
   "journeys/endings",
   "docs/commands",
   "cli/operate",
+  "real/browser",
+  "real/kubernetes",
+  "real/talosctl-configs",
+  "real/tunnel",
+  "real/whole-cluster",
+  "real/workflows",
 ].map((name) => `test/${name}.test.ts`);
 
 /** Lists the files whose long tests `npm test` only samples. `npm run test:journeys` runs them again, in full. */
