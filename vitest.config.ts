@@ -49,9 +49,9 @@ class LikelyFailuresFirst extends BaseSequencer {
 /** The options of each `--mode`. Without a mode, Vitest runs all files that need no real program. */
 function suiteOf(mode: string): TestUserConfig {
   if (mode === "fast") {
-    // These tests seldom wait, and each further worker has to load and optimise the same code again.
-    const maxWorkers = availableParallelism();
-    return { exclude: [...journeyFiles, realFiles], env: { ...env, FAST_RUN: "1" }, maxWorkers };
+    // One more worker fills the few waits. Each further one would only load and optimise the same code again.
+    const maxWorkers = availableParallelism() + 1;
+    return { exclude: [...journeyFiles, realFiles], env: { ...env, FAST_RUN: "1" }, maxWorkers, execArgv };
   }
   if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()], execArgv };
   if (mode === "sample") return { include: journeySample, execArgv };
