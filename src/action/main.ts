@@ -28,7 +28,7 @@ export async function runPostStep(): Promise<void> {
 }
 
 /** Reads the event for each step, because the simulated runner has many steps in one process. */
-function readRunner(): Runner {
+export function readRunner(): Runner {
   // The toolkit exports an instance that has read the event at import, but not its class.
   const Context = context.constructor as new () => typeof context;
   return { context: new Context(), environment: process.env };

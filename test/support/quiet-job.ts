@@ -1,7 +1,7 @@
-import { context } from "@actions/github";
 import { vi } from "vitest";
 import { type Job, openJob } from "../../src/action/job/open-job.ts";
 import { createRunLog } from "../../src/action/job/run-log.ts";
+import { readRunner } from "../../src/action/main.ts";
 
 /** A job of the action that discards its log. */
 export function quietJob(environment: NodeJS.ProcessEnv = {}): Job {
@@ -13,9 +13,7 @@ export function quietJob(environment: NodeJS.ProcessEnv = {}): Job {
   hideWorkflowCommands();
   const log = createRunLog(() => undefined);
   const variables = { ...defaults, ...environment };
-  const job = withVariables(variables, () =>
-    openJob({ context: new Context(), environment: variables }, { log, signal: new AbortController().signal }),
-  );
+  const job = withVariables(variables, () => openJob(readRunner(), { log, signal: new AbortController().signal }));
   // Otherwise each comment or review that is missing on purpose would be awaited for four real seconds.
   Object.assign(job.repository.github, { secondMs: 1 });
   return job;
@@ -30,9 +28,6 @@ function hideWorkflowCommands(): void {
     (text, ...rest) => String(text).startsWith("::") || write(text, ...rest),
   );
 }
-
-// The toolkit exports only an instance, which has read the variables already.
-const Context = context.constructor as new () => typeof context;
 
 /** Sets variables during one call, because the Actions toolkit reads only `process.env`. */
 export function withVariables<Value>(variables: NodeJS.ProcessEnv, read: () => Value): Value {

@@ -30,7 +30,7 @@ export interface Observer {
 }
 
 /** A bad change can take a while to show, so the latest nodes are read at each gate. So is the first one. */
-const recentCount = 3;
+export const recentCount = 3;
 /** How many of the changed workers, and how many of all others, have their turn at each gate. */
 const changedTurns = 4;
 const otherTurns = 8;

@@ -5,13 +5,12 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isSettled } from "../../health/node-state.ts";
 import type { ClusterObservation, KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSameStatus } from "../../health/observe-cluster.ts";
+import { recentCount } from "./create-observer.ts";
 import type { Execution } from "./execution.ts";
 import { poll } from "./poll.ts";
 
 /** The small calls don't show everything, such as a broken pod, a closed window or a newer commit. */
 const rereadMs = 60_000;
-/** How many of the changed nodes are asked. For the others, their Nodes have to do. */
-const recentCount = 3;
 const concurrency = 8;
 
 export interface ClusterPoll {

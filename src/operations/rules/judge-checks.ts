@@ -3,7 +3,7 @@
 import { guardsAll } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
-import { obstacleOf } from "./obstacles.ts";
+import { type ObstacleName, obstacleOf } from "./obstacles.ts";
 import type { Action, Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
 import type { Work } from "./work.ts";
 
@@ -108,7 +108,10 @@ export function toWait({ check, finding, seconds, log }: FailedCheck): Wait {
   };
 }
 
+/** The obstacles that the user's checks can cause. */
+export const checkObstacles: readonly ObstacleName[] = ["check_false", "check_broken", "check_unreadable"];
+
 /** Checks whether a wait is for one of the user's checks. */
 export function isForCheck({ obstacle }: Wait): boolean {
-  return obstacle === "check_false" || obstacle === "check_broken" || obstacle === "check_unreadable";
+  return checkObstacles.includes(obstacle);
 }

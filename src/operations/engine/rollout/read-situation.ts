@@ -9,7 +9,7 @@ import { checkStop, type Execution, reasonOf } from "../../execution/execution.t
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
 import { isRereadDue } from "../../execution/poll-cluster.ts";
 import { type Board, type Glance, toBoard } from "../../rules/board.ts";
-import { canRunChecks } from "../../rules/judge-checks.ts";
+import { canRunChecks, checkObstacles } from "../../rules/judge-checks.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
 import { type Candidate, findNext, needsWindow } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
@@ -141,7 +141,7 @@ async function readChecks(
 ): Promise<readonly FailedCheck[] | undefined> {
   const { cluster, intent, ports, maxWaitSeconds, signal } = execution;
   const doesWithoutKubernetes = intent.consents.withoutLock && board.seen.cluster.kubernetes.kind !== "read";
-  const isAccepted = acceptsAll(["check_false", "check_broken", "check_unreadable"], intent.consents);
+  const isAccepted = acceptsAll(checkObstacles, intent.consents);
   if (!hasChecks(cluster) || isAccepted || doesWithoutKubernetes) return [];
   if (!canRunChecks(board)) return undefined;
 
