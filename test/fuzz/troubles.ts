@@ -47,7 +47,7 @@ export class Troubles {
     world.resources = ({ kind }) => this.#objectsOf(kind);
     world.work.lacks = (_, skill) => this.#lacks(skill);
     world.testPods.isDenied = schedule.podObstacle === "default-deny";
-    if (schedule.pinsApps) world.work.pinApps(isDrained);
+    if (schedule.pinsApps) world.work.pinApps();
     world.work.agentRevision = () => (this.secondsSince("daemon-set", 0) > 0 || this.has("daemon-set") ? "2" : "1");
     world.pullMs = schedule.pullSeconds * 1000;
     for (const machine of schedule.nodes) setUpMachine(world.at(machine.name), machine);

@@ -46,7 +46,7 @@ export class NodeWork {
   isTainted = ({ node }: WorldNode): boolean =>
     node.role === "controlplane" && this.#world.members.size === 1 && this.#world.nodes.length > 1;
   /** The pods that no node can take. */
-  waitingPods: () => readonly KubernetesPod[] = () => [];
+  waitingPods: () => readonly KubernetesPod[] = () => this.#world.apps.waiting;
   readonly #world: World;
   readonly #terms = new Map<ElectedComponent, Term>();
   /** By pod: when it was first seen not ready. */
@@ -64,17 +64,14 @@ export class NodeWork {
       one.pods = [...one.pods, { ...pod(one.node.name, "cni", "DaemonSet"), ...agent }];
   }
 
-  /** Ties each node's app to that node, so that it waits once it is evicted, for as long as the node doesn't take it. */
-  pinApps(isClosed = (one: WorldNode) => one.cordon !== undefined || this.isTainted(one)): void {
-    const waiting = { node: undefined, phase: "Pending", ready: false, trouble: "no-node" } as const;
-    this.waitingPods = () =>
-      this.#world.nodes
-        .filter((one) => isClosed(one) && one.pods.every(({ ownerName }) => ownerName !== "app"))
-        .map(({ node }) => ({ ...pod(node.name, "app"), ...waiting }));
+  /** Ties each app to its node, so that it waits once it is evicted, for as long as the node doesn't take it. */
+  pinApps(): void {
+    this.#world.apps.isPinned = () => true;
   }
 
   podsOn(one: WorldNode): readonly KubernetesPod[] {
-    return one.pods.map((pod) => {
+    return one.pods.map((placed) => {
+      const pod = this.#world.apps.withStatus(placed, one);
       if (pod.ownerName !== "agent" && pod.ownerName !== "app" && pod.ownerName !== "cni") return pod;
       const revision = pod.ownerName === "agent" ? { "controller-revision-hash": this.agentRevision(one) } : undefined;
       const current = { ...pod, labels: { ...pod.labels, ...revision } };

@@ -158,6 +158,12 @@ export function openPorts(world: World, process: Process): WorldPorts {
           if (reading.kind === "read") world.watch.lookedAt(seenBy(process, "Kubernetes"));
           return reading;
         }),
+      podsIn: (namespaces) =>
+        read(() => {
+          const reading = observeKubernetes(world, {});
+          if (reading.kind !== "read") throw failure("kubernetes_unreachable", "no API server answers");
+          return reading.facts.pods.filter(({ namespace }) => namespaces.includes(namespace));
+        }),
       askKubelet: (name) =>
         read(() => (world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable) ? undefined : "ok")),
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
@@ -314,6 +320,7 @@ function observeKubernetes(
 ): KubernetesReading {
   const nameOf = ({ hostname, node }: WorldNode) => hostname ?? node.name;
   if (!world.hasApi) return { kind: "problem", problem: { kind: "unreachable", message: "no API server answers" } };
+  world.apps.schedule();
   return {
     kind: "read",
     facts: {
@@ -650,7 +657,10 @@ function terminate(world: World, uid: string): void {
   }
 
   world.time.after(ms ?? 2_000, () => {
-    for (const one of world.nodes) one.pods = one.pods.filter((pod) => pod.uid !== uid);
+    const gone = host?.pods.find((pod) => pod.uid === uid);
+    if (host === undefined || gone === undefined) return;
+    host.pods = host.pods.filter((pod) => pod !== gone);
+    world.apps.noteGone(gone, host);
   });
 }
 

@@ -25,6 +25,7 @@ import type { OperationRecord } from "../../../src/operations/state/operation-re
 import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
 import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import type { Role } from "../../../src/talos/role.ts";
+import { AppScheduler } from "./app-scheduler.ts";
 import { NodeWork } from "./node-work.ts";
 import { ProxyPods } from "./proxy-pods.ts";
 import { TestPods } from "./test-pods.ts";
@@ -225,6 +226,7 @@ export class World {
   /** The kube-proxy pods, which follow their DaemonSet. */
   readonly proxy: ProxyPods;
   readonly work = new NodeWork(this);
+  readonly apps = new AppScheduler(this);
   readonly testPods = new TestPods(this);
   /** What the settings allow. A scene sets it. */
   limit = { workers: 1, hasZones: false };
