@@ -188,18 +188,21 @@ function secretName(document: ConfigDocument, configs: readonly MachineConfig[])
   ];
 }
 
-interface Leaf {
+export interface Leaf {
   readonly name: string;
+  readonly document: ConfigDocument;
+  readonly path: readonly string[];
   readonly value: ConfigNode;
 }
 
-function leavesOf(documents: readonly ConfigDocument[], keyOf: (document: ConfigDocument) => string) {
+/** Lists the fields of some documents with their normalised values, by an id that starts with `keyOf`. */
+export function leavesOf(documents: readonly ConfigDocument[], keyOf: (document: ConfigDocument) => string) {
   const leaves = new Map<string, Leaf>();
   for (const document of documents) {
     const key = keyOf(document);
     for (const [path, value] of walk(normaliseDocument(document), [])) {
       const name = [document.id.kind, formatPath(path)].filter(Boolean).join(" ");
-      leaves.set(`${key}${JSON.stringify(path)}`, { name, value });
+      leaves.set(`${key}${JSON.stringify(path)}`, { name, document, path, value });
     }
   }
   return leaves;

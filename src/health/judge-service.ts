@@ -12,6 +12,8 @@ export type Service =
   | { readonly kind: "lacks-nodes"; readonly usable: number; readonly total: number }
   /** Kubernetes works, but gives pods to a node whose change has failed. */
   | { readonly kind: "harmed"; readonly node: string }
+  /** The nodes work, but apps haven't come back from a drain. */
+  | { readonly kind: "lacks-apps"; readonly count: number }
   /** `isAtQuorum`: an etcd member is down, and the loss of another one would stop etcd. */
   | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };
 
@@ -22,12 +24,14 @@ export interface KnownNodes {
   readonly harmed?: readonly string[];
   /** The nodes that have a change, and fail a probe for an unknown reason. */
   readonly unverified?: readonly string[];
+  /** How many of the apps that were drained from them aren't ready again. */
+  readonly missingApps?: number;
 }
 
 /** Judges the cluster by etcd's quorum, the Kubernetes API and the conditions of its nodes. */
 export function judgeService(
   observation: ClusterObservation,
-  { optional = [], harmed = [], unverified = [] }: KnownNodes = {},
+  { optional = [], harmed = [], unverified = [], missingApps = 0 }: KnownNodes = {},
 ): Service {
   if (isApiDown(observation)) return { kind: "api-down" };
 
@@ -52,6 +56,7 @@ export function judgeService(
 
   const inUse = nodes.find((observed) => harmed.includes(observed.node.name) && getsPods(observed));
   if (inUse !== undefined) return { kind: "harmed", node: inUse.node.name };
+  if (missingApps > 0) return { kind: "lacks-apps", count: missingApps };
 
   const isAtQuorum = healthy < voters && healthy === quorum;
   const working = nodes.filter((observed) => works(observed) && !unverified.includes(observed.node.name)).length;

@@ -221,6 +221,8 @@ export interface KubernetesPod {
   /** Kind of the controlling owner, `DaemonSet`. */
   readonly owner?: string;
   readonly ownerName?: string;
+  /** When its kubelet accepted it, in Unix milliseconds. */
+  readonly startedAt?: number;
   /** When `ready` last changed, in Unix milliseconds. */
   readonly readyChangedAt?: number;
   /** When a container last started again after it had crashed, in Unix milliseconds. A reboot isn't a crash. */

@@ -111,6 +111,8 @@ export interface KubernetesScope {
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */
   observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
+  /** Lists at least the pods in these namespaces. @throws UserError `kubernetes_failed`, `kubernetes_unreachable` */
+  podsIn(namespaces: readonly string[], abortable: Abortable): Promise<readonly KubernetesPod[]>;
   /** Checks that the API server on this very node answers over a new connection. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
   /** Checks that the cluster's endpoint answers over a new connection. Rejects only if the signal aborts. */

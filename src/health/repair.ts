@@ -72,6 +72,20 @@ export function excuseDamage(
   return findings.map((finding) => (isExcused(finding) ? asWarning(finding) : finding));
 }
 
+/**
+ * As `excuseDamage`, for a revert on a healthy node. It excuses less, because that node has something to lose: a node
+ * that doesn't answer, a missing Kubernetes API and another upgrader stay errors.
+ */
+export function excuseHarm(findings: readonly GateFinding[], observation: ClusterObservation): readonly GateFinding[] {
+  const damaged = findDamaged(observation);
+  const isExcused = ({ code, node = "" }: GateFinding) => {
+    if (code === "drain_without_target") return true;
+    if (code === "workers_unavailable") return damaged.length > 0;
+    return damageCodes.has(code) && damaged.includes(node);
+  };
+  return findings.map((finding) => (isExcused(finding) ? asWarning(finding) : finding));
+}
+
 /** Checks that etcd has failed on the only control plane node. There is no quorum to lose then, and no snapshot to take. */
 export function isOnlyEtcdDown(observation: ClusterObservation): boolean {
   const [only, ...others] = observation.nodes.filter(({ node }) => node.role === "controlplane");

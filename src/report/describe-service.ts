@@ -28,6 +28,8 @@ function describeTrouble(service: Exclude<Service, { readonly kind: "serves" }>)
       return `Your apps may be down: ${service.usable} of their ${plural(service.total, "node")} can take pods.`;
     case "harmed":
       return `Your apps may be down: ${service.node} takes pods, and has a change that has failed.`;
+    case "lacks-apps":
+      return `The nodes work, but ${plural(service.count, "app")} didn't come back from a drain.`;
     default:
       return service satisfies never;
   }

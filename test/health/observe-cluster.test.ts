@@ -30,6 +30,7 @@ function probes(during: () => void = () => undefined) {
       isServing: async () => true,
       reachesEndpoint: async () => true,
       admits: async () => true,
+      podsIn: async () => [],
       leaderLease: async () => undefined,
     },
   };

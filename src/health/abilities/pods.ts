@@ -72,12 +72,12 @@ const maxNames = 5;
 /**
  * An app has reasons of its own to fail, so a loss never proves harm.
  *
- * Without a reboot nothing has disturbed the apps, so they have to stay ready. After a reboot they may be slow, but
- * need a node and must not keep crashing.
+ * Without a reboot nothing has disturbed the apps, so they have to stay ready. A drain moves them to other nodes,
+ * so after a reboot the rollout waits for them instead: see `health/apps/`.
  * The subject lists the workloads that were well, as hashes, because the journal has little room.
  */
 export const apps: Probe = {
-  seen: "The other workloads stay ready. After a reboot, their pods only have to find a node, and stop crashing",
+  seen: "Without a reboot, the other workloads stay ready",
   use: "change",
   isSlow: true,
   subjects: (source) => {
@@ -87,9 +87,10 @@ export const apps: Probe = {
   },
   describeLoss: () => "its workloads are down",
   test: async (source, subject) => {
+    if (source.hasRebooted) return { state: "gone" };
     if (source.pods === undefined) return { state: "unknown" };
 
-    const lost = listApps(source).filter((pod) => subject.includes(hashOf(pod)) && isLost(pod, source));
+    const lost = listApps(source).filter((pod) => subject.includes(hashOf(pod)) && !isSteady(pod, source.steadySince));
     const [pod] = lost.sort(causesFirst);
     if (pod === undefined) return { state: "works" };
 
@@ -115,15 +116,4 @@ function listApps({ pods = [], reading }: AbilitySource): readonly KubernetesPod
 /** DaemonSets and static pods have their own checks, and a Job ends by itself. */
 export function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean {
   return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
-}
-
-function isLost(pod: KubernetesPod, { hasRebooted, steadySince, known, suspects = [] }: AbilitySource): boolean {
-  if (!hasRebooted) return !isSteady(pod, steadySince);
-  if (pod.trouble === "crashes") return true;
-  // Between two crashes, a container runs.
-  if (pod.recoveredAt !== undefined && !isSteady(pod, steadySince)) return true;
-
-  // A pod may be tied to this node while its owner keeps it cordoned, or to another worker that is still being changed.
-  const mayAwaitNode = known?.unschedulable || suspects.some((name) => name !== known?.name);
-  return pod.trouble === "no-node" && !mayAwaitNode;
 }

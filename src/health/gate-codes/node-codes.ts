@@ -79,6 +79,27 @@ export const nodeCodes = {
     when: "the pod of the node's network agent, such as Cilium, Flannel or kube-proxy, is not ready, so new pods can't work on the node",
     fix: "Read that pod's log. If a change broke the agent, revert the commit and run `sync`.",
   },
+  apps_missing: {
+    areas: ["nodes"],
+    text: "apps aren't ready again since a drain",
+    severity: "error in `health`, warning in a plan",
+    when: "an unfinished operation has drained a node, and apps that were ready there aren't ready on any node",
+    fix: "Fix the apps, or revert the commit and run `sync`. To go on without them, run `abort` and then the command.",
+  },
+  revert_first: {
+    areas: ["nodes"],
+    text: "a failed change is taken back first",
+    severity: "info",
+    when: "the plan gives nodes the values back that a failed operation has replaced",
+    fix: "Nothing. Other changes of the commit follow after the revert.",
+  },
+  revert_needs_reboot: {
+    areas: ["nodes"],
+    text: "a revert isn't in effect until the node reboots",
+    severity: "error in `health`, warning in a plan",
+    when: "the node has its previous config again, but Talos keeps a setting of the failed one, such as an MTU",
+    fix: "Run `reboot` for the node.",
+  },
   node_unverified: {
     areas: ["nodes"],
     text: "a node hasn't been verified since an operation stopped on it",

@@ -42,6 +42,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     changes: change.changes,
     effects: isActivated ? change.effects : undefined,
     restarts: isActivated ? change.restarts : undefined,
+    config: isActivated && !reboots ? change.config : undefined,
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {

@@ -35,7 +35,7 @@ import type {
   OperationSpec,
 } from "./planning/operation-spec.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
-import { listOldConfigs } from "./planning/plan-takeover.ts";
+import { recordChange } from "./planning/plan-revert.ts";
 import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
@@ -255,10 +255,13 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     state: "running",
     rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
     verifiedKinds: previous?.verifiedKinds,
-    undone: plan.undone?.length ? plan.undone : undefined,
+    reverts: plan.reverts,
+    fixes: plan.fixes,
+    toleratedFailures: plan.toleratedFailures,
+    evictedApps: plan.evictedApps,
     owesAfterJobs: plan.owesAfterJobs || undefined,
     hook: (previous ?? found)?.hook,
-    oldConfigs: previous ? previous.oldConfigs : listOldConfigs(plan, found),
+    change: previous ? previous.change : recordChange(plan, found, context.startedAt),
     digest: previous?.digest ?? digest.value,
     digestParts: shortParts(previous?.digestParts ?? digest.parts),
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),

@@ -22,6 +22,7 @@ import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { type Attendance, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
 import { withBatches } from "./planning/plan-batches.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
+import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
@@ -45,7 +46,8 @@ export async function prepare(
   const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...configs.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
-  const draft = withBatches(await definition.plan(spec, inputs, ports, abortable), spec);
+  const takeover = { found: inputs.found, isUnattended: ports.isUnattended };
+  const draft = withBatches(withTakeover(await definition.plan(spec, inputs, ports, abortable), spec, takeover), spec);
   const plan = withTime(draft, spec, {
     timeLimitSeconds: ports.timeLimitSeconds,
     isTimed: definition.isTimed?.(spec.command),
@@ -92,7 +94,21 @@ async function readInputs(
   const repairable = findRepairable(spec, { traits, observation, bound, unfinished, isUnattended: ports.isUnattended });
   const ordered = orderNodes(present, observation, place, repairable);
   const shown = bindAbsent(limitDiffs(definition, bound), absences);
-  return { traits, revision, nodes, ordered, absences, repairable, bound: shown, observation, place, lock, attendance };
+  const found = "record" in lock ? lock.record : undefined;
+  return {
+    found,
+    traits,
+    revision,
+    nodes,
+    ordered,
+    absences,
+    repairable,
+    bound: shown,
+    observation,
+    place,
+    lock,
+    attendance,
+  };
 }
 
 function unfinishedIn(lock: LockReading): Attendance["unfinished"] {

@@ -11,17 +11,16 @@ import { parseAbilities } from "../../health/abilities/probe-node.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import {
   type Baseline,
-  baselineOf,
   hasRebootedFor,
   hasStarted,
   isSameHash,
   type NodeRecord,
   type OperationRecord,
   type Round,
+  unverifiedOf,
 } from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import { findAccepted } from "./planning/plan-repair.ts";
-import { takesBack } from "./planning/plan-takeover.ts";
 
 type Start = Pick<OperationRecord, "nodes" | "knownFailures" | "firstRestartAt" | "formerHosts" | "doubts">;
 
@@ -66,15 +65,28 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
   const watchable = findWatchable(plan);
   for (const entry of found.nodes) {
     const { name } = entry;
-    const before = baselineOf(entry);
+    const before = unverifiedOf(entry);
     if (before === undefined || accepted.includes(name) || !(entries.has(name) || watchable.has(name))) continue;
 
-    const probes = inheritProbes(entry, before, plan, found);
-    entries.set(name, { name, phase: { kind: "changing", before: { ...before, ...probes } } });
+    entries.set(name, inheritNode(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan));
   }
 
   const { formerHosts, doubts } = found.givenUpBy === undefined ? found : {};
   return { nodes: [...entries.values()], knownFailures: plan.knownFailures, formerHosts, doubts };
+}
+
+/**
+ * Defers a node's probes until the failed change is off all nodes, unless the node's own revert is the only step.
+ *
+ * For example, m02 has lost its pod network, and gets it back only when m01 has its previous MTU too.
+ */
+function inheritNode(name: string, before: Baseline, { reverts = [], rounds = [] }: ExecutablePlan): NodeRecord {
+  const steps = rounds.filter((round) => round.reverts);
+  const isOnlyStep = reverts.every((one) => one === name) && steps.length <= 1 && steps[0]?.kind !== "kubernetes";
+  if (isOnlyStep) return { name, phase: { kind: "changing", before } };
+
+  const meanwhile = { ...before, abilities: undefined, mustLead: undefined };
+  return { name, phase: { kind: "changing", before: meanwhile }, deferred: { ...before, mustLead: undefined } };
 }
 
 /**
@@ -83,25 +95,24 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
  *   clear the bad release for m03.
  * - The push reverts the release. m02 no longer owes the probes `apps` and `resources`, because an app that has broken
  *   by itself must not hold up the revert.
- * - The revert takes several steps, such as a config round and then the downgrade, or one Kubernetes component after
- *   another. m02 owes no old probe, because it would fail after the first step and never get the step that fixes it.
+ * - The push brings another Kubernetes release, one component after another. m02 owes no old probe, because it would
+ *   fail after the first component and never get the one that fixes it.
  */
 function inheritProbes(entry: NodeRecord, { abilities }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
   if (abilities === undefined) return {};
 
   const kept = { ...abilities, hasRebooted: abilities.hasRebooted || hasRebootedFor(entry) };
-  const passes = listPasses(entry.name, plan);
-  const isReplaced = passes.length > 0 && (takesBack(entry, plan, found) || getsOtherKubernetes(entry, plan, found));
-  if (!isReplaced) return { abilities: kept };
-
-  if (passes.length > 1 || passes[0]?.isKubernetes) return { abilities: undefined, mustLead: undefined };
+  if (!plan.reverts?.includes(entry.name)) {
+    const isReplaced = hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found);
+    return isReplaced ? { abilities: undefined, mustLead: undefined } : { abilities: kept };
+  }
 
   const owed = parseAbilities(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
   return { abilities: { ...kept, keys: owed.map(({ key }) => key) } };
 }
 
-function listPasses(name: string, { passes = [] }: ExecutablePlan) {
-  return passes.filter(({ tasks }) => tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged));
+function hasWork(name: string, { passes = [] }: ExecutablePlan): boolean {
+  return passes.some(({ tasks }) => tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged));
 }
 
 /** Checks whether the node's unverified change is a Kubernetes version that the plan no longer wants. */

@@ -1,6 +1,7 @@
 /** The journal records each step in the lock's Lease before the step starts. */
 
 import { isDeepStrictEqual } from "node:util";
+import type { EvictedApp } from "../../health/apps/evicted-apps.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
@@ -41,6 +42,12 @@ export interface Journal {
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
   settle(nodes: readonly string[], knownFailures: readonly string[]): void;
+  /** Notes what has been wrong with the checks ever since a revert began. */
+  tolerate(failures: readonly string[]): void;
+  /** Makes the deferred verification of these nodes due. */
+  reopen(nodes: readonly string[]): void;
+  /** Changes the apps that the operation waits for. The next `write` or `close` stores them. */
+  updateApps(change: (apps: readonly EvictedApp[]) => readonly EvictedApp[]): void;
   /** Notes a verified node that has rebooted by itself. */
   noteRestart(node: string, bootTime: number | undefined): void;
   /** Notes whether the Jobs with `when: after` are due. As long as they are, `close` keeps the record. */
@@ -243,6 +250,17 @@ export function openJournal(
       for (const name of names) note(name, { phase: { kind: "done" } });
       record = { ...record, knownFailures };
     },
+    tolerate: (toleratedFailures) => {
+      record = { ...record, toleratedFailures };
+    },
+    reopen: (names) => {
+      for (const { name, deferred } of record.nodes.filter((entry) => names.includes(entry.name)))
+        note(name, { phase: { kind: "changing", before: deferred }, deferred: undefined });
+    },
+    updateApps: (change) => {
+      const apps = change(record.evictedApps ?? []);
+      record = { ...record, evictedApps: apps.length > 0 ? apps : undefined };
+    },
     noteRestart: (name, bootTime) => {
       note(name, { restarted: true });
       record = { ...record, firstRestartAt: record.firstRestartAt ?? bootTime };
@@ -305,6 +323,7 @@ function forNextRound({
   fields,
   changedEarlier,
   podKeys,
+  deferred,
 }: NodeRecord): NodeRecord {
   return {
     name,
@@ -316,6 +335,7 @@ function forNextRound({
     verifiedBoot,
     restarted,
     podKeys,
+    deferred,
   };
 }
 

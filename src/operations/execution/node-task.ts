@@ -45,6 +45,8 @@ export interface ExecutionPorts {
 export interface NodeTask extends PlannedTask {
   /** The target image, for the journal. */
   readonly image?: string;
+  /** The config that it activates without a reboot. It has secrets. */
+  readonly config?: Uint8Array;
   /** The installer image, if the node has yet to download it. */
   readonly pulls?: string;
   /** For the reboot of a revert. */
@@ -109,6 +111,8 @@ export interface NodeContext extends NodeView, Timing {
    * If the decision to start the node has become stale, it throws, and the rollout starts the work again when it may.
    */
   endPreparation(): void;
+  /** Notes the apps that are ready on the node, so that the rollout waits for them after its drain. */
+  noteApps(): Promise<void>;
   /** Waits until the nodes that started with this one are cordoned too, so that no evicted pod moves to one of them. */
   awaitCordons(): Promise<void>;
   /** Takes an etcd snapshot once, before the first control plane node. */
@@ -137,6 +141,7 @@ export type BasicNodeContext = Omit<
   | "snapshot"
   | "endPreparation"
   | "awaitCordons"
+  | "noteApps"
 >;
 
 /**

@@ -90,6 +90,8 @@ async function examine(push: Push | undefined, off: readonly string[], context: 
   // Only an operation runs the check Jobs, so its journal has their last word.
   const isUnchecked = checkJobsOf(context.cluster).some(guardsAll) && record?.nodes.some(baselineOf);
   if (isUnchecked) return { kind: "broken", reason: "has a change that its check Jobs haven't passed" };
+  if (record?.evictedApps && record.givenUpBy === undefined)
+    return { kind: "broken", reason: "has apps that aren't ready again since a drain" };
   if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
 
   const plan = await planSync(context);

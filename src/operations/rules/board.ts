@@ -9,7 +9,16 @@ import type { Work } from "./work.ts";
 
 export type Journaled = Pick<
   OperationRecord,
-  "nodes" | "rounds" | "verifiedKinds" | "knownFailures" | "undone" | "firstRestartAt" | "formerHosts"
+  | "nodes"
+  | "rounds"
+  | "verifiedKinds"
+  | "knownFailures"
+  | "reverts"
+  | "fixes"
+  | "toleratedFailures"
+  | "firstRestartAt"
+  | "formerHosts"
+  | "evictedApps"
 >;
 
 /** One node of the journal. */
@@ -57,6 +66,16 @@ export function toBoard<Seen extends Glance>(plan: Rollout, journal: Journaled, 
 /** Lists the members on which no action is running. */
 export function idleMembers({ members, seen }: Board<Glance>): readonly Member[] {
   return [...members.values()].filter(({ name }) => !seen.running.has(name));
+}
+
+/** Checks whether the node's work in the current round takes a failed change back. */
+export function isRevertOf(name: string, { reverts, rounds }: Pick<Journaled, "reverts" | "rounds">): boolean {
+  return reverts?.includes(name) === true && (rounds === undefined || rounds[0]?.reverts === true);
+}
+
+/** Checks whether that work replaces the node's own unverified change. What follows its revert is an ordinary change. */
+export function isFixOf(name: string, journal: Pick<Journaled, "fixes" | "reverts" | "rounds">): boolean {
+  return journal.fixes?.includes(name) === true && (!journal.reverts?.includes(name) || isRevertOf(name, journal));
 }
 
 /** Checks whether the node's Talos API has answered. */

@@ -5,12 +5,15 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
+import { listMissing } from "../../health/apps/read-app-statuses.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
+import { awaitApps, settleApps } from "./await-apps.ts";
 import { answers, type Board, idleMembers, type Journaled, type Member, toBoard } from "./board.ts";
 import { awaitSilent, blameRestart, findRestarted, findUnwell, firstBroken } from "./changed-nodes.ts";
 import { awaitChecks, findBrokenChecks, findSuspects, findWorseChecks, hashFailures, toWait } from "./judge-checks.ts";
 import { finishDespiteChecks } from "./judge-end.ts";
 import { type Candidate, findNext } from "./order-work.ts";
+import { isReverting, reopenDeferred, tolerateFailures } from "./revert-first.ts";
 import type { Decision, Rollout, Situation, Wait } from "./rollout.ts";
 import { startNext } from "./start-next.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
@@ -20,11 +23,13 @@ import { windDown } from "./wind-down.ts";
  * Returns the next thing to do. The first rule that has an answer wins.
  * - `windDown`: after a failure, revert what was harmed, and end.
  * - `settle`: note the nodes that the checks have passed with.
+ * - `tolerateFailures`, `reopenDeferred`: the harm of a failed change counts again only after its revert.
  * - If a damaged node is next, only a person's stop comes before its repair.
  * - `judgeSuspects`: wait for a check that the last change may have broken.
  * - `cancel`: stop if a person has asked for it.
  * - `watchChanged`: verify a changed node that is in doubt.
  * - `returnToService`: uncordon the nodes that were left drained.
+ * - `settleApps`: forget the evicted apps that are back.
  * - Start the next nodes, or finish if none is left.
  * @param now Unix milliseconds
  */
@@ -34,7 +39,7 @@ export function decide(plan: Rollout, journal: Journaled, seen: Situation, now: 
   const [head] = queue.next;
   const goOn = () => (head === undefined ? finish(board, now) : startNext(queue, board, now));
 
-  const first = windDown(board, now) ?? settle(board);
+  const first = windDown(board, now) ?? settle(board) ?? tolerateFailures(board) ?? reopenDeferred(board);
   if (first !== undefined) return first;
   // The repair always has a way in: what is wrong with other nodes may be what it repairs.
   if (head?.priority === "repair") return cancel(head, board) ?? goOn();
@@ -44,6 +49,7 @@ export function decide(plan: Rollout, journal: Journaled, seen: Situation, now: 
     cancel(head, board) ??
     watchChanged(board, now) ??
     returnToService(head, board) ??
+    settleApps(board) ??
     goOn()
   );
 }
@@ -67,20 +73,12 @@ function settle(board: Board): Decision | undefined {
  * timeout, m02 is blamed and reverted. A check that can't be read proves nothing, and only pauses the operation.
  */
 function judgeSuspects(board: Board, now: number): Decision | undefined {
-  if (findSuspects(board).length === 0 || isUndoing(board)) return undefined;
+  if (findSuspects(board).length === 0 || isReverting(board)) return undefined;
 
   const waits = findBrokenChecks(board)
     .map(toWait)
     .map((wait): Wait => (wait.obstacle === "check_false" ? { ...wait, obstacle: "check_broken" } : wait));
   return waits.length === 0 ? undefined : waitOrPause(waits, board, now);
-}
-
-/** Checks whether an unfinished operation's change has yet to be taken off a node. The checks may fail until then. */
-function isUndoing({ journal, members }: Board): boolean {
-  const { undone = [], rounds = [] } = journal;
-  const inLaterRounds = new Set(rounds.slice(1).flatMap(({ nodes }) => nodes));
-  const hasWork = (member: Member | undefined) => member?.work !== undefined && !isFinished(member.entry);
-  return undone.some((name) => hasWork(members.get(name)) || inLaterRounds.has(name));
 }
 
 /** A person's stop takes effect when the current nodes are finished. Work that is done can't be cancelled. */
@@ -89,7 +87,8 @@ function cancel(head: Candidate | undefined, board: Board): Decision | undefined
   if (stop === undefined) return undefined;
   if (running.size > 0) return waitForActions;
 
-  const isOver = head === undefined && findUnwell(board).length === 0 && findWorseChecks(board).length === 0;
+  const problems = [...findUnwell(board), ...findWorseChecks(board), ...listMissing(board.seen.apps)];
+  const isOver = head === undefined && problems.length === 0;
   return isOver ? undefined : { kind: "cancel", reason: stop };
 }
 
@@ -111,7 +110,7 @@ function firstRestarted(board: Board): string | undefined {
 
 /** Names a node whose change was interrupted, and that no action of this process would verify. */
 function firstUnverified(board: Board): string | undefined {
-  const isUnverified = ({ entry }: Member) => openChangeOf(entry)?.before !== undefined;
+  const isUnverified = ({ entry }: Member) => openChangeOf(entry)?.before !== undefined && !entry.deferred;
   return idleMembers(board).find((member) => isParked(member) && isUnverified(member))?.name;
 }
 
@@ -123,21 +122,24 @@ function isParked({ work }: Member): boolean {
 /** Uncordons the drained nodes that aren't next. They would count against every limit, and keep the checks from running. */
 function returnToService(head: Candidate | undefined, board: Board): Decision | undefined {
   const isLeftDrained = (member: Member) => member.hasCordon && (isParked(member) || isFinished(member.entry));
+  // A harmed node keeps its cordon during a revert, unless the next drain needs it.
+  const mayTakePods = ({ entry }: Member) => !entry.deferred || head?.intent.disrupts;
   const actions = idleMembers(board)
-    .filter((member) => isLeftDrained(member) && member.name !== head?.name && answers(member))
+    .filter((member) => isLeftDrained(member) && mayTakePods(member) && member.name !== head?.name && answers(member))
     .map(({ name }) => ({ kind: "uncordon" as const, node: name }));
   return actions.length === 0 ? undefined : { kind: "start", actions };
 }
 
-/** The rollout is over when the checks are no worse with its changes than they were. */
+/** The rollout is over when the apps are back, and the checks are no worse with its changes than they were. */
 function finish(board: Board, now: number): Decision {
   if (board.seen.running.size > 0) return waitForActions;
+  if (isReverting(board)) return { kind: "finish" };
 
   const hasChanged = [...board.members.values()].some(({ entry }) => entry.verified);
-  if (!hasChanged || isUndoing(board)) return { kind: "finish" };
-
-  const waits = awaitChecks(board, { isDisruptive: false });
-  if (waits.length === 0) return { kind: "finish" };
+  const forApps = awaitApps(board.seen.apps);
+  const forChecks = hasChanged ? awaitChecks(board, { isDisruptive: false }) : [];
+  if (forApps.length === 0 && forChecks.length === 0) return { kind: "finish" };
   if (board.seen.hold) return pause(board.seen.hold, board);
-  return finishDespiteChecks(board, now) ?? waitOrPause(waits, board, now);
+  if (forApps.length > 0) return waitOrPause(forApps, board, now);
+  return finishDespiteChecks(board, now) ?? waitOrPause(forChecks, board, now);
 }

@@ -6,7 +6,7 @@ import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateNode } from "../../health/gates/gate-node.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { excuseDamage, gateLastMembers, gateSpread, isRepair } from "../../health/repair.ts";
+import { excuseDamage, excuseHarm, gateLastMembers, gateSpread, isRepair } from "../../health/repair.ts";
 import type { Reason } from "../state/operation.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
 import { obstacleOf } from "./obstacles.ts";
@@ -24,6 +24,8 @@ export interface GateInputs {
   /** The nodes that are changing. Their own steps watch them. */
   readonly underWay: readonly string[];
   readonly formerHosts: OperationIntent["formerHosts"];
+  /** The work takes back the change of a failed operation. */
+  readonly isRevert?: boolean;
   /** What the journal has on the node. */
   readonly entries: readonly (NodeRecord | undefined)[];
 }
@@ -31,11 +33,12 @@ export interface GateInputs {
 /** Judges the work on one node, before it starts and again right before the node goes down. */
 export function judgeGates(
   node: Node,
-  { cluster, intent, settings, underWay, formerHosts, entries }: GateInputs,
+  { cluster, intent, settings, underWay, formerHosts, entries, isRevert }: GateInputs,
 ): Verdict {
   const removedMember = entries.some((entry) => hasStarted(entry, "leave-etcd")) ? node.name : undefined;
   const current = { ...intent, workerLimit: settings, underWay, removedMember, formerHosts };
-  return judgeErrors(errorsOf(runGates(cluster, node, current)));
+  const run = isRevert && !isRepair(cluster, node.name, intent) ? runRevertGates : runGates;
+  return judgeErrors(errorsOf(run(cluster, node, current)));
 }
 
 /** Waits if every error is an obstacle. Any other error won't go away by itself. */
@@ -81,4 +84,10 @@ function runGates(observation: ClusterObservation, node: Node, intent: Operation
   // Until its work has started, the node's own damage counts too: a frozen kubelet can't be drained.
   const idle = observation.nodes.filter(({ node: { name } }) => !intent.underWay?.includes(name));
   return [...gateSpread({ ...observation, nodes: idle }, intent), ...gateLastMembers(observation, node, intent)];
+}
+
+/** A previous value can't spread damage, so a healthy node gets it while the failed change still harms other nodes. */
+function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+  const findings = excuseHarm(gateNode(observation, node, intent), observation);
+  return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);
 }

@@ -91,6 +91,12 @@ const table = {
     consent: "failing-checks",
     codes: ["check_false", "check_matches_nothing"],
   },
+  apps_missing: {
+    seen: "An app that was ready before a drain isn't ready again on any node",
+    meaning: "not-yet",
+    limit: "rebootTimeout",
+    consent: "no-effect",
+  },
   drain_blocked: {
     seen: "A pod or a volume can't leave the node",
     meaning: "not-yet",

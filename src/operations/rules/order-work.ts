@@ -6,20 +6,21 @@ import { countEvictions, type Evictions, type NodeEvictions } from "../../health
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
-import type { Board, Glance, Member } from "./board.ts";
+import { type Board, type Glance, isFixOf, isRevertOf, type Member } from "./board.ts";
 import type { Work } from "./work.ts";
 
 /**
  * Why a node goes before others, the most urgent reason first:
  * - `repair`: it is damaged, and its change may be the fix.
  * - `drained`: an earlier run has left it drained.
- * - `undo`: its work takes back the change of an unfinished operation.
+ * - `fix`: its work replaces a change that it has failed with, or wasn't verified with.
+ * - `revert`: its work takes back a change that has failed elsewhere.
  * - `unverified`: it has its change already, but wasn't verified.
  * - `interrupted`: its change has begun, and some of it is left.
  * - `planned`: there is no reason, so the order of the plan counts.
  * - `leader`: it leads etcd, so it is defragmented last.
  */
-const priorities = ["repair", "drained", "undo", "unverified", "interrupted", "planned", "leader"] as const;
+const priorities = ["repair", "drained", "fix", "revert", "unverified", "interrupted", "planned", "leader"] as const;
 
 export interface Candidate extends Member, Work {
   readonly priority: (typeof priorities)[number];
@@ -70,7 +71,9 @@ export function listUnfinished(board: Board<Glance>): readonly Candidate[] {
 
     const begun = openChangeOf(entry)?.change;
     const isAdmitted = work.unchanged || (isDrained && begun !== undefined);
-    return [{ ...member, ...work, change: begun ?? work.change, priority: priorityOf(member, board), isAdmitted }];
+    const goesAlone = work.goesAlone || isRevertOf(member.name, board.journal);
+    const priority = priorityOf(member, board);
+    return [{ ...member, ...work, change: begun ?? work.change, priority, isAdmitted, goesAlone }];
   });
   return candidates.sort((a, b) => priorities.indexOf(a.priority) - priorities.indexOf(b.priority));
 }
@@ -80,7 +83,8 @@ function priorityOf({ name, entry, work, observed, isDrained }: Member, board: B
   if (isRepair(board.seen.cluster, name, board.plan.intent)) return "repair";
   if (work?.takesRunnerDown) return "planned";
   if (isDrained) return "drained";
-  if (board.journal.undone?.includes(name)) return "undo";
+  if (isFixOf(name, board.journal)) return "fix";
+  if (isRevertOf(name, board.journal)) return "revert";
   if (work?.intent.pausesEtcd && isLeader(observed)) return "leader";
   if (openChangeOf(entry) === undefined) return "planned";
   // If its change has harmed it, the gates of all other nodes would wait for it.

@@ -1,6 +1,7 @@
 /** The input and the output of `decide`, as plain data. */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { AppStatus } from "../../health/apps/read-app-statuses.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { CheckFailure } from "../../health/gates/run-checks.ts";
 import type { OperationIntent } from "../../health/intent.ts";
@@ -33,6 +34,8 @@ export interface Situation {
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
   /** The checks that fail. Undefined if the checks weren't run: see `canRunChecks`. */
   readonly checks: readonly FailedCheck[] | undefined;
+  /** The evicted apps that should be back by now. */
+  readonly apps?: readonly AppStatus[];
   /** The Jobs with `when: before` have yet to run. */
   readonly awaitsBeforeJobs?: boolean;
   /** The nodes with an action that hasn't ended. */
@@ -109,10 +112,18 @@ export type Decision =
   | { readonly kind: "run-before-jobs" }
   // Without waits, only the end of a running action can change the decision.
   | { readonly kind: "wait"; readonly waits: readonly Wait[] }
-  // The checks have passed with the change of these nodes.
-  | { readonly kind: "settle"; readonly nodes: readonly string[]; readonly knownFailures: readonly string[] }
+  | JournalUpdate
+  // The deferred verification of these nodes is due.
+  | { readonly kind: "reopen"; readonly nodes: readonly string[] }
   | { readonly kind: "blame"; readonly nodes: readonly string[]; readonly failure: Failure }
   | RolloutEnd;
+
+/** These only take note of what was seen. */
+export type JournalUpdate =
+  // The checks have passed with the change of these nodes.
+  | { readonly kind: "settle"; readonly nodes: readonly string[]; readonly knownFailures: readonly string[] }
+  | { readonly kind: "settle-apps"; readonly settled: readonly AppStatus[] }
+  | { readonly kind: "tolerate"; readonly failures: readonly string[] };
 
 export type RolloutEnd =
   | { readonly kind: "finish"; readonly warning?: GateFinding }

@@ -12,12 +12,14 @@ import {
   resumeSeconds,
 } from "../state/operation-record.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
-import type { Board } from "./board.ts";
+import { awaitApps } from "./await-apps.ts";
+import { type Board, isFixOf, isRevertOf } from "./board.ts";
 import { awaitChecks, findWorseChecks } from "./judge-checks.ts";
 import { judgeGates, type Verdict } from "./judge-gates.ts";
 import { obstacleOf } from "./obstacles.ts";
 import { type Candidate, fitsBeside, type Queue } from "./order-work.ts";
-import type { ChangeAction, Decision } from "./rollout.ts";
+import { awaitBeforeRevert } from "./revert-first.ts";
+import type { ChangeAction, Decision, Wait } from "./rollout.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 type Readiness =
@@ -73,13 +75,13 @@ function judgeCandidate(candidate: Candidate, beside: readonly Candidate[], boar
   if (hold && !candidate.unchanged && !candidate.isDrained) return { kind: "hold", reason: hold };
   if (progress.kind !== "go") return progress;
 
-  const verdict = judgeStart(candidate, beside, board);
+  const verdict = judgeStart(candidate, beside, board, now);
   if (verdict.kind !== "go") return verdict;
   if (candidate.takesRunnerDown) return { kind: "hand-over" };
   return needsBeforeJobs(candidate, board) ? { kind: "run-before-jobs" } : progress;
 }
 
-function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: Board): Verdict {
+function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: Board, now: number): Verdict {
   const { plan, seen } = board;
   const underWay = beside.filter(({ unchanged, isDrained }) => !unchanged || isDrained).map(({ name }) => name);
   const gates = judgeGates(candidate.intent.node, {
@@ -88,25 +90,34 @@ function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: B
     underWay,
     formerHosts: board.journal.formerHosts,
     entries: [candidate.entry],
+    isRevert: isRevertOf(candidate.name, board.journal),
   });
-  if (gates.kind === "refuse" || !needsChecks(candidate, board)) return gates;
+  // Neither the checks nor the apps can recover before a drained node is back.
+  if (gates.kind === "refuse" || mayBeCure(candidate, board) || candidate.priority === "drained") return gates;
   // The checks need a moment with no node drained.
   if (seen.checks === undefined && seen.running.size > 0) return { kind: "wait", waits: [] };
 
   const forGates = gates.kind === "wait" ? gates.waits : [];
-  const waits = [...forGates, ...awaitChecks(board, candidate)];
+  const waits = [...forGates, ...awaitRecovery(candidate, board, now)];
   return waits.length === 0 ? gates : { kind: "wait", waits };
 }
 
-/** A repair or an undo may be what cures the checks, and they can't run before a drained node is back. */
-function needsChecks({ name, priority }: Candidate, { journal }: Board): boolean {
-  return priority !== "repair" && priority !== "drained" && !journal.undone?.includes(name);
+/** Checks for work that may be what the checks and the apps need, and that takes no working node down. */
+function mayBeCure({ name, priority, intent }: Candidate, { journal }: Board): boolean {
+  return priority === "repair" || isFixOf(name, journal) || (isRevertOf(name, journal) && !intent.disrupts);
 }
 
-/** The Jobs go before the first new change. A repair or an undo goes without them, because no pod may be able to run. */
-function needsBeforeJobs({ name, priority }: Candidate, { seen, journal }: Board): boolean {
-  const mayLackPods =
-    priority === "repair" || journal.undone?.includes(name) || seen.cluster.kubernetes.kind !== "read";
+function awaitRecovery(candidate: Candidate, board: Board, now: number): readonly Wait[] {
+  if (isRevertOf(candidate.name, board.journal)) return awaitBeforeRevert(board, now);
+
+  const forApps = candidate.isDisruptive ? awaitApps(board.seen.apps) : [];
+  return [...forApps, ...awaitChecks(board, candidate)];
+}
+
+/** The Jobs go before the first new change. A cure goes without them, because no pod may be able to run. */
+function needsBeforeJobs(candidate: Candidate, board: Board): boolean {
+  const { seen } = board;
+  const mayLackPods = mayBeCure(candidate, board) || seen.cluster.kubernetes.kind !== "read";
   return seen.awaitsBeforeJobs === true && !mayLackPods;
 }
 

@@ -1,5 +1,6 @@
 /** The journal as it is stored in the cluster. It has all that `continue` needs. */
 import * as z from "zod/mini";
+import { evictedAppSchema } from "../../health/apps/evicted-app-schema.ts";
 import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
 import { growingName, storedObject } from "../../shared/stored-schema.ts";
 import { operationStates, type StepName } from "./operation.ts";
@@ -40,6 +41,8 @@ export const baselineSchema = storedObject({
       hasOlderLoss: z.optional(z.boolean()),
     }),
   ),
+  /** The fields that stay in effect during this boot, even if the node gets back the config with this SHA-256. */
+  keptUntilReboot: z.optional(storedObject({ fields: texts, config: z.string(), boot: z.optional(z.string()) })),
   /** These components of the node have to lead before it is verified. */
   mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
 });
@@ -72,6 +75,8 @@ export const phaseSchema = z.discriminatedUnion("kind", [
 export const nodeSchema = storedObject({
   name: z.string(),
   phase: phaseSchema,
+  /** How the node was before a failed change. It is verified against this when that change has come off all nodes. */
+  deferred: z.optional(baselineSchema),
   /** The latest step. It is stored before it starts. */
   step: z.optional(stepName),
   /** All steps started since `bootTime` was recorded. Resuming repeats early steps, so `step` can go backwards. */
@@ -100,14 +105,17 @@ export const nodeSchema = storedObject({
   podKeys: z.optional(texts),
 });
 
+/** `reverts`: the round only gives its nodes back the values from before a failed operation. */
+const roundFields = { nodes: texts, reverts: z.optional(z.boolean()) };
+
 /** One pass of a sync over some nodes. */
 export const roundSchema = z.discriminatedUnion("kind", [
   // `config` only applies the config. `nodes` installs the desired Talos, with the config unless that has its own round.
-  storedObject({ kind: z.enum(["config", "nodes"]), nodes: texts }),
+  storedObject({ kind: z.enum(["config", "nodes"]), ...roundFields }),
   // `talos` installs a version on the way, such as 1.12 between 1.11 and 1.13.
   storedObject({
     kind: z.enum(["kubernetes", "talos"]),
-    nodes: texts,
+    ...roundFields,
     version: z.string().check(z.regex(/^[\w.-]+$/)),
   }),
 ]);
@@ -159,10 +167,16 @@ export const journalSchema = storedObject({
   verifiedKinds: z.optional(z.record(z.string(), z.int())),
   /** Hashes of what was wrong with the checks when they last let the operation go on. Undefined until they have run. */
   knownFailures: z.optional(texts),
-  /** The nodes on which this operation replaces the change of an unfinished one. A check can't hold that up. */
-  undone: z.optional(texts),
-  /** Hashes of the configs that the operation replaces. They show whether a later one takes it back. */
-  oldConfigs: z.optional(texts),
+  /** The `ChangedValues` of the operation and of the failed ones before it, and when the first began, in Unix milliseconds. */
+  change: z.optional(storedObject({ values: texts, since: z.number() })),
+  /** The nodes that get back the values from before a failed operation. */
+  reverts: z.optional(texts),
+  /** The nodes on which this operation replaces an unverified change. That may be the fix, so nothing has to recover first. */
+  fixes: z.optional(texts),
+  /** Hashes of what has been wrong with the checks ever since the revert began. Undefined until they have run. */
+  toleratedFailures: z.optional(texts),
+  /** The apps that have yet to be ready again after a drain. An operation that takes over inherits them. */
+  evictedApps: z.optional(z.array(evictedAppSchema)),
   /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */
   firstRestartAt: z.optional(z.number()),
   /** The nodes that had no taint before their change, so pods could go there. An operation that takes over inherits this. */

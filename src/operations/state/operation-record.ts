@@ -66,6 +66,11 @@ export function baselineOf(record: NodeRecord | undefined): Baseline | undefined
   return record && "before" in record.phase ? record.phase.before : undefined;
 }
 
+/** As `baselineOf`, but also while the node's verification waits for the end of a revert. */
+export function unverifiedOf(record: NodeRecord | undefined): Baseline | undefined {
+  return record?.deferred ?? baselineOf(record);
+}
+
 /** Checks whether the round has no more work on the node. */
 export function isFinished(record: NodeRecord | undefined): boolean {
   return isDone(record) || record?.phase.kind === "unchanged";

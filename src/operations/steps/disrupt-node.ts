@@ -8,6 +8,7 @@ import { describeDrained } from "../execution/drain-pods.ts";
 import { type NodeContext, unplanned } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
+import { findUnhealthy } from "../execution/unhealthy-node.ts";
 import { drainNode } from "./drain-node.ts";
 import { whyOutOfService } from "./wait-for-node.ts";
 import { readVolumes, waitForVolumes } from "./wait-for-volumes.ts";
@@ -33,6 +34,7 @@ export async function disruptNode(context: NodeContext, { prepare, act, wait }: 
   refuseUnplanned(context);
   await context.snapshot();
   context.endPreparation();
+  await context.noteApps();
 
   try {
     await cordonAndDrain(context);
@@ -99,7 +101,9 @@ export async function uncordonCurrentNode(context: NodeContext): Promise<void> {
 /** Uncordons the node if it is healthy, and adds a pending install to the error. */
 export async function afterFailure(context: NodeContext, error: unknown): Promise<unknown> {
   if (context.kubernetesName === undefined) return error;
-  await recoverNode(context);
+
+  const hasHadItsTime = findUnhealthy(error)?.code === "node_timeout";
+  if (!hasHadItsTime) await recoverNode(context);
   if (!(error instanceof UserError)) return error;
 
   const message = [error.message, ...(await describeInstall(context))].join(". ");

@@ -2,6 +2,7 @@
 
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { type DesiredNode, type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
+import type { ChangedValues } from "../../diff/changed-values.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -39,6 +40,8 @@ export interface NodeGoal {
   readonly skipsDrain?: boolean;
   /** The node was unhealthy when the sync was planned. */
   readonly isDamaged: boolean;
+  /** What a failed operation has changed, if the sync may take that back. */
+  readonly failedValues?: ChangedValues;
 }
 
 /** What a node lacks, apart from the Kubernetes version. */

@@ -1,5 +1,7 @@
 /** Orders the work of a sync into rounds. After each one, every node's Talos version supports its Kubernetes version. */
 
+import { isRevert, kubernetesChanges } from "../../diff/changed-values.ts";
+import { compareConfigs } from "../../diff/compare-configs.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
@@ -10,6 +12,7 @@ import type { Round } from "../state/operation-record.ts";
 import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { afterKubernetes, type NodeGap, timeConfig } from "./node-goal.ts";
+import { gapIn, listRevertGaps } from "./revert-gap.ts";
 
 export interface KubernetesGap {
   /** The versions of all components, lowest first. */
@@ -42,6 +45,33 @@ const kubernetesPatches: Readonly<Record<number, number>> = {
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeGap) => desired.node.name;
 
+/** Orders the work into rounds. Those that take a failed change back come first, and an ordinary round ends each sync. */
+export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
+  const reverts = await revertRounds(gaps, kubernetes);
+  let rest = gaps;
+  for (const round of reverts) rest = await Promise.all(rest.map((gap) => predictGap(round, gap)));
+
+  const { rounds, findings } = await planRoute(rest, kubernetes);
+  if (!revertsKubernetes(gaps, kubernetes)) return { rounds: [...reverts, ...rounds], findings };
+
+  const marked = rounds.map((round) => (round.kind === "kubernetes" ? { ...round, reverts: true } : round));
+  return { rounds: [...reverts, ...marked, { kind: "nodes", nodes: gaps.map(nameOf) }], findings };
+}
+
+async function revertRounds(gaps: readonly NodeGap[], { running }: KubernetesGap): Promise<readonly Round[]> {
+  const reverting = listRevertGaps(gaps);
+  if (reverting.length === 0) return [];
+
+  // If the previous Talos can't run the current Kubernetes, the ordinary rounds report that.
+  const { rounds, findings } = await planRoute(reverting, { running, target: undefined });
+  return findings.length > 0 ? [] : rounds.map((round) => ({ ...round, reverts: true }));
+}
+
+function revertsKubernetes([gap]: readonly NodeGap[], { running, target }: KubernetesGap): boolean {
+  const changes = target === undefined ? [] : kubernetesChanges(running, target);
+  return changes.length > 0 && changes.every((change) => isRevert(change, gap?.failedValues ?? []));
+}
+
 /**
  * Orders the Talos upgrades, config changes and Kubernetes upgrades into rounds.
  *
@@ -52,7 +82,7 @@ const nameOf = ({ desired }: NodeGap) => desired.node.name;
  * For example, a cluster runs Talos 1.11 with Kubernetes 1.30, and Git wants 1.13 with 1.32. Talos 1.13 needs at least
  * Kubernetes 1.31. So the order is Talos 1.12, Kubernetes 1.31, Talos 1.13, Kubernetes 1.32.
  */
-export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
+async function planRoute(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
   const remainingTalos = await talosRounds(gaps);
   const remainingKubernetes = kubernetesSteps(kubernetes);
   const rounds: Round[] = [];
@@ -130,33 +160,40 @@ async function dropsRefusedOption(gap: NodeGap, version: string): Promise<boolea
 async function predictGap(round: Round, gap: NodeGap): Promise<NodeGap> {
   if (!round.nodes.includes(nameOf(gap))) return gap;
   if (round.kind === "kubernetes") return afterKubernetes(gap, round.version);
+  if (round.reverts) return predictRevert(round, gap);
 
   const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
   const upgraded = withVersionAfter(round, gap);
   return isApplied ? { ...upgraded, current: gap.config, documents: [] } : upgraded;
 }
 
+async function predictRevert(round: Round, gap: NodeGap): Promise<NodeGap> {
+  const { current, facts, target } = await predictGap({ ...round, reverts: false }, gapIn(round, gap));
+  const hasTarget = round.kind === "nodes" && target !== undefined;
+  const documents = compareConfigs(gap.config, current);
+  return { ...gap, current, facts, documents, target: hasTarget ? undefined : gap.target };
+}
+
 /**
  * Gives some nodes, such as damaged ones or a canary, their own rounds before all others.
  *
  * For example, with `--canary m02`, m02 gets both its config and its new Talos before m01 gets either. The rounds from
- * the first Kubernetes upgrade on stay as they are, because they may need that upgrade on all nodes.
+ * the first Kubernetes upgrade on stay as they are, because they may need that upgrade on all nodes. The reverts stay
+ * ahead of all other work.
  */
 export function nodesFirst(rounds: readonly Round[], first: readonly string[] = []): readonly Round[] {
   if (first.length === 0) return rounds;
 
   const upgradeAt = rounds.findIndex(({ kind }) => kind === "kubernetes");
   const movable = upgradeAt === -1 ? rounds : rounds.slice(0, upgradeAt);
-  const roundsFor = (isIncluded: (name: string) => boolean) =>
-    movable
-      .map((round) => ({ ...round, nodes: round.nodes.filter(isIncluded) }))
+  const roundsFor = (some: readonly Round[], isFirst: boolean) =>
+    some
+      .map((round) => ({ ...round, nodes: round.nodes.filter((name) => first.includes(name) === isFirst) }))
       .filter(({ nodes }) => nodes.length > 0);
 
-  return [
-    ...roundsFor((name) => first.includes(name)),
-    ...roundsFor((name) => !first.includes(name)),
-    ...rounds.slice(movable.length),
-  ];
+  const parts = [movable.filter(({ reverts }) => reverts), movable.filter(({ reverts }) => !reverts)];
+  const moved = parts.flatMap((part) => [...roundsFor(part, true), ...roundsFor(part, false)]);
+  return [...moved, ...rounds.slice(movable.length)];
 }
 
 /** Lists a round for each minor version on the way, the round to the target, and the config rounds around them. */
@@ -266,7 +303,7 @@ export async function forecastTasks(rounds: readonly Round[], start: NodeGap): P
   const forecasts: Forecast[] = [];
   let gap = start;
   for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
-    const task = round.kind === "kubernetes" ? undefined : await chooseSyncTask(round, gap);
+    const task = round.kind === "kubernetes" ? undefined : await chooseSyncTask(round, gapIn(round, gap));
     forecasts.push({ round, gap, task });
 
     gap = await predictGap(round, gap);

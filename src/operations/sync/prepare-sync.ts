@@ -39,6 +39,7 @@ import type { OperationSpec, PreparePorts } from "../engine/planning/operation-s
 import { orderNodes } from "../engine/planning/order-nodes.ts";
 import { batchParts } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
+import { failedValuesOn } from "../engine/planning/plan-revert.ts";
 import type { TaskKind } from "../state/estimate-time.ts";
 import type { Round } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
@@ -210,11 +211,12 @@ function toSyncPlan(
  * A node that doesn't answer still has a goal, because a resumed sync waits for it.
  */
 async function findGaps(
-  { command, cluster }: SyncSpec,
+  spec: SyncSpec,
   nodes: readonly Node[],
-  { bound, observation, repairable = [] }: PlanInputs,
+  { bound, observation, repairable = [], found }: PlanInputs,
   lookUp: SchematicLookup,
 ) {
+  const { command, cluster } = spec;
   const goals: NodeGoal[] = [];
   const gaps: NodeGap[] = [];
   const blocked: ChosenTask[] = [];
@@ -231,6 +233,7 @@ async function findGaps(
         rebootMode: chooseRebootMode(command, node, cluster),
         skipsDrain: chooseDrain(command, cluster)?.skip,
         isDamaged: repairable.includes(node.name),
+        failedValues: failedValuesOn(node.name, spec, found),
       };
       goals.push(goal);
 
@@ -305,7 +308,8 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
   const tasks = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task] : []));
   let from = kubernetes;
   const lines = forecasts.flatMap(({ round, task }) => {
-    if (round.kind !== "kubernetes") return task?.unchanged === false ? [task.summary] : [];
+    if (round.kind !== "kubernetes")
+      return task?.unchanged === false ? [`${round.reverts ? "revert: " : ""}${task.summary}`] : [];
     const line = `Kubernetes ${from} → ${round.version}`;
     from = round.version;
     return [line];

@@ -18,6 +18,7 @@ import type { NodeGoal } from "./node-goal.ts";
 import { planPulls } from "./plan-pulls.ts";
 import type { Forecast } from "./plan-rounds.ts";
 import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
+import { gapIn } from "./revert-gap.ts";
 
 export interface SyncPlan {
   /** For the rounds of nodes. A Kubernetes round has its own. */
@@ -72,9 +73,9 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
   }
 }
 
-/** Checks for a round of damaged nodes. It waits for no download on the others. */
-function isRepairRound({ nodes }: Round, { repairs = [] }: SyncPlan): boolean {
-  return nodes.every((name) => repairs.includes(name));
+/** Checks for a revert, or a round of damaged nodes. It waits for no download on the others. */
+function isRepairRound({ nodes, reverts }: Round, { repairs = [] }: SyncPlan): boolean {
+  return reverts || nodes.every((name) => repairs.includes(name));
 }
 
 async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
@@ -107,7 +108,7 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   if (goals.length < round.nodes.length) throw new Error("a node to sync has no desired config");
 
   const { observation, gaps } = await readGaps(goals, execution);
-  const tasks = await Promise.all(gaps.map((gap) => chooseSyncTask(round, gap)));
+  const tasks = await Promise.all(gaps.map((gap) => chooseSyncTask(round, gapIn(round, gap))));
   const order = sync.order(
     tasks.map(({ intent }) => intent.node),
     observation,

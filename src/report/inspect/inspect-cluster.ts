@@ -13,6 +13,8 @@ import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { describeLosses } from "../../health/abilities/describe-losses.ts";
 import { type Absence, isOff } from "../../health/absent-workers.ts";
+import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
+import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/read-app-statuses.ts";
 import type { ClusterReport, LockReport } from "../../health/cluster-report.ts";
 import { describeCluster } from "../../health/describe-cluster.ts";
 import { toDrainPolicy } from "../../health/drained-pods.ts";
@@ -23,16 +25,19 @@ import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import { factsIn, observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
+import { missingAppsHint } from "../../operations/rules/await-apps.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { hasRebootedFor, hasStarted, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
+import { describePendingReboot, pendingReboot } from "../../operations/state/pending-reboot.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 import { describeJournal } from "../describe-journal.ts";
+import { journalOf } from "../sync-state.ts";
 
 export interface InspectRequest {
   readonly cluster: Cluster;
@@ -109,7 +114,8 @@ export async function inspectCluster(
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...kept,
-      ...findUnverified(stored),
+      ...findUnverified(stored, observation),
+      ...(await findMissingApps(stored, { kubernetes: access.kubernetes, observation, signal })),
       ...findDueJobs(stored),
       ...losses,
       ...checked,
@@ -171,7 +177,7 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
 }
 
 /** A read-only command starts no test pod, so only the journal shows a node that looks well and has failed one. */
-function findUnverified(stored: LockReading | undefined): readonly GateFinding[] {
+function findUnverified(stored: LockReading | undefined, observation: ClusterObservation): readonly GateFinding[] {
   if (stored?.kind !== "free" || stored.record === undefined || stored.record.givenUpBy !== undefined) return [];
 
   const { nodes, command } = stored.record;
@@ -179,11 +185,30 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
     hasRebootedFor(entry) || hasStarted(entry, "apply", "kubelet", "static-pods");
   const hint = "Run `continue` to check the node again. If you have undone the change by hand, run `abort`.";
   return nodes
-    .filter((entry) => openChangeOf(entry)?.before !== undefined && hasChange(entry))
-    .map(({ name }) => {
+    .filter((entry) => entry.deferred ?? (openChangeOf(entry)?.before !== undefined && hasChange(entry)))
+    .map(({ name, phase }) => {
+      const pending = phase.kind === "reverting" && pendingReboot(phase.before, factsIn(observation, name));
+      const finding = { severity: "error", evidence: [], node: name } as const;
+      if (pending) return { ...finding, code: "revert_needs_reboot", ...describePendingReboot(name, pending) };
+
       const message = `${name} hasn't passed its verification since "${command}" changed it`;
-      return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
+      return { ...finding, code: "node_unverified", message, hint };
     });
+}
+
+/** Reports the apps that an operation waits for. While it runs, those of its latest drain still have time. */
+async function findMissingApps(stored: LockReading | undefined, source: AppSource): Promise<readonly GateFinding[]> {
+  if (stored === undefined || stored.kind === "unknown") return [];
+
+  const { evictedApps = [], command = "", givenUpBy } = journalOf(stored) ?? {};
+  const isRunning = stored.kind === "operation" && !stored.expired;
+  const due = evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
+  const missing = listMissing(await readAppStatuses(due, source));
+  if (missing.length === 0) return [];
+
+  const finding = describeMissingApps(missing);
+  if (givenUpBy !== undefined) return [{ ...finding, severity: "warning" }];
+  return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
 }
 
 /** Until they have run, the cluster stays as the Jobs before have left it, for example with Ceph's `noout`. */

@@ -34,14 +34,18 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
     if (error instanceof UserError || context.signal.aborted) return undefined;
     throw error;
   };
-  const [observation, waitsFor] = await Promise.all([
+  const [observation, record] = await Promise.all([
     observeAgain(result.prepared.observation, context).catch(unlessSilent),
-    readWait(result, context).catch(unlessSilent),
+    readJournal(result, context).catch(unlessSilent),
   ]);
 
+  const missingApps = record?.evictedApps?.filter(({ isOverdue }) => isOverdue).length;
   const service: Service = observation
-    ? judgeCluster(observation, cluster, result.progress.nodes)
+    ? judgeCluster(observation, cluster, result.progress.nodes, missingApps)
     : { kind: "unknown" };
+
+  const scheduled = result.progress.reason?.code === "outside_window" ? record : undefined;
+  const waitsFor = scheduled && describeJournal(scheduled, { cluster, now: given.clock.now(), isRunning: false }).text;
   return { service, changes: listChanges(result.prepared), waitsFor };
 }
 
@@ -58,21 +62,25 @@ function observeAgain({ nodes }: ClusterObservation, { access, signal }: Afterma
   );
 }
 
-async function readWait({ progress }: OperationResult, { access, cluster, clock, signal }: AftermathContext) {
-  if (progress.reason?.code !== "outside_window") return undefined;
+async function readJournal({ progress }: OperationResult, { access, signal }: AftermathContext) {
+  if (progress.state !== "paused") return undefined;
 
   const state = await access.lock.read({ signal });
-  const record = state.kind === "free" ? state.record : undefined;
-  return record && describeJournal(record, { cluster, now: clock.now(), isRunning: false }).text;
+  return state.kind === "free" ? state.record : undefined;
 }
 
 type ChangedNode = Pick<NodeProgress, "name" | "state" | "steps">;
 
-function judgeCluster(observation: ClusterObservation, cluster: Cluster, changed: readonly ChangedNode[]): Service {
+function judgeCluster(
+  observation: ClusterObservation,
+  cluster: Cluster,
+  changed: readonly ChangedNode[],
+  missingApps?: number,
+): Service {
   const nodes = observation.nodes.map(({ node }) => node);
   const harmed = changed.filter(isHarmed).map(({ name }) => name);
   const unverified = changed.filter(hasFailedVerification).map(({ name }) => name);
-  return judgeService(observation, { optional: listOptional(cluster, nodes), harmed, unverified });
+  return judgeService(observation, { optional: listOptional(cluster, nodes), harmed, unverified, missingApps });
 }
 
 /** Checks whether the node has a change that has failed, there or on another node. */

@@ -35,6 +35,7 @@ export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<Ku
   const call = via(undefined);
   return {
     observe: (options) => observe(call, readUpgraders, options),
+    podsIn: (namespaces, abortable) => attempt("list pods", () => listPodsIn(call, new Set(namespaces), abortable)),
     leaderLease: (component, abortable) =>
       attempt(`read the Lease of ${component}`, () => readLeaderLease(call, component, abortable)),
     askKubelet: async (nodeName, path, { signal, server }) => {
@@ -117,6 +118,11 @@ async function listPods(call: CallApi, scope: KubernetesScope, abortable: Aborta
   return [...elsewhere, ...(await Promise.all([...new Set(nodes)].map(listOn))).flat()];
 }
 
+async function listPodsIn(call: CallApi, namespaces: ReadonlySet<string>, abortable: Abortable) {
+  const scopes = namespaces.size > maxPodLists ? [{}] : [...namespaces].map((namespace) => ({ namespace }));
+  return (await Promise.all(scopes.map((scope) => listPods(call, scope, abortable)))).flat();
+}
+
 function listSystemPods(call: CallApi, apps: readonly string[], abortable: Abortable) {
   const query = { labelSelector: `k8s-app in (${apps.join()})` };
   return listAll(call, { path: "/api/v1/namespaces/kube-system/pods", query }, readPod, abortable);
@@ -195,6 +201,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     node: spec?.nodeName || undefined,
     phase: status?.phase ?? "Unknown",
     ready: ready?.status === "True",
+    startedAt: toMs(status?.startTime),
     readyChangedAt: toMs(ready?.lastTransitionTime),
     recoveredAt: readRecovery(status),
     labels: metadata.labels ?? {},

@@ -1,6 +1,5 @@
 /** The gates that every plan passes, whichever planner made it. */
 
-import { checkJobsOf } from "../../../desired/cluster/cluster.ts";
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateExpiry, gateRole } from "../../../health/gates/gate-access.ts";
@@ -9,7 +8,7 @@ import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Product } from "../../../shared/errors.ts";
-import { baselineOf } from "../../state/operation-record.ts";
+import { unverifiedOf } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { chooseTestPod } from "../../steps/run-test-pod.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
@@ -17,7 +16,6 @@ import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts"
 import type { Attendance } from "../planning/plan-absent.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
 import { gateDamage } from "../planning/plan-repair.ts";
-import { findUndone, inheritFailures } from "../planning/plan-takeover.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
@@ -31,6 +29,7 @@ import { gateOtherTools } from "./gate-other-tools.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import { gateSnapshot } from "./gate-snapshots.ts";
 import { gateSuspects } from "./gate-suspects.ts";
+import { gateTakeover } from "./gate-takeover.ts";
 
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(
@@ -39,13 +38,9 @@ export async function withCommonGates(
   inputs: PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance },
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
-  const { revision, observation, lock } = inputs;
+  const { revision, observation, found } = inputs;
   const failing = await findFailingChecks(draft, spec.cluster, ports.access.kubernetes, revision.context);
-  const found = "record" in lock ? lock.record : undefined;
-  // A plan can't run a check Job, so it doesn't know whether that fails.
-  const mayFailChecks = failing.length > 0 || checkJobsOf(spec.cluster).length > 0;
-  const undone = spec.previous?.undone ?? (mayFailChecks ? findUndone(draft, found) : []);
-  const plan = { ...withJobs(draft, spec, found), undone, knownFailures: inheritFailures(found, spec.cluster) };
+  const plan = withJobs(draft, spec, found);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // A branch's name may be a guess at a secret.
@@ -67,6 +62,7 @@ export async function withCommonGates(
     ...(await gateKnownFaults(plan, own, inputs, ports)),
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
+    ...(await gateTakeover(plan, found, { kubernetes: ports.access.kubernetes, signal: revision.context.signal })),
     ...gateBadChanges(plan, inputs.lock),
     ...gateSuspects(plan, own, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
@@ -115,7 +111,7 @@ async function gateConfigOwner({ passes = [] }: ExecutablePlan, { cluster, conte
 /** Describes the test pods. They also verify a change that an unfinished operation has left. */
 function listTestPod({ passes = [], intent }: ExecutablePlan, { cluster, previous }: OperationSpec, found = previous) {
   const changesNode = passes.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
-  const inheritsChange = passes.length > 0 && found?.nodes.some(baselineOf);
+  const inheritsChange = passes.length > 0 && found?.nodes.some(unverifiedOf);
   return changesNode || inheritsChange ? chooseTestPod(cluster.operations, intent.consents) : undefined;
 }
 

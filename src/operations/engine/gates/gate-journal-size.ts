@@ -2,10 +2,12 @@
 
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { hashWorkloads, isApp } from "../../../health/abilities/pods.ts";
+import { listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import { podsOn } from "../../../health/kubernetes-objects.ts";
 import type { KubernetesPod, NodeFacts } from "../../../health/observation.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
 import { maxJournalBytes, maxPlainBytes, maxUnpackedBytes, packJournal } from "../../../shared/pack-journal.ts";
 import { bootedSystem } from "../../execution/node-task.ts";
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
@@ -48,7 +50,27 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
     return index % 2 === 0 ? entry : { ...entry, phase: { kind: "done" } };
   });
   const formerHosts = nodes.map(({ name }) => name);
-  return { command: prepared.safe.command, digestParts: shortParts(prepared.digest.parts), rounds, nodes, formerHosts };
+  const evictedApps = listEvicted({ prepared, intent });
+  return {
+    evictedApps,
+    command: prepared.safe.command,
+    digestParts: shortParts(prepared.digest.parts),
+    rounds,
+    nodes,
+    formerHosts,
+  };
+}
+
+/** Only the nodes of one batch have evicted apps at the same time. */
+function listEvicted({ prepared: { observation, batches }, intent }: JournalPlan) {
+  const largestBatch = Math.max(1, ...(batches?.list ?? []).map(({ nodes }) => nodes.length));
+  const drained = intent.nodes.filter(({ disrupts }) => disrupts).slice(-largestBatch);
+  const apps = drained.flatMap(({ node: { name } }) => {
+    const kubernetesName = factsIn(observation, name)?.kubernetesName ?? name;
+    const pods = podsOn(kubernetesName, observation.kubernetes);
+    return listReadyApps({ name, kubernetesName }, pods, Number.POSITIVE_INFINITY);
+  });
+  return withEvicted([], apps);
 }
 
 /** Fills a node's entry with values that compress no better than the real ones. */

@@ -12,7 +12,7 @@ import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
 import type { ExpectedBatch } from "../../state/estimate-time.ts";
 import type { Reason, SuggestedChange } from "../../state/operation.ts";
-import type { Round } from "../../state/operation-record.ts";
+import type { OperationRecord, Round } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
@@ -25,8 +25,11 @@ export interface ExecutablePlan {
   readonly nodes: readonly Node[];
   /** The runner's node. */
   readonly runnerNode: string | undefined;
-  /** The nodes on which it replaces the change of an unfinished operation. */
-  readonly undone?: readonly string[];
+  /** These four are as in the journal. */
+  readonly toleratedFailures?: readonly string[];
+  readonly reverts?: readonly string[];
+  readonly fixes?: readonly string[];
+  readonly evictedApps?: OperationRecord["evictedApps"];
   /** What the checks said before the changes of that operation, if this one has to judge by that. */
   readonly knownFailures?: readonly string[];
   /** The Kubernetes Jobs that it runs. */
@@ -66,6 +69,8 @@ export interface PlanInputs {
   readonly absences: readonly Absence[];
   /** The damaged nodes. Undefined if the command repairs none. */
   readonly repairable: readonly string[] | undefined;
+  /** The journal of the unfinished operation that a new one takes over. */
+  readonly found?: OperationRecord;
   readonly bound: BoundPlan;
   readonly observation: ClusterObservation;
   readonly place: RunnerNode;

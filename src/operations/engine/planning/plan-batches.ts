@@ -76,17 +76,13 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
   return { list, canaries };
 }
 
-function boardOf(
-  { tasks }: Pass,
-  plan: ExecutablePlan,
-  settings: OperationSettings,
-  record: OperationRecord | undefined,
-) {
-  const { intent, runnerNode, prepared, undone } = plan;
-  const work = tasks.filter(({ unchanged }) => !unchanged).map((task) => toWork(task, intent, runnerNode));
+function boardOf(pass: Pass, plan: ExecutablePlan, settings: OperationSettings, record: OperationRecord | undefined) {
+  const { intent, runnerNode, prepared, reverts, fixes } = plan;
+  const rounds = plan.rounds?.slice(plan.passes?.indexOf(pass));
+  const work = pass.tasks.filter(({ unchanged }) => !unchanged).map((task) => toWork(task, intent, runnerNode));
   const nodes = record?.nodes ?? work.map(({ name }) => ({ name, phase: { kind: "pending" as const } }));
   const seen = { cluster: prepared.observation, running: new Set<string>() };
-  return toBoard({ work, intent, settings, owned: ownedBy(intent) }, { nodes, undone }, seen);
+  return toBoard({ work, intent, settings, owned: ownedBy(intent) }, { nodes, rounds, reverts, fixes }, seen);
 }
 
 function chooseBatch(pending: readonly Candidate[], capacity: Capacity): readonly Candidate[] {

@@ -6,7 +6,14 @@ import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { canDrain, excuseDamage, findDamaged, gateLastMembers, gateSpread } from "../../../health/repair.ts";
+import {
+  canDrain,
+  excuseDamage,
+  excuseHarm,
+  findDamaged,
+  gateLastMembers,
+  gateSpread,
+} from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { hasStarted, openChangeOf } from "../../state/operation-record.ts";
 import { changedNodes } from "./compare-digests.ts";
@@ -113,12 +120,14 @@ export function repairsApi({ intent, prepared: { observation } }: ExecutablePlan
 /**
  * Adapts a plan's findings to the damage in the cluster.
  *
- * A plan with repairs starts in spite of it. Each healthy node still has to pass all gates before it changes.
+ * A plan with repairs or reverts starts in spite of it. Any other work still has to pass all gates when it is due.
  */
 export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
   const { intent, prepared } = plan;
   const { observation } = prepared;
   const { repairs } = intent;
+  const onlyReverts = Boolean(plan.reverts?.length) && !repairs?.length;
+  if (onlyReverts) return excuseHarm(protectQuorum(plan, findings), observation);
   if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
 
   const withQuorum = protectQuorum(plan, findings);

@@ -1,12 +1,15 @@
 /** The frame around every change of a node: note its baseline, change it, return it to service, and verify it. */
 
+import { sha256 } from "../../../diff/digest-plan.ts";
 import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import type { Symptom } from "../../../health/node-symptoms.ts";
 import { admits } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
+import { isRevertOf } from "../../rules/board.ts";
 import { hashFields } from "../../rules/carriers.ts";
 import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
@@ -15,20 +18,20 @@ import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
 import {
   baselineOf,
   bootSecondsLeft,
-  hasRebootedFor,
   type NodeRecord,
   openChangeOf,
   resumeSeconds,
 } from "../../state/operation-record.ts";
+import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { readFailureLog } from "../../steps/verify-node.ts";
-import { awaitWorkloads } from "../../steps/verify-workloads.ts";
 import { waitUntilBack } from "../../steps/wait-for-node.ts";
 import { awaitResumption, canResume } from "./await-resumption.ts";
 import { readBaseline, readBoot } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
 import { keepLateRevert } from "./late-revert.ts";
+import { noteStalePods } from "./note-stale-pods.ts";
 
 /** Notes in the journal what an action has achieved. The loop calls it before its next observation. */
 export type Achievement = () => void;
@@ -56,7 +59,7 @@ const stillDamagedHint =
  */
 export async function changeNode(change: NodeChange, execution: Execution): Promise<Achievement> {
   const { node: name, task, view, status, isFirst, awaitCordons } = change;
-  const { progress, observer } = execution;
+  const { journal, progress, observer } = execution;
   progress.node(name, "running");
   const endWork = progress.startWork(name);
   const endPreparation = watchPreparation(change, execution);
@@ -69,9 +72,11 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     const isVerified = await runAndVerify(context, change, execution).catch((error) =>
       explain(error, context, execution),
     );
-    if (isVerified) await keepLateRevert(context, execution);
+    const isRevert = isRevertOf(name, journal.current());
+    if (isRevert && task.config) noteStalePods(context, journal.current().change?.since, execution);
+    // A failure on a later node must not bring the failed change back to this one.
+    if (isVerified && !isRevert) await keepLateRevert(context, execution);
     const verifiedBoot = isVerified ? (await readBoot(context.node, execution)).id : undefined;
-    if (isVerified && hasRebootedFor(execution.journal.entry(name))) await awaitWorkloads(context, execution);
     return () => noteEnd(change, { verified: isVerified, verifiedBoot }, execution);
   } catch (error) {
     if (!(error instanceof StaleDecision)) await resumeOrThrow(error, change, execution);
@@ -131,7 +136,7 @@ async function begin(action: NodeChange, execution: Execution) {
 /** @returns whether the node has been verified */
 async function runAndVerify(context: NodeContext, { status }: NodeChange, execution: Execution): Promise<boolean> {
   const { node, task, before, observation } = context;
-  const { journal, intent } = execution;
+  const { journal } = execution;
   try {
     if (status !== "done") await task.run(context);
     // A repair that has brought the Kubernetes API back acquires the lock.
@@ -146,10 +151,18 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
     // Only an error of the verification comes after all writes, and not in a try, which has yet to be confirmed.
     const isWritten = context.isVerifying() && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
     const symptoms = isWritten ? findUnhealthy(error)?.symptoms : undefined;
-    if (symptoms && meaningOf(obstacleOfSymptoms(symptoms, journal.entry(node.name)), intent.consents) === "accepted")
-      return false;
+    if (symptoms && goesOnDespite(symptoms, node.name, execution)) return false;
     throw error;
   }
+}
+
+/** A node whose verification is deferred may stay as damaged as it was, because the next revert may be what heals it. */
+function goesOnDespite(symptoms: readonly Symptom[], name: string, { journal, intent }: Execution): boolean {
+  const entry = journal.entry(name);
+  const obstacle = obstacleOfSymptoms(symptoms, entry);
+  return (
+    meaningOf(obstacle, intent.consents) === "accepted" || (obstacle === "damaged" && entry?.deferred !== undefined)
+  );
 }
 
 /** Waits for a node that an interrupted operation has left cordoned or booting, and removes our cordon. */
@@ -175,6 +188,16 @@ async function explain(error: unknown, context: NodeContext, { journal }: Execut
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;
 
   const log = await readFailureLog(context, symptoms);
+  const reboot = await findPendingReboot(context);
+  if (reboot !== undefined) {
+    throw new UserError(`${error.message}. ${reboot.message}`, {
+      code: error.code,
+      hint: reboot.hint,
+      log,
+      cause: error,
+    });
+  }
+
   const isStillDamaged = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
   throw new UserError(error.message, {
     code: error.code,
@@ -182,6 +205,16 @@ async function explain(error: unknown, context: NodeContext, { journal }: Execut
     log,
     cause: error,
   });
+}
+
+/** Describes a revert of an earlier operation that isn't in effect yet. */
+async function findPendingReboot({ node, task, before, reading, ports, signal }: NodeContext) {
+  const pending = task.unchanged && reading.kind === "read" && pendingReboot(before, reading.facts);
+  if (!pending) return undefined;
+
+  const now = await ports.liveNodes.read(node, { signal });
+  const isReverted = now.kind === "read" && sha256(now.live.config) === pending.config;
+  return isReverted ? describePendingReboot(node.name, pending) : undefined;
 }
 
 function noteEnd(

@@ -15,6 +15,7 @@ import {
   type Verification,
 } from "../../execution/node-task.ts";
 import type { Detail } from "../../execution/record-progress.ts";
+import { isRevertOf } from "../../rules/board.ts";
 import { judgeGates } from "../../rules/judge-gates.ts";
 import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import type { StepName } from "../../state/operation.ts";
@@ -24,6 +25,7 @@ import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { watchNewPods } from "../../steps/verify-new-pods.ts";
+import { noteReadyApps } from "./track-apps.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
@@ -123,6 +125,7 @@ export function createNodeContext(
     gate: (seconds = cluster.operations.rebootSeconds) =>
       progress.step(name, "check", (detail) => awaitNodeGates(view, execution, seconds, detail)),
     endPreparation,
+    noteApps: () => noteReadyApps(context, execution),
     awaitCordons,
     snapshot: async () => {
       if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
@@ -152,6 +155,7 @@ function awaitNodeGates({ node, started }: NodeView, execution: Execution, secon
       underWay: [...underWay],
       formerHosts: journal.current().formerHosts,
       entries: [started, journal.entry(node.name)],
+      isRevert: isRevertOf(node.name, journal.current()),
     });
   return awaitGates(judge, execution, { seconds, detail, observe: () => observer.around([node]) });
 }

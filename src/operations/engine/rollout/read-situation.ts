@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
+import { listMissing } from "../../../health/apps/read-app-statuses.ts";
 import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -19,6 +20,7 @@ import type { TaskStatus } from "../../state/planned-task.ts";
 import { awaitsBeforeJobs } from "../../steps/run-hooks.ts";
 import type { CheckJobs } from "./check-jobs.ts";
 import type { RunningActions } from "./running-actions.ts";
+import { readDueApps } from "./track-apps.ts";
 import type { Waiting } from "./waiting.ts";
 
 const concurrency = 8;
@@ -36,7 +38,7 @@ export interface Activity {
 export interface SituationReader {
   readAll(): Promise<Situation>;
   /**
-   * Runs the checks again, and keeps the rest of `last`. The result may only prolong a wait.
+   * Reads the checks and the apps again, and keeps the rest of `last`. The result may only prolong a wait.
    * @returns undefined if the cluster has to be read again
    */
   recheck(last: Situation): Promise<Situation | undefined>;
@@ -62,16 +64,22 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
       [name, await readStatus(actions.task(name), cluster, execution)] as const;
     const statuses = new Map(await pMap(next, readOne, { concurrency }));
     const checks = await readChecks(board, checkJobs, execution);
-    const hasMoreToDo = next.some(({ unchanged }) => !unchanged) || (next.length === 0 && Boolean(checks?.length));
+    const apps = await readDueApps(board, execution);
+    const waitsAtEnd = next.length === 0 && (Boolean(checks?.length) || listMissing(apps).length > 0);
+    const hasMoreToDo = next.some(({ unchanged }) => !unchanged) || waitsAtEnd;
     const hold = hasMoreToDo ? await readHold(next, running) : undefined;
 
     return {
-      ...{ cluster, statuses, checks, hold, running, startedAt },
+      ...{ cluster, statuses, checks, apps, hold, running, startedAt },
       awaitsBeforeJobs: awaitsBeforeJobs(execution),
       isFailing: actions.isFailing,
       failures: new Map(actions.failures),
       reversible: new Set([...waysBack].flatMap(([name, { late }]) => (late ? [name] : []))),
-      undoable: new Set([...waysBack].flatMap(([name, { late }]) => (late && !hasRebootedFor(late) ? [name] : []))),
+      undoable: new Set(
+        [...waysBack].flatMap(([name, { late }]) =>
+          late && !hasRebootedFor(late) && !late.before.keptUntilReboot ? [name] : [],
+        ),
+      ),
       stop: checkStop(execution)?.reason,
       waitingSince: waiting.since,
     };
@@ -80,8 +88,9 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
   const recheck = async (last: Situation) => {
     if (await isRereadDue(last.cluster, readAllAt, execution)) return undefined;
 
-    const checks = await readChecks(toBoard(plan, journal.current(), last), checkJobs, execution);
-    return { ...last, checks, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
+    const board = toBoard(plan, journal.current(), last);
+    const [checks, apps] = await Promise.all([readChecks(board, checkJobs, execution), readDueApps(board, execution)]);
+    return { ...last, checks, apps, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
   };
 
   return { readAll, recheck };

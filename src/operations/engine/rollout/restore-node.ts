@@ -1,12 +1,8 @@
 /** Puts back the config and the Talos that a node had before its change, and verifies that. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { compareConfigs } from "../../../diff/compare-configs.ts";
-import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
-import { forecastReboot } from "../../../diff/forecast-reboot.ts";
 import { runsSystem } from "../../../diff/install-record.ts";
-import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -25,8 +21,9 @@ import { drainAndReboot } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
 import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
-import { readLive } from "./baseline.ts";
+import { listRebootFields, readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
+import { noteStalePods } from "./note-stale-pods.ts";
 
 export interface Restoration {
   readonly task: NodeTask;
@@ -68,7 +65,7 @@ async function restore({ task, failure, previous }: Restoration, execution: Exec
   const way = chooseWayBack({
     hasRebooted,
     runsOldSystem: runsSystem(facts, parseBootedSystem(before?.system)),
-    needsReboot: hasRebooted && needsReboot(node, live, config),
+    needsReboot: hasRebooted && listRebootFields(node, live, config).length > 0,
   });
   const rollsBack = way === "rollback";
   const hasRolledBack = hasStarted(execution.journal.entry(node.name), "rollback");
@@ -123,14 +120,6 @@ async function observeWithKubernetes(execution: Execution): Promise<ClusterObser
   return (await poll(attempt, execution, apiSeconds)) ?? observe();
 }
 
-function needsReboot(node: Node, live: LiveNode, config: Uint8Array): boolean {
-  const documents = compareConfigs(
-    parseLiveConfig(node, { ...live, config }).config,
-    parseLiveConfig(node, live).config,
-  );
-  return forecastReboot(documents, live.version).kind !== "none";
-}
-
 function configLost(): UserError {
   return new UserError("Its previous config was lost in the interruption", { code: "node_failed" });
 }
@@ -161,9 +150,11 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  *
  * @returns a sentence about the node's state
  */
-export async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
+export async function verifyRevert(task: NodeTask, execution: Execution, { runsProbes = true } = {}): Promise<string> {
   const reverted = withoutEffects(await openNodeContext(task, execution));
-  const findAll = watchAbilities(reverted.node, reverted.before, execution);
+  noteStalePods(reverted, reverted.before?.abilities?.at, execution);
+
+  const findAll = watchAbilities(reverted.node, reverted.before, execution, () => runsProbes);
   // Other nodes may still have the change, so only what is wrong with this node alone counts.
   const findLosses: FindLosses = async (facts) => (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
   await verifyNode(reverted, { findLosses });

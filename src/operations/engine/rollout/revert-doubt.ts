@@ -11,8 +11,7 @@ import { type Baseline, baselineOf, type NodeRecord, waitingCode } from "../../s
 import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { goBack, verifyRevert } from "./restore-node.ts";
-
-import { notReverted } from "./revert-node.ts";
+import { needsReboot, notReverted } from "./revert-node.ts";
 
 /** How long the other nodes get to recover. With more time, more problems would end by chance. */
 const healSeconds = 60;
@@ -41,6 +40,9 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
   } catch (error) {
     return notReverted(revert, error, execution);
   }
+
+  const unfinished = await needsReboot(revert, execution);
+  if (unfinished !== undefined) return unfinished;
 
   const back = `${message}. ${name} went back to its previous config`;
   const before = baselineOf(entry);

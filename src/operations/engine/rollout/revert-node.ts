@@ -1,12 +1,13 @@
 /** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
 
 import { isLoss, isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { baselineOf } from "../../state/operation-record.ts";
+import { baselineOf, hasRebootedFor } from "../../state/operation-record.ts";
+import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
 import { abilityHint, effectHint, withPodAdvice } from "../../steps/verify-node.ts";
 import { reopenChange } from "./late-revert.ts";
@@ -76,17 +77,40 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
 
   try {
     await goBack(revert, execution);
+    const unfinished = await needsReboot(revert, execution);
+    if (unfinished !== undefined) return unfinished;
+
     const message = `${failure}. ${await verifyRevert(task, execution)}. ${describeExtent(revert, execution)}`;
-    return new UserError(message, { code: "canary_failed", hint: withPodAdvice(revert.symptom, fixHint(revert)), log });
+    return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log });
   } catch (error) {
     return notReverted(revert, error, execution);
   }
 }
 
+/** Creates the error for a node that has its previous config, if that can't take effect without a reboot. */
+export async function needsReboot(revert: Revert, execution: Execution): Promise<UserError | undefined> {
+  const { node } = revert.task.intent;
+  const before = baselineOf(execution.journal.entry(node.name));
+  if (before?.keptUntilReboot === undefined) return undefined;
+
+  const reading = await execution.ports.probes.nodes.observe(node, execution);
+  const pending = pendingReboot(before, reading.kind === "read" ? reading.facts : undefined);
+  if (pending === undefined) return undefined;
+
+  // The rest of the config may have taken the Kubernetes API away, and the journal needs it back.
+  await verifyRevert(revert.task, execution, { runsProbes: false }).catch(ignoreUserError);
+  const { message, hint } = describePendingReboot(node.name, pending);
+  return new UserError(`${revert.failure}. ${message}. ${describeExtent(revert, execution)}`, {
+    code: "canary_not_reverted",
+    hint: `${hint} Then revert the commit, and run \`sync\`.`,
+    log: revert.log,
+  });
+}
+
 /** Creates the error for a revert that has failed, or hasn't helped. */
 export function notReverted(revert: Revert, error: unknown, execution: Execution): UserError {
   if (!(error instanceof UserError)) throw error;
-  const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error);
+  const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error, execution);
   const message = `${revert.failure}. ${state}. ${describeExtent(revert, execution)}`;
   return new UserError(message, { code: "canary_not_reverted", hint, log: revert.log, cause: error });
 }
@@ -98,9 +122,13 @@ function describeExtent({ task }: Revert, { journal }: Execution): string {
 }
 
 /** Tells a revert that didn't help from one that couldn't be made. */
-function describeFailedRevert(name: string, error: UserError) {
+function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
-  if (symptom !== undefined && isLoss(symptom)) {
+  const entry = journal.entry(name);
+  const hasRebooted = hasRebootedFor(entry);
+  // Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one.
+  const isGone = hasRebooted && !journal.nodes().some((other) => other !== entry && other.verified);
+  if (symptom !== undefined && isLoss(symptom) && isGone) {
     return {
       state: `${name} has the problem without the change too, so the change may be good: ${symptom.text}`,
       hint: withPodAdvice(
@@ -109,14 +137,20 @@ function describeFailedRevert(name: string, error: UserError) {
       ),
     };
   }
-  if (symptom !== undefined) {
-    return {
-      state: `${name} hasn't recovered after its revert: ${symptom.text}`,
-      hint: "Check the node: the change may not be the only cause. Revert the commit before the next `sync`.",
-    };
-  }
 
   const next = "Revert the commit, then run `sync`.";
+  if (symptom !== undefined) {
+    const otherwise = hasRebooted ? "the change isn't its only cause" : `run \`reboot ${name}\``;
+    const hint = `${next} If the problem stays, ${otherwise}.`;
+    return { state: `${name} hasn't recovered after its revert: ${symptom.text}`, hint };
+  }
+
+  const kept = baselineOf(entry)?.keptUntilReboot;
+  if (kept !== undefined && error.code === "unreachable") {
+    const state = `${describePendingReboot(name, kept).message}. ${error.message}`;
+    return { state, hint: `Restart ${name} at its console. ${next}` };
+  }
+
   const hasOwnHint = ["gate_refused", "waiting"].includes(error.code) && error.hint !== undefined;
   return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
 }

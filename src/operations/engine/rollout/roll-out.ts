@@ -5,9 +5,10 @@ import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.t
 import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
+import { givesUpOnApps, withOverdue, withoutSettled } from "../../rules/await-apps.ts";
 import { decide } from "../../rules/decide.ts";
 import { isForCheck, outdatesChecks } from "../../rules/judge-checks.ts";
-import type { Decision, Rollout, RolloutEnd, Situation, Wait } from "../../rules/rollout.ts";
+import type { Decision, JournalUpdate, Rollout, RolloutEnd, Situation, Wait } from "../../rules/rollout.ts";
 import { toWork } from "../../rules/work.ts";
 import { hasGoneWrong } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
@@ -50,38 +51,58 @@ export async function rollOut(
 }
 
 async function runUntilEnd(plan: Rollout, activity: Activity, execution: Execution) {
-  const { actions, waiting, checkJobs } = activity;
+  const { actions, waiting } = activity;
   const { journal, clock, signal } = execution;
   const reader = createSituationReader(plan, activity, execution);
   let seen = await reader.readAll();
 
   for (;;) {
     const next = decide(plan, journal.current(), seen, clock.now());
+    if (givesUpOnApps(next, journal.current())) journal.updateApps((apps) => withOverdue(apps, seen.apps));
     if (next.kind === "finish" && next.warning) waiting.end(true);
     if (isEnding(next)) return { ending: next, seen };
 
-    if (next.kind === "settle") {
-      // This only takes note of what was seen, so it needs no new observation.
-      journal.settle(next.nodes, next.knownFailures);
+    if (next.kind === "settle" || next.kind === "settle-apps" || next.kind === "tolerate") {
+      seen = takeNote(next, seen, execution);
       continue;
     }
 
-    if (outdatesChecks(next, plan, seen)) await checkJobs.reset();
-
-    if (next.kind === "blame") actions.blame(next.nodes, next.failure);
-    else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
-    else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
-    else await keepWaiting(next.waits, seen, { ...activity, plan, reader }, execution);
-
+    await act(next, seen, { ...activity, plan, reader }, execution);
     signal.throwIfAborted();
     actions.collect();
     seen = await reader.readAll();
   }
 }
 
+/** Notes in the journal what was seen. That needs no new observation. */
+function takeNote(next: JournalUpdate, seen: Situation, { journal }: Execution): Situation {
+  if (next.kind === "settle") journal.settle(next.nodes, next.knownFailures);
+  if (next.kind === "tolerate") journal.tolerate(next.failures);
+  if (next.kind !== "settle-apps") return seen;
+
+  journal.updateApps((apps) => withoutSettled(apps, next.settled));
+  return { ...seen, apps: seen.apps?.filter((status) => !next.settled.includes(status)) };
+}
+
 interface Loop extends Activity {
   readonly plan: Rollout;
   readonly reader: SituationReader;
+}
+
+async function act(
+  next: Exclude<Decision, RolloutEnd | JournalUpdate>,
+  seen: Situation,
+  loop: Loop,
+  execution: Execution,
+) {
+  const { plan, actions, waiting, checkJobs } = loop;
+  if (outdatesChecks(next, plan, seen)) await checkJobs.reset();
+
+  if (next.kind === "blame") actions.blame(next.nodes, next.failure);
+  else if (next.kind === "reopen") execution.journal.reopen(next.nodes);
+  else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
+  else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
+  else await keepWaiting(next.waits, seen, loop, execution);
 }
 
 /**
@@ -104,14 +125,16 @@ async function keepWaiting(firstWaits: readonly Wait[], seen: Situation, loop: L
   }
 }
 
-/** Small calls show when a check passes or a node is back. They don't show the end of other waits, such as etcd's lag. */
+/** Small calls show when a check passes, or an app or a node is back. They don't show the end of etcd's lag. */
 function needsFullReading(waits: readonly Wait[], { running, cluster }: Situation, execution: Execution): boolean {
   if (waits.length === 0 || running.size > 0) return true;
-  return !waits.every(isForCheck) && !hasDownNode(cluster, execution);
+  return (
+    !waits.every((wait) => isForCheck(wait) || wait.obstacle === "apps_missing") && !hasDownNode(cluster, execution)
+  );
 }
 
 function isEnding(decision: Decision): decision is RolloutEnd {
-  return !["start", "wait", "settle", "blame", "run-before-jobs"].includes(decision.kind);
+  return ["finish", "hand-over", "pause", "cancel", "stop"].includes(decision.kind);
 }
 
 function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerNode, owned }: Execution): Rollout {

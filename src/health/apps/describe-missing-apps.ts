@@ -1,0 +1,35 @@
+import { shortList } from "../../shared/plain-text.ts";
+import { adviseOnPod } from "../daemon-pods.ts";
+import type { GateFinding } from "../gate.ts";
+import { appTitle } from "./evicted-apps.ts";
+import type { AppStatus } from "./read-app-statuses.ts";
+
+const maxNodes = 4;
+const maxApps = 10;
+
+/** Says which apps are missing, with one line of evidence for each cause. Its hint shows how to learn more. */
+export function describeMissingApps(missing: readonly AppStatus[]): GateFinding {
+  const nodes = new Set(missing.flatMap(({ app }) => app.nodes));
+  const evidence = [...Map.groupBy(missing, describeCause)].map(([cause, alike]) => {
+    const titles = alike.map(({ app }) => appTitle(app)).sort();
+    return `${shortList(titles, maxApps)}: ${cause}`;
+  });
+
+  const message = `Apps aren't ready again since the drain of ${shortList([...nodes], maxNodes)}`;
+  return { code: "apps_missing", severity: "error", message, evidence, hint: missing[0] && advise(missing[0]) };
+}
+
+function describeCause({ state, pod }: AppStatus): string {
+  if (state === "unknown") return "Kubernetes doesn't answer";
+  if (pod === undefined) return "no new pod was created";
+  if (pod.node === undefined) return "no node takes the pod";
+  if (pod.trouble === "lacks-image") return `${pod.node} can't pull the image`;
+  // Between two crashes, a container runs.
+  if (pod.trouble === "crashes" || pod.ready) return `the pod crashes on ${pod.node}`;
+  if (pod.phase !== "Pending") return `the pod runs on ${pod.node}, but isn't ready`;
+  return `the pod doesn't start on ${pod.node}${pod.claims?.length ? ", and may be waiting for its volume" : ""}`;
+}
+
+function advise({ app, pod }: AppStatus): string {
+  return pod ? adviseOnPod(pod) : `To see why, run \`kubectl -n ${app.namespace} get events\`.`;
+}

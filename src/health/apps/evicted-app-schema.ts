@@ -1,0 +1,18 @@
+import * as z from "zod/mini";
+import { storedObject } from "../../shared/stored-schema.ts";
+
+/** An app that had a ready pod on a node before that node's drain, as the journal stores it. */
+export const evictedAppSchema = storedObject({
+  /** Of its controller, such as `Deployment`. */
+  kind: z.string(),
+  namespace: z.string(),
+  name: z.string(),
+  /** How many of its pods were ready, on all nodes. */
+  ready: z.int(),
+  /** The `revisionOf` its pods. There are several during a rolling update. */
+  revisions: z.array(z.string()),
+  /** The drained nodes. */
+  nodes: z.array(z.string()),
+  /** An operation has waited for it in vain. */
+  isOverdue: z.optional(z.boolean()),
+});

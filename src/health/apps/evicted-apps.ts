@@ -1,0 +1,65 @@
+/** Remembers the apps that a drain stops. An app is all pods of one controller, on whichever nodes they run. */
+
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { Stored } from "../../shared/stored-schema.ts";
+import { isApp, isSteady } from "../abilities/pods.ts";
+import type { KubernetesPod } from "../observation.ts";
+import type { evictedAppSchema } from "./evicted-app-schema.ts";
+
+export type EvictedApp = Stored<typeof evictedAppSchema>;
+type AppName = Pick<EvictedApp, "kind" | "namespace" | "name">;
+
+/**
+ * Lists the apps that have a ready pod on a node.
+ *
+ * @param pods all pods in the namespaces of the node's apps
+ * @param steadySince a pod that has crashed after this time isn't ready, in Unix milliseconds
+ */
+export function listReadyApps(
+  node: { readonly name: string; readonly kubernetesName: string },
+  pods: readonly KubernetesPod[],
+  steadySince: number,
+): readonly EvictedApp[] {
+  return [...groupByApp(pods).values()].flatMap((all) => {
+    const ready = all.filter((pod) => isApp(pod) && isSteady(pod, steadySince));
+    const own = ready.find((pod) => pod.node === node.kubernetesName);
+    if (own === undefined) return [];
+
+    return { ...appOf(own), ready: ready.length, revisions: [...new Set(all.map(revisionOf))], nodes: [node.name] };
+  });
+}
+
+/** Adds the apps of another drain. An app that still lacks pods from an earlier drain has to get those back too. */
+export function withEvicted(earlier: readonly EvictedApp[], added: readonly EvictedApp[]): readonly EvictedApp[] {
+  const apps = new Map(earlier.map((app) => [keyOfApp(app), app]));
+  for (const app of added) {
+    const { ready, nodes, isOverdue } = apps.get(keyOfApp(app)) ?? app;
+    const merged = { ready: Math.max(ready, app.ready), nodes: [...new Set([...nodes, ...app.nodes])], isOverdue };
+    apps.set(keyOfApp(app), { ...app, ...merged });
+  }
+  return [...apps.values()];
+}
+
+/** Groups pods by the `keyOfApp` of their app. */
+export function groupByApp(pods: readonly KubernetesPod[]): ReadonlyMap<string, readonly KubernetesPod[]> {
+  return Map.groupBy(pods, (pod) => keyOfApp(appOf(pod)));
+}
+
+/** Identifies an app: `Deployment media/plex`. */
+export const keyOfApp = (app: AppName): string => `${app.kind} ${appTitle(app)}`;
+
+/** Names an app for a person: `media/plex`. */
+export const appTitle = ({ namespace, name }: AppName): string => `${namespace}/${name}`;
+
+/** A Deployment names each ReplicaSet after itself and the hash of the pod template. */
+function appOf({ namespace, name, owner = "Pod", ownerName = name, labels }: KubernetesPod): AppName {
+  const suffix = `-${labels["pod-template-hash"]}`;
+  if (owner !== "ReplicaSet" || !ownerName.endsWith(suffix)) return { kind: owner, namespace, name: ownerName };
+  return { kind: "Deployment", namespace, name: ownerName.slice(0, -suffix.length) };
+}
+
+/** Identifies the version of an app that a pod runs. An operator's pod has no label for that, so its images count. */
+export function revisionOf({ labels, images }: KubernetesPod): string {
+  const revision = labels["pod-template-hash"] ?? labels["controller-revision-hash"] ?? Object.values(images).join();
+  return sha256(revision).slice(0, 6);
+}

@@ -1,0 +1,111 @@
+/** Finds out which of the evicted apps are ready again. Operations, plans and `health` all ask this. */
+
+import pMap from "p-map";
+import * as z from "zod/mini";
+import { ignoreUserError } from "../../shared/errors.ts";
+import { isApp, isSteady } from "../abilities/pods.ts";
+import { causesFirst } from "../daemon-pods.ts";
+import { findKubernetesNode } from "../kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesPod } from "../observation.ts";
+import type { Abortable, KubernetesProbe } from "../probes.ts";
+import { type EvictedApp, groupByApp, keyOfApp, revisionOf } from "./evicted-apps.ts";
+
+export interface AppStatus {
+  readonly app: EvictedApp;
+  /**
+   * - `ready`: as many pods are ready as before the drain.
+   * - `excused`: it has a new version, needs fewer pods, or is bound to a node that is out of service.
+   * - `unknown`: Kubernetes hasn't answered.
+   */
+  readonly state: "ready" | "excused" | "missing" | "unknown";
+  /** A pod that isn't ready. A missing app has none if its controller can't create one. */
+  readonly pod?: KubernetesPod;
+}
+
+export interface AppSource extends Abortable {
+  readonly kubernetes: Pick<KubernetesProbe, "podsIn" | "resources">;
+  readonly observation: ClusterObservation;
+  /** A pod that has crashed after this time isn't ready yet. Unix milliseconds. Default: crashes don't count. */
+  readonly steadySince?: number;
+}
+
+const concurrency = 8;
+
+/** Reads the status of each app. Rejects only if the signal aborts. */
+export async function readAppStatuses(apps: readonly EvictedApp[], source: AppSource): Promise<readonly AppStatus[]> {
+  if (apps.length === 0) return [];
+
+  const { kubernetes, observation, signal } = source;
+  const namespaces = apps.map(({ namespace }) => namespace);
+  const canAsk = observation.kubernetes.kind === "read";
+  const pods = canAsk ? await kubernetes.podsIn(namespaces, { signal }).catch(ignoreUserError) : undefined;
+  if (pods === undefined) return apps.map((app) => ({ app, state: "unknown" }));
+
+  const byApp = groupByApp(pods);
+  const read = async (app: EvictedApp) => ({ app, ...(await readStatus(app, byApp.get(keyOfApp(app)) ?? [], source)) });
+  return pMap(apps, read, { concurrency });
+}
+
+/** Lists the apps that an operation still waits for. */
+export function listMissing(statuses: readonly AppStatus[] = []): readonly AppStatus[] {
+  return statuses.filter(({ state }) => state === "missing" || state === "unknown");
+}
+
+/**
+ * Counts the app's pods, because a drain replaces them.
+ *
+ * For example, three pods were ready before the drain. If an autoscaler now wants five, three ready pods are enough.
+ * If only two pods exist, the controller tells whether the app was scaled down, or whether a webhook refuses the third.
+ */
+async function readStatus(
+  app: EvictedApp,
+  pods: readonly KubernetesPod[],
+  source: AppSource,
+): Promise<Omit<AppStatus, "app">> {
+  const current = pods.filter(isApp);
+  const ready = current.filter((pod) => isSteady(pod, source.steadySince ?? Number.POSITIVE_INFINITY));
+  if (ready.length >= app.ready) return { state: "ready" };
+  if (current.some((pod) => !app.revisions.includes(revisionOf(pod)))) return { state: "excused" };
+
+  const stranded = pods.filter((pod) => !ready.includes(pod) && isStranded(pod, app, source.observation));
+  const accounted = ready.length + stranded.length;
+  if (accounted >= app.ready) return { state: "excused" };
+
+  const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
+  if (pod !== undefined) return { state: "missing", pod };
+
+  const replicas = await readReplicas(app, source).catch(ignoreUserError);
+  if (replicas === undefined) return { state: "unknown" };
+  return { state: replicas > accounted ? "missing" : "excused" };
+}
+
+/**
+ * Checks whether a pod can't run because a node is out of service, so that no wait would help.
+ *
+ * For example, a database has its volume on w01. Its pod finds no node after `shutdown w01`, or while the owner keeps
+ * w01 cordoned. And Kubernetes doesn't replace the pod of a StatefulSet on a worker that was switched off.
+ */
+function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: ClusterObservation): boolean {
+  if (pod.trouble !== "no-node") {
+    const host = kubernetes.kind === "read" && kubernetes.facts.nodes.find(({ name }) => name === pod.node);
+    const isReplaced = !isApp(pod) && app.kind !== "StatefulSet";
+    return Boolean(host && !host.ready) && !isReplaced;
+  }
+
+  return app.nodes.some((name) => {
+    const observed = nodes.find(({ node }) => node.name === name);
+    const known = observed && findKubernetesNode(observed, kubernetes);
+    return !known?.ready || (known.unschedulable && known.cordon === undefined);
+  });
+}
+
+const scalableKinds = ["Deployment", "ReplicaSet", "StatefulSet"];
+const scalableSchema = z.object({ spec: z.object({ replicas: z.number() }) });
+
+/** Reads how many pods the app should have. A deleted app wants none, and an operator creates those that it wants. */
+async function readReplicas({ kind, namespace, name }: EvictedApp, { kubernetes, signal }: AppSource): Promise<number> {
+  if (!scalableKinds.includes(kind)) return 0;
+
+  const [found] = await kubernetes.resources({ apiVersion: "apps/v1", kind, namespace, name }, { signal });
+  return scalableSchema.safeParse(found).data?.spec.replicas ?? 0;
+}

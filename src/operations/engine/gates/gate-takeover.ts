@@ -1,0 +1,65 @@
+/** Tells the approver what an operation does about the harm that an unfinished one has left. It never blocks. */
+
+import { sha256 } from "../../../diff/digest-plan.ts";
+import { describeMissingApps } from "../../../health/apps/describe-missing-apps.ts";
+import { listMissing, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
+import { asWarning, type GateFinding } from "../../../health/gate.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
+import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import { shortList } from "../../../shared/plain-text.ts";
+import { missingAppsHint } from "../../rules/await-apps.ts";
+import { acceptsAll } from "../../rules/obstacles.ts";
+import { type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+
+/** Reports the revert of the failed change, the nodes whose revert needs a reboot, and the missing apps. */
+export async function gateTakeover(
+  plan: ExecutablePlan,
+  found: OperationRecord | undefined,
+  source: Abortable & { readonly kubernetes: KubernetesProbe },
+): Promise<readonly GateFinding[]> {
+  if (found === undefined || plan.passes === undefined) return [];
+  return [...noteReverts(plan), ...gatePendingReboots(plan, found), ...(await gateApps(plan, found, source))];
+}
+
+function noteReverts({ reverts = [] }: ExecutablePlan): readonly GateFinding[] {
+  if (reverts.length === 0) return [];
+
+  const message = `The failed change comes off ${shortList(reverts, 8)} first, one node at a time`;
+  const hint = "The harm that it has done doesn't hold this up. etcd's quorum and disruption budgets still do.";
+  return [{ code: "revert_first", severity: "info", message, evidence: [], hint }];
+}
+
+function gatePendingReboots({ prepared }: ExecutablePlan, found: OperationRecord): readonly GateFinding[] {
+  return found.nodes.flatMap((entry): readonly GateFinding[] => {
+    const { name } = entry;
+    const pending = pendingReboot(unverifiedOf(entry), factsIn(prepared.observation, name));
+    if (pending === undefined) return [];
+
+    const live = prepared.configs.find((configs) => configs.name === name)?.live;
+    const reboots = prepared.nodes.some(({ node, disruptive }) => node.name === name && disruptive);
+    if (reboots || live === undefined || sha256(live.config) !== pending.config) return [];
+
+    const problem = describePendingReboot(name, pending);
+    return [{ code: "revert_needs_reboot", severity: "warning", ...problem, evidence: [], node: name }];
+  });
+}
+
+async function gateApps(
+  plan: ExecutablePlan,
+  { evictedApps = [] }: OperationRecord,
+  source: Abortable & { readonly kubernetes: KubernetesProbe },
+): Promise<readonly GateFinding[]> {
+  const { observation } = plan.prepared;
+  const overdue = evictedApps.filter(({ isOverdue }) => isOverdue);
+  const missing = listMissing(await readAppStatuses(overdue, { ...source, observation }));
+  return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint: describeEffect(plan) }];
+}
+
+function describeEffect({ evictedApps = [], reverts = [], intent }: ExecutablePlan): string {
+  const waits = evictedApps.some(({ isOverdue }) => isOverdue) && !acceptsAll(["apps_missing"], intent.consents);
+  if (!waits) return "The operation goes on without these apps.";
+  if (reverts.length > 0) return "The operation waits for these apps after the revert.";
+  return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
+}

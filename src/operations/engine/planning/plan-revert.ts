@@ -1,0 +1,88 @@
+/** Finds the work of a plan that takes back the change of a failed operation. `rules/revert-first.ts` lets it go first. */
+
+import {
+  type ChangedValues,
+  configChanges,
+  hasFailedValue,
+  isRevert,
+  kubernetesChanges,
+  talosChange,
+  type ValueChange,
+  withChanges,
+} from "../../../diff/changed-values.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import type { NodeIntent } from "../../../health/intent.ts";
+import { runningComponents } from "../../../health/kubernetes-objects.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
+import { isWaiting, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import { pendingReboot } from "../../state/pending-reboot.ts";
+import type { ExecutablePlan } from "./executable-plan.ts";
+import type { OperationSpec } from "./operation-spec.ts";
+
+/** Returns what an unfinished operation has changed, unless all was well when it stopped, as at the end of a window. */
+export function failedChangeOf(found: OperationRecord | undefined): OperationRecord["change"] {
+  if (found === undefined) return undefined;
+
+  const hasHarm = found.nodes.some(unverifiedOf) || found.evictedApps !== undefined || found.reverts !== undefined;
+  return hasHarm || found.state === "failed" || isWaiting(found) ? found.change : undefined;
+}
+
+/** Returns the values that a plan may take off a node. A resumed operation keeps to the nodes that were approved. */
+export function failedValuesOn(name: string, { previous }: OperationSpec, found: OperationRecord | undefined) {
+  if (previous === undefined) return failedChangeOf(found)?.values;
+  return previous.reverts?.includes(name) ? previous.change?.values : undefined;
+}
+
+/** Names the nodes that get previous values back. Only a sync can split those from the other changes of a commit. */
+export function findReverts(plan: ExecutablePlan, found: OperationRecord | undefined): readonly string[] {
+  const failed = failedChangeOf(found)?.values;
+  if (found === undefined || failed === undefined) return [];
+  if (plan.rounds) return [...new Set(plan.rounds.flatMap(({ reverts, nodes }) => (reverts ? nodes : [])))];
+
+  return listWork(plan).flatMap((planned) => (onlyReverts(planned, plan, found, failed) ? planned.node.name : []));
+}
+
+function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: OperationRecord, failed: ChangedValues) {
+  const changes = listNodeChanges(planned, plan);
+  if (changes.length > 0) return changes.every((change) => isRevert(change, failed));
+
+  const { name } = planned.node;
+  const facts = factsIn(plan.prepared.observation, name);
+  if (facts === undefined || !planned.disrupts || planned.staysAway || planned.leavesEtcd) return false;
+  if (plan.intent.traits.choosesBootEntry) return hasFailedValue(talosChange(facts), failed);
+
+  const entry = found.nodes.find((node) => node.name === name);
+  return pendingReboot(unverifiedOf(entry), facts) !== undefined;
+}
+
+/** Later nodes add few values of their own, and each costs a comparison. */
+const maxNodes = 200;
+
+/** Describes the change of a new operation for its journal. It includes that of a failed one that it takes over. */
+export function recordChange(plan: ExecutablePlan, found: OperationRecord | undefined, startedAt: number) {
+  const { values = [], since = startedAt } = failedChangeOf(found) ?? {};
+  const onNodes = listWork(plan).slice(0, maxNodes);
+  const changes = [...listKubernetesChanges(plan), ...onNodes.flatMap((planned) => listNodeChanges(planned, plan))];
+  return { values: withChanges(values, changes), since };
+}
+
+function listWork({ passes = [] }: ExecutablePlan): readonly NodeIntent[] {
+  return passes.flatMap(({ tasks }) => tasks.flatMap(({ intent, unchanged }) => (unchanged ? [] : intent)));
+}
+
+function listNodeChanges({ node, target }: NodeIntent, { intent, prepared }: ExecutablePlan): readonly ValueChange[] {
+  const facts = factsIn(prepared.observation, node.name);
+  const { live, desired } = prepared.configs.find(({ name }) => name === node.name) ?? {};
+  const config = intent.traits.appliesConfig ? desired?.config : undefined;
+
+  const talos = facts && target?.image ? [talosChange(facts, target)] : [];
+  const fields = live && config ? configChanges(parseLiveConfig(node, live).config, config) : [];
+  return [...talos, ...fields].filter(({ from, to }) => from !== to);
+}
+
+function listKubernetesChanges({ rounds = [], kubernetesVersion, prepared }: ExecutablePlan): readonly ValueChange[] {
+  const { kubernetes } = prepared.observation;
+  const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts).map(({ version }) => version) : [];
+  const targets = rounds.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
+  return (kubernetesVersion ? [kubernetesVersion] : targets).flatMap((to) => kubernetesChanges(running, to));
+}

@@ -1,0 +1,52 @@
+/** Connects the rule for evicted apps, in `rules/await-apps.ts`, to Kubernetes and the journal. */
+
+import { isApp } from "../../../health/abilities/pods.ts";
+import { listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
+import { type AppStatus, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
+import type { Execution } from "../../execution/execution.ts";
+import type { NodeContext } from "../../execution/node-task.ts";
+import { retryKubernetes } from "../../execution/poll.ts";
+import { listDueApps } from "../../rules/await-apps.ts";
+import type { Board, Glance } from "../../rules/board.ts";
+import { acceptsAll } from "../../rules/obstacles.ts";
+
+/**
+ * Notes the apps that are ready on a node. The journal stores them with the node's cordon.
+ * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
+ */
+export async function noteReadyApps({ node, kubernetesName }: NodeContext, execution: Execution): Promise<void> {
+  const { ports, journal, signal } = execution;
+  if (kubernetesName === undefined || !awaitsApps(execution)) return;
+
+  const pods = await retryKubernetes(async () => {
+    const own = await ports.kubernetesControl.podsOn(kubernetesName, { signal });
+    const namespaces = own.filter(isApp).map(({ namespace }) => namespace);
+    return ports.probes.kubernetes.podsIn(namespaces, { signal });
+  }, execution);
+
+  const ready = listReadyApps({ name: node.name, kubernetesName }, pods, steadySince(execution));
+  journal.updateApps((apps) => withEvicted(apps, ready));
+}
+
+/** Reads the apps that should be back by now. */
+export async function readDueApps(board: Board<Glance>, execution: Execution): Promise<readonly AppStatus[]> {
+  const { ports, intent, signal } = execution;
+  const observation = board.seen.cluster;
+  const doesWithoutKubernetes = intent.consents.withoutLock && observation.kubernetes.kind !== "read";
+  if (doesWithoutKubernetes || !awaitsApps(execution)) return [];
+
+  const source = { kubernetes: ports.probes.kubernetes, observation, steadySince: steadySince(execution), signal };
+  return readAppStatuses(listDueApps(board), source);
+}
+
+/** An operation that takes the whole control plane away leaves nothing that could start a pod, or report on one. */
+function awaitsApps({ nodes, intent }: Execution): boolean {
+  const leaving = intent.nodes.flatMap(({ node, staysAway }) => (staysAway ? node.name : []));
+  const controlPlane = nodes.filter(({ role }) => role === "controlplane");
+  const endsKubernetes = controlPlane.length > 0 && controlPlane.every(({ name }) => leaving.includes(name));
+  return !endsKubernetes && !acceptsAll(["apps_missing"], intent.consents);
+}
+
+function steadySince({ clock, cluster }: Execution): number {
+  return clock.now() - cluster.operations.stabilizationSeconds * 1000;
+}

@@ -1,0 +1,59 @@
+/** What was ready before a drain has to be ready again, on any node, before the next drain and before the end. */
+
+import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
+import { type EvictedApp, keyOfApp } from "../../health/apps/evicted-apps.ts";
+import { type AppStatus, listMissing } from "../../health/apps/read-app-statuses.ts";
+import { waitingCode } from "../state/operation-record.ts";
+import { type Board, type Glance, isRevertOf, type Journaled } from "./board.ts";
+import type { Decision, Wait } from "./rollout.ts";
+
+/** Lists the apps that should be back by now. An app may need its node, so it isn't due while that node is drained. */
+export function listDueApps({ journal, members, seen }: Board<Glance>): readonly EvictedApp[] {
+  const isOver = (name: string) => !seen.running.has(name) && !members.get(name)?.isDrained;
+  return (journal.evictedApps ?? [])
+    .map((app) => ({ ...app, nodes: app.nodes.filter(isOver) }))
+    .filter(({ nodes }) => nodes.length > 0);
+}
+
+/**
+ * Forgets the apps that are back, so that a later fault of their own isn't held against the change.
+ *
+ * An excused app stays while another one is missing. For example, a database has no pod only because its operator is
+ * missing too.
+ */
+export function settleApps({ seen: { apps = [] } }: Board): Decision | undefined {
+  const settled = listMissing(apps).length === 0 ? apps : apps.filter(({ state }) => state === "ready");
+  return settled.length === 0 ? undefined : { kind: "settle-apps", settled };
+}
+
+/** Removes the settled apps. One that is also on a node whose work still runs stays for that node. */
+export function withoutSettled(apps: readonly EvictedApp[], settled: readonly AppStatus[]): readonly EvictedApp[] {
+  const nodesByApp = new Map(settled.map(({ app }) => [keyOfApp(app), app.nodes]));
+  return apps
+    .map((app) => ({ ...app, nodes: app.nodes.filter((name) => !nodesByApp.get(keyOfApp(app))?.includes(name)) }))
+    .filter(({ nodes }) => nodes.length > 0);
+}
+
+/** Checks whether a decision ends the wait for the missing apps: with a pause, or with a revert that goes on without them. */
+export function givesUpOnApps(next: Decision, journal: Journaled): boolean {
+  if (next.kind === "pause") return next.reason.code === waitingCode;
+  return next.kind === "start" && next.actions.some(({ kind, node }) => kind === "change" && isRevertOf(node, journal));
+}
+
+/** Marks the missing apps as waited for in vain. */
+export function withOverdue(apps: readonly EvictedApp[], statuses: readonly AppStatus[] = []): readonly EvictedApp[] {
+  const missing = new Set(statuses.flatMap(({ app, state }) => (state === "missing" ? keyOfApp(app) : [])));
+  return apps.map((app) => (missing.has(keyOfApp(app)) ? { ...app, isOverdue: true } : app));
+}
+
+export const missingAppsHint =
+  "If a commit has caused this, revert it and run `sync`. To go on without these apps, run `abort` and then `<command>`.";
+
+/** Returns one wait for all missing apps, or none. */
+export function awaitApps(statuses: readonly AppStatus[] | undefined): readonly Wait[] {
+  const missing = listMissing(statuses);
+  if (missing.length === 0) return [];
+
+  const { message, evidence, hint } = describeMissingApps(missing);
+  return [{ obstacle: "apps_missing", message, evidence: evidence.join("; "), hint: `${hint} ${missingAppsHint}` }];
+}

@@ -1,0 +1,30 @@
+/**
+ * The old config isn't always the old state. For example, a link takes `mtu: 9000` at once, but keeps it when the
+ * config no longer has an MTU. The plan for that change had no reboot, so its revert has to ask for one.
+ */
+
+import type { Problem } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { type Baseline, shortBootId } from "./operation-record.ts";
+
+export type PendingReboot = NonNullable<Baseline["keptUntilReboot"]>;
+
+/**
+ * Returns what a node would keep of its change even with its previous config. Undefined if it has rebooted since.
+ * @param facts undefined if the node doesn't answer
+ */
+export function pendingReboot(
+  before: Baseline | undefined,
+  facts: { readonly bootId?: string } | undefined,
+): PendingReboot | undefined {
+  const kept = before?.keptUntilReboot;
+  return facts === undefined || shortBootId(facts) === kept?.boot ? kept : undefined;
+}
+
+/** Says that a revert isn't in effect, and how to finish it. */
+export function describePendingReboot(name: string, { fields }: PendingReboot): Required<Problem> {
+  return {
+    message: `The revert of ${name} isn't in effect, because Talos keeps the change of ${shortList(fields, 4)} until the node reboots`,
+    hint: `Run \`reboot ${name}\` to finish the revert.`,
+  };
+}
