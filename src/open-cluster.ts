@@ -17,6 +17,7 @@ import { layoutOf } from "./desired/layouts/table.ts";
 import type { SecretStore } from "./desired/secrets/secret-store.ts";
 import { isNamedSecret } from "./diff/redaction/looks-secret.ts";
 import type { ImageRegistry } from "./health/probes.ts";
+import { readOwnAddresses } from "./health/read-own-addresses.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
 import type { ClusterLock } from "./operations/ports/cluster-lock.ts";
@@ -244,6 +245,10 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
   const kubernetes = connectKubernetes({
     kubeconfig: () => readKubeconfig(talos, controlPlane, options),
     servers: controlPlane.map(({ address }) => address),
+    addressesOf: async (name, signal) => {
+      const node = controlPlane.find(({ address }) => address === name);
+      return node ? readOwnAddresses(node, talos.nodes, { signal }) : [];
+    },
     route: talos.route,
     lockNamespace: cluster.operations.lockNamespace,
     signer: talos.signer,

@@ -47,14 +47,7 @@ export const clusterDescribers = {
   "HostnameStatuses.net.talos.dev": ({ name }: Machine) => [
     describeResource("HostnameStatuses.net.talos.dev", "hostname", { hostname: name, domainname: "" }),
   ],
-  "NodeAddresses.net.talos.dev": configured(({ address }) =>
-    ["current", "default", "routed"].map((id) =>
-      describeResource("NodeAddresses.net.talos.dev", id, {
-        addresses: [`${address}/${address.includes(":") ? 64 : 24}`],
-        sortAlgorithm: "v1",
-      }),
-    ),
-  ),
+  "NodeAddresses.net.talos.dev": configured(describeAddresses),
   "AddressSpecs.net.talos.dev": configured(({ virtualAddresses }) => virtualAddresses.map(describeVirtualAddress)),
   "TimeServerStatuses.net.talos.dev": (machine: Machine) => {
     const { servers, usesNts } = readTimeSettings(machine);
@@ -136,4 +129,16 @@ function describeNodeStatus(machine: Machine): ResourceDescription {
     annotations: {},
     podCIDRs: [],
   });
+}
+
+/** A virtual IP is among its holder's addresses, without a subnet. */
+function describeAddresses({ address, virtualAddresses }: Machine): readonly ResourceDescription[] {
+  const own = `${address}/${address.includes(":") ? 64 : 24}`;
+  const all = [own, ...virtualAddresses.map((one) => `${one}/${one.includes(":") ? 128 : 32}`)].sort();
+  return ["current", "current-no-k8s", "default", "routed", "routed-no-k8s"].map((id) =>
+    describeResource("NodeAddresses.net.talos.dev", id, {
+      addresses: id === "default" ? [own] : all,
+      sortAlgorithm: "v1",
+    }),
+  );
 }

@@ -11,7 +11,7 @@ import type { ClusterRoute } from "../../shared/proxy/choose-proxy.ts";
 import { createHistoryStore } from "./audit/history-store.ts";
 import { postEvent } from "./audit/post-event.ts";
 import { createCallApi } from "./connection/call-api.ts";
-import { createCredentials } from "./connection/credentials.ts";
+import { createCredentials, type NodeServers } from "./connection/credentials.ts";
 import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
 import { createServiceProxy } from "./control/reach-service.ts";
@@ -24,11 +24,9 @@ import { createCallVia, createServerProbe } from "./reading/ask-one-server.ts";
 import { createProbe } from "./reading/create-probe.ts";
 import { createUpgraderReader } from "./reading/create-upgrader-reader.ts";
 
-export interface KubernetesOptions {
+export interface KubernetesOptions extends NodeServers {
   /** Returns the kubeconfig's text. Called on first use, and again if its certificate is rejected. */
   readonly kubeconfig: () => Promise<string>;
-  /** Addresses of the control plane nodes. They are tried if the kubeconfig's server doesn't respond. */
-  readonly servers: readonly string[];
   /** Default: no proxy. */
   readonly route?: ClusterRoute;
   readonly lockNamespace: string;
@@ -53,7 +51,7 @@ export interface KubernetesConnection {
 export function connectKubernetes(options: KubernetesOptions): KubernetesConnection {
   const { lockNamespace, signer, now, route = {}, timers = createTimers() } = options;
   const limits = { ...defaultRequestLimits, ...options.limits };
-  const credentials = createCredentials(options.kubeconfig, options.servers, { ...route, connectMs: limits.connectMs });
+  const credentials = createCredentials(options.kubeconfig, { ...options, route, limits });
   const call = createCallApi(credentials, limits);
   const via = createCallVia(call, credentials, limits);
   const control = { ...createControl(call, now), ...createTestPodControl(via) };

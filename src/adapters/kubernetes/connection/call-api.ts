@@ -9,8 +9,9 @@ import {
   isBroken,
   isRefusedCredential,
 } from "./classify-failure.ts";
-import type { Access, Credentials, Server } from "./credentials.ts";
+import type { Access, Credentials } from "./credentials.ts";
 import { type ApiRequest, type ApiResponse, type RequestLimits, sendRequest } from "./send-request.ts";
+import type { Server } from "./server.ts";
 
 export interface CallOptions {
   readonly signal: AbortSignal;

@@ -5,8 +5,8 @@ import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
 import { ProxyError } from "../../../shared/proxy/proxy-error.ts";
 import { ApiFailure } from "./api-failure.ts";
-import type { Server } from "./credentials.ts";
 import { callTimeoutCode, connectTimeoutCode, type RequestLimits, responseTooLargeCode } from "./send-request.ts";
+import type { Server } from "./server.ts";
 
 export interface FailedAttempt {
   readonly server: Server;

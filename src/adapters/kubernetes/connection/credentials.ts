@@ -1,20 +1,25 @@
 /** Loads the kubeconfig on first use, and again after its certificate is rejected. */
-import type { Agent } from "node:https";
 import { isIP, isIPv6 } from "node:net";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { UserError } from "../../../shared/errors.ts";
+import type { ClusterRoute } from "../../../shared/proxy/choose-proxy.ts";
 import { withoutBrackets } from "../../../shared/proxy/parse-proxy.ts";
 import { type AgentRoute, createAgent } from "./create-agent.ts";
+import { createLocator } from "./create-locator.ts";
 import { type Kubeconfig, parseKubeconfig } from "./parse-kubeconfig.ts";
+import type { RequestLimits } from "./send-request.ts";
+import type { Server } from "./server.ts";
 
-export interface Server {
-  readonly url: URL;
-  /** `10.0.0.11:6443` */
-  readonly label: string;
-  readonly agent: Agent;
-  /** Creates an agent that opens a new connection for each request. */
-  readonly createUnpooledAgent: () => Agent;
-  readonly headers: Readonly<Record<string, string>>;
+export interface NodeServers {
+  /** Addresses or names of the control plane nodes. They are tried if the kubeconfig's server doesn't respond. */
+  readonly servers: readonly string[];
+  /** Asks a node for its IP addresses, if `servers` has its name. Default: the runner has to resolve the name. */
+  readonly addressesOf?: (name: string, signal: AbortSignal) => Promise<readonly string[]>;
+}
+
+interface AccessOptions extends NodeServers {
+  readonly route: ClusterRoute;
+  readonly limits: RequestLimits;
 }
 
 export interface Access {
@@ -34,16 +39,12 @@ export interface Credentials {
 const connectionsPerServer = 16;
 
 /** Creates a cache for the kubeconfig, with a connection pool for each API server. */
-export function createCredentials(
-  kubeconfig: () => Promise<string>,
-  servers: readonly string[],
-  route: AgentRoute,
-): Credentials {
+export function createCredentials(kubeconfig: () => Promise<string>, options: AccessOptions): Credentials {
   let current: Promise<Access> | undefined;
   let latest: Access | undefined;
 
   const load = async () => {
-    latest = accessOf(await kubeconfig(), servers, route);
+    latest = accessOf(await kubeconfig(), options);
     return latest;
   };
   const access = () => {
@@ -67,14 +68,23 @@ export function createCredentials(
   };
 }
 
-function accessOf(text: string, servers: readonly string[], route: AgentRoute): Access {
+function accessOf(text: string, { servers, addressesOf, route, limits }: AccessOptions): Access {
   const kubeconfig = parseKubeconfig(text);
-  const urls = new Set([new URL(kubeconfig.server).href, ...servers.map(serverUrl)]);
   const secureContext = secureContextOf(kubeconfig);
-  return {
-    kubeconfig: text,
-    servers: [...urls].map((url) => openServer(new URL(url), kubeconfig, secureContext, route)),
+  const open = (address: string) =>
+    openServer(new URL(serverUrl(address)), kubeconfig, secureContext, { ...route, connectMs: limits.connectMs });
+
+  const withLocator = (server: Server): Server => {
+    const name = servers.find((one) => serverUrl(one) === server.url.href);
+    const isAddress = isIP(withoutBrackets(server.url.hostname)) !== 0;
+    if (name === undefined || isAddress || addressesOf === undefined) return server;
+
+    const readAddresses = (signal: AbortSignal) => addressesOf(name, signal);
+    return { ...server, locator: createLocator(server, { readAddresses, open, limits }) };
   };
+
+  const urls = new Set([new URL(kubeconfig.server).href, ...servers.map(serverUrl)]);
+  return { kubeconfig: text, servers: [...urls].map(open).map(withLocator) };
 }
 
 /** All connections share the context. Without one, Node.js parses the certificates and the key for each connection. */
@@ -109,7 +119,10 @@ function openServer(
 }
 
 function dropConnections({ servers }: Access): void {
-  for (const { agent } of servers) agent.destroy();
+  for (const { agent, locator } of servers) {
+    agent.destroy();
+    locator?.close();
+  }
 }
 
 const apiPort = 6443;

@@ -4,7 +4,8 @@ import { request } from "node:https";
 import type { Socket } from "node:net";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import type { Server } from "./credentials.ts";
+import { untilAborted } from "../../../shared/network.ts";
+import type { Server } from "./server.ts";
 
 export interface RequestLimits {
   /** To connect to one server, including the TLS handshake. */
@@ -40,6 +41,11 @@ export interface ApiResponse {
   readonly text: string;
 }
 
+interface SendOptions {
+  readonly limits: RequestLimits;
+  readonly signal: AbortSignal;
+}
+
 /** Codes for failures that have none in Node. */
 export const connectTimeoutCode = "KUBERNETES_CONNECT_TIMEOUT";
 export const callTimeoutCode = "KUBERNETES_CALL_TIMEOUT";
@@ -52,11 +58,18 @@ const codedError = (code: string): Error => Object.assign(new Error(code), { cod
  *
  * @throws an Error with a `code`, or the signal's reason
  */
-export async function sendRequest(
-  server: Server,
-  apiRequest: ApiRequest,
-  { limits, signal }: { readonly limits: RequestLimits; readonly signal: AbortSignal },
-): Promise<ApiResponse> {
+export async function sendRequest(server: Server, apiRequest: ApiRequest, options: SendOptions): Promise<ApiResponse> {
+  const { locator } = server;
+  if (locator === undefined) return sendTo(server, apiRequest, options);
+
+  const found = await untilAborted(locator.find, options.signal);
+  return sendTo(found, apiRequest, options).catch((error: unknown) => {
+    if (!options.signal.aborted) locator.forget();
+    throw error;
+  });
+}
+
+async function sendTo(server: Server, apiRequest: ApiRequest, { limits, signal }: SendOptions): Promise<ApiResponse> {
   signal.throwIfAborted();
   const outgoing = openRequest(server, apiRequest);
 

@@ -31,8 +31,11 @@ export function workingKubeconfig(
       });
 
       const url = server === servers[0] ? parsed.server : server.url.origin;
-      if (response?.status === 200)
-        return { text: withServer(kubeconfig, url, proxyUrl), server: url, endpoint: parsed.server };
+      if (response?.status === 200) {
+        // `server` is shown, so it keeps the node's name: the repository may treat the address as a secret.
+        const dialled = (await server.locator?.find())?.url.origin ?? url;
+        return { text: withServer(kubeconfig, dialled, proxyUrl), server: url, endpoint: parsed.server };
+      }
       if (response) refusal = new ApiRefusal(response);
     }
 

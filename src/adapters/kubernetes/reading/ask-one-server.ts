@@ -4,8 +4,9 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { type CallApi, createCallApi } from "../connection/call-api.ts";
-import { type Credentials, type Server, serverUrl } from "../connection/credentials.ts";
+import { type Credentials, serverUrl } from "../connection/credentials.ts";
 import type { ApiRequest, ApiResponse, RequestLimits } from "../connection/send-request.ts";
+import type { Server } from "../connection/server.ts";
 
 /** Unlike `/version`, this needs a valid certificate and etcd. */
 export const probeRequest = { path: "/api/v1/nodes", query: { limit: "1" } };
@@ -56,12 +57,15 @@ function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
 function withNewConnections(credentials: Credentials, choose: Choice): Credentials {
   const access = async () => {
     const { kubeconfig, servers } = await credentials.access();
-    return {
-      kubeconfig,
-      servers: choose(servers).map((server) => ({ ...server, agent: server.createUnpooledAgent() })),
-    };
+    return { kubeconfig, servers: choose(servers).map(unpooled) };
   };
   return { ...credentials, access };
+}
+
+function unpooled(server: Server): Server {
+  const { locator } = server;
+  if (locator === undefined) return { ...server, agent: server.createUnpooledAgent() };
+  return { ...server, locator: { ...locator, find: () => locator.find().then(unpooled) } };
 }
 
 function orSilence(response: Promise<ApiResponse>): Promise<ApiResponse | undefined> {
