@@ -116,7 +116,7 @@ export interface KubernetesProbe {
   /** Checks that the API server on this very node answers over a new connection. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
   /** Checks that the cluster's endpoint answers over a new connection. Rejects only if the signal aborts. */
-  reachesEndpoint(abortable: Abortable): Promise<boolean>;
+  reachesEndpoint(abortable: Abortable): Promise<boolean | "unresolved">;
   /**
    * Checks that the API server on this very node lets a client read what it needs. Rejects only if the signal aborts.
    * @returns undefined if there is no answer

@@ -12,6 +12,8 @@ import type { PodCheck, TestPodRequest, TestPodResult } from "./test-pod.ts";
 export interface Probe {
   /** For the reference. */
   readonly seen: string;
+  /** Completes "Not tested: …". Default: "pods". */
+  readonly topic?: string;
   /**
    * Every change uses every probe. This says who else does.
    *
@@ -44,7 +46,7 @@ export interface Probe {
 }
 
 export interface Outcome {
-  /** `gone`: there is nothing to test, such as after a DaemonSet was deleted, or our role may not test it. */
+  /** `gone`: there is nothing to test, such as after a DaemonSet was deleted. */
   readonly state: "works" | "fails" | "unknown" | "gone";
   /** Since when it fails, in Unix milliseconds, if that is known. */
   readonly since?: number;
@@ -56,6 +58,8 @@ export interface Outcome {
   readonly otherCause?: string;
   /** An API server has reported the failure, and may be its cause. */
   readonly isByApiServer?: boolean;
+  /** Why the probe couldn't run. Completes "Not tested, because …". */
+  readonly whyUntested?: string;
 }
 
 export interface PodRun {

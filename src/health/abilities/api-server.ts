@@ -1,6 +1,6 @@
 /** Kubelets and controllers use any API server that answers them. So the other nodes hide one that doesn't. */
 import type { ApiClient } from "../probes.ts";
-import { type Probe, toOutcome } from "./ability.ts";
+import { type Outcome, type Probe, toOutcome } from "./ability.ts";
 
 const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
   kubelets: (name) => ({ user: `system:node:${name}`, group: "system:nodes", path: `/api/v1/nodes/${name}` }),
@@ -8,7 +8,10 @@ const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
   schedulers: () => ({ user: "system:kube-scheduler", path: "/api/v1/pods" }),
 };
 
+export const noRoute: Outcome = { state: "unknown", whyUntested: "the runner got no usable answer on port 6443" };
+
 export const apiClients: Probe = {
+  topic: "the node's own API server",
   seen: "Its own API server lets kubelets, controller managers and schedulers read what they need",
   subjects: ({ node }) => (node.role === "controlplane" ? Object.keys(clients) : []),
   use: "always",
@@ -17,12 +20,15 @@ export const apiClients: Probe = {
   test: async ({ node, facts: { kubernetesName }, kubernetes, signal }, subject) => {
     const client = kubernetesName === undefined ? undefined : clients[subject]?.(kubernetesName);
     if (client === undefined) return { state: "gone" };
-    return toOutcome(await kubernetes.admits(node, client, { signal }));
+
+    const isAdmitted = await kubernetes.admits(node, client, { signal });
+    return isAdmitted === undefined ? noRoute : toOutcome(isAdmitted);
   },
 };
 
 /** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
 export const kubeletRoute: Probe = {
+  topic: "access to the kubelet",
   seen: "The API server reaches the node's kubelet, as `kubectl logs` needs it",
   isSlow: true,
   use: "health",

@@ -1,16 +1,18 @@
 /** Runs the probes for `status`, `health` and plans. There is no earlier state to compare with, so what a healthy cluster may lack only warns. */
 import pMap from "p-map";
+import { shortList } from "../../shared/plain-text.ts";
 import type { GateFinding } from "../gate.ts";
 import { findSymptoms } from "../node-conditions.ts";
 import type { KubernetesReading, ObservedNode } from "../observation.ts";
 import type { AbilitySource } from "./ability.ts";
+import { describeUntested } from "./describe-untested.ts";
 import { openSource, type ProbeAccess } from "./open-source.ts";
 import { type Ability, describeLoss, listAbilities, type TestedAbility, testAbilities } from "./probe-node.ts";
 
 /**
  * Gives one finding for each healthy node that fails a probe. Other gates report the nodes that are unhealthy.
  * @param kubernetes a reading with all pods
- * @param access.withOptional also runs the probes that only `health` uses
+ * @param access.withOptional also runs the probes that only `health` uses, and names those that can't run
  */
 export async function describeLosses(
   nodes: readonly ObservedNode[],
@@ -26,9 +28,21 @@ export async function describeLosses(
       access,
     );
     const abilities = [...listAbilities(source, "always"), ...(access.withOptional ? listOptional(source) : [])];
-    return toFindings(node.name, await testAbilities(source, abilities));
+    return [{ name: node.name, tested: await testAbilities(source, abilities) }];
   };
-  return (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();
+  const results = (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();
+
+  const losses = results.flatMap(({ name, tested }) => toFindings(name, tested));
+  return access.withOptional ? [...losses, ...findUntested(results)] : losses;
+}
+
+function findUntested(results: readonly { name: string; tested: readonly TestedAbility[] }[]): readonly GateFinding[] {
+  const untested = results.flatMap(({ name, tested }) => describeUntested(tested).map((text) => ({ name, text })));
+  return [...Map.groupBy(untested, ({ text }) => text)].map(([text, alike]) => {
+    const names = alike.map(({ name }) => name);
+    const message = `Not tested on ${shortList(names, 3)}: ${text}`;
+    return { code: "probe_not_run", severity: "warning", message, evidence: [] };
+  });
 }
 
 /** Leaves out the registries of the apps, because those may need a pull secret. */
@@ -39,7 +53,7 @@ function listOptional(source: AbilitySource): readonly Ability[] {
 
 function toFindings(name: string, abilities: readonly TestedAbility[]): readonly GateFinding[] {
   const failed = abilities.filter(({ state }) => state === "fails");
-  const unknown = abilities.filter(({ state, probe }) => state === "unknown" && !probe.needsRoute);
+  const unknown = abilities.filter(({ state, whyUntested }) => state === "unknown" && whyUntested === undefined);
   const texts = [...failed, ...unknown].map(describeLoss);
   if (texts.length === 0) return [];
 

@@ -3,6 +3,7 @@
 import * as z from "zod/mini";
 import { virtualIpPlaces } from "../../diff/dangers/cluster-rules.ts";
 import { valuesAt } from "../../diff/dangers/watched-value.ts";
+import { UserError } from "../../shared/errors.ts";
 import { readResources } from "../effects/mismatch.ts";
 import { hasAddress } from "../kubernetes-objects.ts";
 import type { NodeFacts } from "../observation.ts";
@@ -11,6 +12,7 @@ import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
 const onControlPlane = ({ node }: AbilitySource) => (node.role === "controlplane" ? [""] : []);
 
 export const endpoint: Probe = {
+  topic: "the cluster's endpoint",
   seen: "The cluster's endpoint answers the runner",
   needsOtherHost: true,
   isShared: true,
@@ -18,11 +20,16 @@ export const endpoint: Probe = {
   consents: ["control-plane", "identity", "network"],
   subjects: onControlPlane,
   describeLoss: () => "the cluster's endpoint doesn't answer",
-  test: async ({ kubernetes, signal }) => toOutcome(await kubernetes.reachesEndpoint({ signal })),
+  test: async ({ kubernetes, signal }) => {
+    const answer = await kubernetes.reachesEndpoint({ signal });
+    if (answer === "unresolved") return { state: "unknown", whyUntested: "the runner can't resolve its name" };
+    return toOutcome(answer);
+  },
 };
 
 /** It works without a virtual IP too, so that a change that adds one is tested. */
 export const virtualIpLink: Probe = {
+  topic: "virtual IPs",
   seen: "The link of each virtual IP exists and is up, so that the node could hold it",
   use: "always",
   subjects: onControlPlane,
@@ -37,6 +44,7 @@ export const virtualIpLink: Probe = {
 };
 
 export const virtualIpHolder: Probe = {
+  topic: "virtual IPs",
   seen: "Each virtual IP has a holder",
   use: "always",
   needsOtherHost: true,
@@ -56,7 +64,8 @@ export const virtualIpHolder: Probe = {
 /** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
 async function readVirtualIps(source: AbilitySource): Promise<readonly string[]> {
   const config = await source.readConfig();
-  if (config === undefined) return [];
+  if (config === undefined)
+    throw new UserError(`Cannot read the config of ${source.node.name}`, { code: "credential_invalid" });
 
   return valuesAt(config, ...virtualIpPlaces).map(({ text }) => text);
 }

@@ -73,7 +73,8 @@ export function testAbilities(source: AbilitySource, abilities: readonly Ability
 
 function toMissingAnswer(error: unknown): Outcome {
   if (!(error instanceof UserError) || error.code === "lock_held") throw error;
-  return { state: error.code === "credential_invalid" ? "gone" : "unknown" };
+  if (error.code !== "credential_invalid") return { state: "unknown" };
+  return { state: "unknown", whyUntested: "the talosconfig lacks the permission" };
 }
 
 async function runPod(source: AbilitySource, abilities: readonly Ability[]): Promise<PodRun> {

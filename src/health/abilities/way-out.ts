@@ -8,6 +8,7 @@ import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
 import { listMirrorUrls } from "./mirrors.ts";
 
 export const names: Probe = {
+  topic: "nameservers",
   seen: "A nameserver answers the node",
   needsOtherHost: true,
   use: "health",
@@ -19,6 +20,7 @@ const maxRegistries = 5;
 
 /** Its subject is a repository that the node uses, because registries refuse to say anything about other ones. */
 export const registries: Probe = {
+  topic: "registries",
   seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
   needsOtherHost: true,
   use: "health",
@@ -75,9 +77,10 @@ const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), us
 /**
  * Talos keeps saying "synced" after it has lost its time servers, so they are asked.
  *
- * It can't ask them with NTS. The probe passes then, so that a change to other servers is tested.
+ * It can't ask them with NTS. The probe says so, but counts as working, so that a change to other servers is tested.
  */
 export const time: Probe = {
+  topic: "time servers",
   seen: "One of its time servers answers the node",
   needsOtherHost: true,
   use: "health",
@@ -89,7 +92,8 @@ export const time: Probe = {
       readResources(source, "network/TimeServerStatuses.net.talos.dev", serversSchema),
     ]);
     const servers = status?.spec.timeServers ?? [];
-    if (servers.length === 0 || sync?.spec.syncDisabled || status?.spec.useNTS) return { state: "works" };
+    if (servers.length === 0 || sync?.spec.syncDisabled) return { state: "works" };
+    if (status?.spec.useNTS) return { state: "works", whyUntested: "Talos has no call that asks a server with NTS" };
 
     const answers = await Promise.all(servers.map((server) => nodes.reachesTimeServer(node, server, { signal })));
     return toOutcome(answers.includes(true));

@@ -114,6 +114,13 @@ export const nodeCodes = {
     when: "a node runs, but fails a [probe](probes.md)",
     fix: "Repair what the message names, or revert the change that broke it.",
   },
+  probe_not_run: {
+    areas: ["nodes"],
+    text: "a probe can't run",
+    severity: "warning in `health`",
+    when: "a [probe](probes.md#if-a-probe-cant-run) can't run, such as without a route to a node's port 6443",
+    fix: "Give the runner the access that the message names.",
+  },
   pod_status_unreadable: {
     areas: ["nodes"],
     text: "Talos can't read the status of the static pods",

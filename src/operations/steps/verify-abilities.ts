@@ -14,6 +14,7 @@ import {
   withoutEffects,
 } from "../rules/whose-fault.ts";
 import { type Baseline, hasRebootedFor, openChangeOf } from "../state/operation-record.ts";
+import { noteUntested } from "./note-untested.ts";
 import { openTestPods } from "./run-test-pod.ts";
 
 /** Lists what the node has yet to get back, causes first. @throws UserError `lock_held` */
@@ -41,7 +42,9 @@ export function watchAbilities(
     if (missing.length === 0) return [];
 
     const hasRebooted = before?.abilities?.hasRebooted || hasRebootedFor(journal.entry(node.name));
-    const lost = (await testOn({ node, facts, server, hasRebooted }, missing, execution)).filter(isLost);
+    const tested = await testOn({ node, facts, server, hasRebooted }, missing, execution);
+    const { lost = [], settled = [] } = Object.groupBy(tested, (one) => (isLost(one) ? "lost" : "settled"));
+    noteUntested(settled, execution);
     missing = lost;
 
     const elsewhere = await testOnWitnesses(node, facts, withoutEffects(lost).filter(needsWitness), execution);

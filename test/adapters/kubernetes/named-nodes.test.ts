@@ -46,7 +46,7 @@ function connect(server: string, report: () => readonly string[]) {
 it("tells a broken API server from a working one", async () => {
   const nodes = ["cp1", "cp2"].map(nodeAt);
   const simulated = await startSimulatedCluster({ nodes: nodes.map(({ name, role }) => ({ name, role })) });
-  onTestFinished(() => simulated.close());
+  onTestFinished(() => simulated.stop());
   simulated.kubernetes.addFault({ kind: "error", code: 403, servers: ["cp1"] });
   forgetNames();
 
@@ -65,6 +65,10 @@ it("uses the address that answers for every call, and asks the node once", async
   expect(await isServing()).toBe(true);
   expect((await control.kubeconfig(abortable)).text).toContain(api.url);
   expect(asked).toEqual(["cp1"]);
+});
+
+it("doesn't take an endpoint whose name is unknown for a dead one", async () => {
+  expect(await connect("cp1", () => []).probe.reachesEndpoint(abortable)).toBe("unresolved");
 });
 
 it("sends nothing to a server whose certificate lacks the address", async () => {

@@ -40,6 +40,10 @@ const crashMs = 2_000;
 
 export class NodeWork {
   lacks: (one: WorldNode, skill: Skill) => boolean = () => false;
+  /** The runner reaches each node's own API server. */
+  hasRouteToApi = true;
+  /** The runner's DNS knows the name of the cluster's endpoint. */
+  resolvesEndpoint = true;
   /** The version of the DaemonSet `agent` that a node's pod has. */
   agentRevision: (one: WorldNode) => string = () => "1";
   /** Default: a control plane of one node takes no pods beside its workers. Larger ones do, as in most home clusters. */

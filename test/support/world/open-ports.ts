@@ -166,9 +166,9 @@ export function openPorts(world: World, process: Process): WorldPorts {
         }),
       askKubelet: (name) =>
         read(() => (world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable) ? undefined : "ok")),
-      isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
-      reachesEndpoint: () => read(() => world.hasApi),
-      admits: can("api-clients"),
+      isServing: ({ name }) => read(() => world.work.hasRouteToApi && world.hasApi && servesApi(world.at(name))),
+      reachesEndpoint: () => read(() => (world.work.resolvesEndpoint ? world.hasApi : "unresolved")),
+      admits: (node) => (world.work.hasRouteToApi ? can("api-clients")(node) : read(() => undefined)),
       leaderLease: (component) =>
         read(() => {
           if (world.hasApi) return world.work.leaseOf(component);

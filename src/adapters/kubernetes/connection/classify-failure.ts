@@ -41,6 +41,9 @@ export const isRefusedCredential = (error: unknown): boolean => isRejectedCertif
 /** Tells whether the peer closed the connection. */
 export const isBroken = (error: unknown): boolean => ["ECONNRESET", "EPIPE"].includes(systemErrorCode(error));
 
+/** Tells whether the runner's DNS has no address for the server's name. */
+export const isUnresolved = (error: unknown): boolean => failures[systemErrorCode(error)] === unresolved;
+
 /** Turns the UserError for a kubeconfig that couldn't be fetched or parsed into an ApiFailure. Returns others as is. */
 export function classifyCredentialFailure(error: unknown): unknown {
   if (!(error instanceof UserError)) return error;

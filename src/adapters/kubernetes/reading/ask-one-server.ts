@@ -4,6 +4,7 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { type CallApi, createCallApi } from "../connection/call-api.ts";
+import { isUnresolved } from "../connection/classify-failure.ts";
 import { type Credentials, serverUrl } from "../connection/credentials.ts";
 import type { ApiRequest, ApiResponse, RequestLimits } from "../connection/send-request.ts";
 import type { Server } from "../connection/server.ts";
@@ -20,7 +21,15 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
 
   return {
     isServing: async ({ address }, abortable) => (await ask(at(address), probeRequest, abortable))?.status === 200,
-    reachesEndpoint: async (abortable) => (await ask(endpoint, probeRequest, abortable))?.status === 200,
+    reachesEndpoint: async (abortable) => {
+      const call = createCallApi(withNewConnections(credentials, endpoint), limits);
+      try {
+        return (await call(probeRequest, abortable)).status === 200;
+      } catch (error) {
+        if (!(error instanceof ApiFailure)) throw error;
+        return isUnresolved(error.cause) ? "unresolved" : false;
+      }
+    },
     admits: async ({ address }, { user, group, path }, abortable) => {
       const headers = { "impersonate-user": user, ...(group && { "impersonate-group": group }) };
       const response = await ask(at(address), { path, query: { limit: "1" }, headers }, abortable);

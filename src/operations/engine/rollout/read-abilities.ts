@@ -15,6 +15,7 @@ import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
 import { baselineOf } from "../../state/operation-record.ts";
+import { noteLeftOut } from "../../steps/note-untested.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
 import { awaitVerified } from "./await-verified.ts";
 
@@ -52,7 +53,8 @@ export async function readAbilities(task: NodeTask, view: NodeView, servesApi: b
   const first = await test();
   const isNew = ({ key }: Ability) => !owed.includes(key);
   const hasWaited = await awaitVerified(first.lacking.filter(isNew), execution);
-  const { keys, lacking } = hasWaited ? await test() : first;
+  const { keys, lacking, withoutRoute } = hasWaited ? await test() : first;
+  noteLeftOut(lacking.filter(isNew), withoutRoute.filter(isNew), execution);
 
   const unchecked = lacking.filter(isNew);
   noteUnchecked(unchecked, execution);
@@ -76,8 +78,8 @@ async function testUntilSure(
   const { journal, clock, signal } = execution;
   const isFirstBaseline = owed.length === 0 && !journal.nodes().some(({ verified }) => verified);
   const keys: string[] = [];
-  const isOpen = ({ key, probe }: Ability) =>
-    !keys.includes(key) && (subject.server !== undefined || !probe.needsRoute);
+  const lacksRoute = ({ probe }: Ability) => probe.needsRoute && subject.server === undefined;
+  const isOpen = (one: Ability) => !keys.includes(one.key) && !lacksRoute(one);
   const hiccupEndsAt = clock.now() + hiccupMs;
 
   const needsAnother = (one: TestedAbility, attempts: number) => {
@@ -94,7 +96,8 @@ async function testUntilSure(
     keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
 
     const lacking = tested.filter(({ state }) => state === "fails" || state === "unknown");
-    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking };
+    const withoutRoute = all.filter(lacksRoute);
+    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking, withoutRoute };
     if (attempts > 1) await clock.sleep(sampleMs, signal);
   }
 }
@@ -104,8 +107,9 @@ function concernsPods({ restartsKubernetes, restarts = [] }: NodeTask): boolean 
   return !restartsKubernetes || restarts.some((component) => component === "kube-apiserver" || component === "kubelet");
 }
 
-/** If it is known why the test pod didn't run, no answer was lost. */
-function isUnanswered({ state, probe, text }: TestedAbility): boolean {
+/** If it is known why a probe didn't run, no answer was lost. The node's API server is asked only if it has just answered. */
+function isUnanswered({ state, probe, text, whyUntested }: TestedAbility): boolean {
+  if (whyUntested !== undefined && !probe.needsRoute) return false;
   return state === "unknown" && (probe.podChecks === undefined || (probe === podStart && text === undefined));
 }
 
