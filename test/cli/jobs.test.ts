@@ -57,7 +57,9 @@ test("a simulated Job without a program passes", async () => {
 test("health says that it hasn't run a check Job, and validate reads its manifest", async () => {
   const { cluster, root, run } = await startWithJobs(["check"]);
   const { findings } = JSON.parse((await run("health", "--json")).stdout);
-  expect(findings).toMatchObject([{ code: "check_not_run", message: expect.stringContaining("check.yaml") }]);
+  expect(findings).toContainEqual(
+    expect.objectContaining({ code: "check_not_run", message: expect.stringContaining("check.yaml") }),
+  );
   expect(cluster.kubernetes.list("jobs")).toEqual([]);
 
   await writeFile(join(root, "check.yaml"), "kind: Pod\n");

@@ -65,7 +65,9 @@ describe("talos-chatops status, health, etcd status", () => {
       lock: { kind: "free" },
     });
     const health = await json("health");
-    expect(health).toMatchObject({ code: 0, result: { kind: "health", healthy: true, findings: [] } });
+    // No API server listens on the example's addresses.
+    const findings = [{ code: "probe_not_run" }];
+    expect(health).toMatchObject({ code: 0, result: { kind: "health", healthy: true, findings } });
     expect(health.result.kubernetes).toMatchObject({ nodes: 3, ready: 3 });
     const etcd = await json("etcd", "status");
     expect(etcd).toMatchObject({ code: 0, result: { kind: "etcd-status", etcd: { healthy: 3, quorum: 2 } } });
@@ -99,7 +101,7 @@ describe("talos-chatops status, health, etcd status", () => {
     const { code, result } = await json("health");
     expect(code).toBe(2);
     const codes = result.findings.map((finding: { code: string }) => finding.code);
-    expect(codes).toEqual(["check_false", "check_error", "check_matches_nothing", "check_error"]);
+    expect(codes).toEqual(["probe_not_run", "check_false", "check_error", "check_matches_nothing", "check_error"]);
   });
 
   test("exit with 1 for invalid arguments", async () => {
