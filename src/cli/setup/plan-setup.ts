@@ -146,6 +146,9 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
 
   const key = snapshotKey?.steps ?? [];
   const steps = [...repository.steps, ...secrets, ...key, ...apps.steps];
-  const warnings = [...(await findUpgraders(state.local.files, call.signal)), ...noteHostNames(runner, layout)];
+  const warnings = [
+    ...(await findUpgraders(state.local.files, call.signal)),
+    ...(await noteHostNames(runner, settings.clusters, call, state)),
+  ];
   return { ...repository, runner, start: apps.start, steps, warnings };
 }

@@ -1,8 +1,12 @@
 /** The runner that reaches the nodes. */
 import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
+import { readContext } from "../../adapters/talos/connect-talos.ts";
+import { parseEndpoint } from "../../adapters/talos/talosconfig/parse-talosconfig.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import { clusterOptions } from "../terminal/open-repository.ts";
 import { chooseRunner, currentLabel } from "./choose.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import type { SetupLayout } from "./plan-settings.ts";
@@ -60,14 +64,38 @@ function throughTailscale(state: SetupState, layout: SetupLayout): Runner {
   };
 }
 
-/** Warns if GitHub's runner has to look up a node's name, which only the DNS server at home may know. */
-export function noteHostNames({ kind }: Runner, layout: SetupLayout): readonly Note[] {
-  const name = listAddresses(layout).find((address) => !isIpAddress(address));
-  if (name === undefined || kind === "own" || kind === "scale-set") return [];
+/** Warns if GitHub's runner has to look up a name to reach Talos, because only the DNS server at home may know it. */
+export async function noteHostNames(
+  { kind }: Runner,
+  clusters: readonly Cluster[],
+  call: CommandCall,
+  state: SetupState,
+): Promise<readonly Note[]> {
+  if (kind === "own" || kind === "scale-set") return [];
+
+  const hosts = await Promise.all(clusters.map((cluster) => readEndpointHosts(cluster, call, state)));
+  const [name] = hosts.filter((ofCluster) => !ofCluster.some(isIpAddress)).flat();
+  if (name === undefined) return [];
 
   const message = `GitHub's runner may not find ${name}, because it doesn't ask the DNS server of your network`;
-  const hint = "Use IP addresses in the settings and the talosconfig, or let your tunnel resolve these names.";
+  const hint = "Use IP addresses as the endpoints of the talosconfig.";
   return [{ code: "unreachable", severity: "warning", message, hint }];
+}
+
+/** Empty without a talosconfig. The step that creates the secret reports that. */
+async function readEndpointHosts(
+  cluster: Cluster,
+  call: CommandCall,
+  { local }: SetupState,
+): Promise<readonly string[]> {
+  try {
+    const { talosconfig } = clusterOptions(call, local);
+    const { endpoints } = await readContext(talosconfig, call.options.text("context") ?? cluster.context);
+    return endpoints.map((endpoint) => parseEndpoint(endpoint).host);
+  } catch (error) {
+    if (error instanceof UserError) return [];
+    throw error;
+  }
 }
 
 function listAddresses({ nodes }: SetupLayout): readonly string[] {

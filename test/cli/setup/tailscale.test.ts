@@ -73,8 +73,11 @@ test("the pull request describes the latest run, with its checks and its warning
   const edited = parse(files[settings]);
   edited.clusters.main.nodes = { "talos-m02": { address: "m02.lan" } };
   edited.clusters.main.checks = [{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "true" }];
+  const pem = btoa("-----BEGIN CERTIFICATE-----\nYQ==\n-----END CERTIFICATE-----\n");
+  const context = { endpoints: ["gateway.lan"], crt: pem, key: pem };
   const { setup, repository } = await cloneExample({
     [settings]: JSON.stringify(edited),
+    ".talos/config": JSON.stringify({ context: "main", contexts: { main: context } }),
     "apps/os.yaml": "apiVersion: tuppr.home-operations.com/v1alpha1\n",
   });
   await setup("--reviewers none --on-merge sync --window 02:00-05:00 --yes");
@@ -83,6 +86,7 @@ test("the pull request describes the latest run, with its checks and its warning
   expect(readText()).not.toContain("m02");
 
   await setup("--runner Tailscale --reviewers none --on-merge sync --yes");
-  expect(readText()).toContain("m02");
+  expect(readText()).toContain("gateway");
+  expect(readText()).not.toContain("m02");
   expect(readText()).not.toContain("02:00");
 });
