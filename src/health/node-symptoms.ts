@@ -33,6 +33,8 @@ export interface Symptom {
   readonly restarts?: number;
   /** The pod that fails, unless it is a static one. */
   readonly pod?: KubernetesPod;
+  /** How to find its usual cause. */
+  readonly advice?: string;
   /** What fails because of it, in the form of `text`. */
   readonly victims?: readonly string[];
 }

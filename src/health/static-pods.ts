@@ -43,3 +43,7 @@ export function failedPods({ staticPods = [] }: NodeFacts): readonly StaticPodFa
 export function unknownPods({ staticPods = [] }: NodeFacts): readonly StaticPodFacts[] {
   return staticPods.filter(({ state }) => state === "unknown");
 }
+
+/** The usual reason why neither Talos nor the API server can ask a kubelet that runs. */
+export const servingCertificateHint =
+  "Run `kubectl get csr`. With `rotate-server-certificates`, the kubelet's serving certificate has to be approved.";

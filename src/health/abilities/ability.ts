@@ -33,6 +33,8 @@ export interface Probe {
   test(source: AbilitySource, subject: string, runPod: () => Promise<PodRun>): Promise<Outcome>;
   /** Completes "The node is unhealthy: …". */
   describeLoss(subject: string): string;
+  /** How to find the usual cause of a loss. It has to work after a revert too. */
+  readonly advice?: string;
   /** It needs a host outside the node. So the node alone can't show whose fault a failure is. */
   readonly needsOtherHost?: true;
   /** It comes back only when a program has started, which can take minutes. */

@@ -1,5 +1,6 @@
 /** Kubelets and controllers use any API server that answers them. So the other nodes hide one that doesn't. */
 import type { ApiClient } from "../probes.ts";
+import { servingCertificateHint } from "../static-pods.ts";
 import { type Outcome, type Probe, toOutcome } from "./ability.ts";
 
 const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
@@ -33,6 +34,7 @@ export const kubeletRoute: Probe = {
   isSlow: true,
   use: "health",
   describeLoss: () => "the API server cannot reach its kubelet",
+  advice: servingCertificateHint,
   test: async ({ node, facts: { kubernetesName }, pods, kubernetes, server, suspects, signal }) => {
     if (kubernetesName === undefined) return { state: "gone" };
     if (pods === undefined) return { state: "unknown" };

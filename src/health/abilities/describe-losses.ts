@@ -60,5 +60,5 @@ function toFindings(name: string, abilities: readonly TestedAbility[]): readonly
   const severity = failed.some(({ probe }) => probe.use === "always") ? "error" : "warning";
   const message = `${name} runs, but ${texts[0]}`;
   const evidence = texts.slice(1).map((text) => `${name}: ${text}`);
-  return [{ code: "probe_failed", severity, message, evidence, node: name }];
+  return [{ code: "probe_failed", severity, message, evidence, hint: failed[0]?.probe.advice, node: name }];
 }

@@ -6,7 +6,7 @@ import { type Condition, type ConditionType, faultsIn, findSymptoms, nodeConditi
 import type { ClusterObservation, KubernetesNode, ObservedNode } from "../observation.ts";
 import { describeOtherAddress } from "../other-address.ts";
 import { findUnlistedNodes } from "../pod-hosts.ts";
-import { unknownPods } from "../static-pods.ts";
+import { servingCertificateHint, unknownPods } from "../static-pods.ts";
 
 /** Reports which of these nodes are down or cordoned. The gates for etcd report its members, because they count votes. */
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
@@ -119,8 +119,7 @@ function gatePodStatus(
   const message = `Talos cannot read the status of the static pods from the kubelet of ${name}`;
   const source =
     kubernetesNode === undefined ? "Kubernetes can't tell either" : "the mirror pods in Kubernetes count instead";
-  const hint =
-    "Run `kubectl get csr`. With `rotate-server-certificates`, the kubelet's serving certificate has to be approved.";
+  const hint = servingCertificateHint;
   return [
     { code: "pod_status_unreadable", severity: "warning", message, evidence: [`${name}: ${source}`], hint, node: name },
   ];

@@ -114,7 +114,7 @@ function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {
   const otherCause = state === "fails" ? (lost.otherCause ?? findOtherCause(lost, comparison)) : undefined;
   const kind = state === "fails" && otherCause === undefined ? "ability" : "elsewhere";
   const text = otherCause === undefined ? describeLoss(lost) : `${describeLoss(lost)}, ${otherCause}`;
-  return { kind, text, probe, pod, ...chooseLimit(kind, probe, comparison) };
+  return { kind, text, probe, pod, advice: probe.advice, ...chooseLimit(kind, probe, comparison) };
 }
 
 /**

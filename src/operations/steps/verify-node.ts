@@ -162,9 +162,10 @@ function describeFurtherLosses(symptoms: readonly Symptom[]): string {
   return further.length === 0 ? "" : `. Also, ${shortList([...new Set(further)], maxLosses)}`;
 }
 
-/** Starts a hint with the command for the log of the symptom's pod, if it has one. */
+/** Starts a hint with the command for the log of the symptom's pod, or else with the symptom's own advice. */
 export function withPodAdvice(symptom: Symptom | undefined, hint: string): string {
-  return symptom?.pod ? `${adviseOnPod(symptom.pod)} ${hint}` : hint;
+  const advice = symptom?.pod ? adviseOnPod(symptom.pod) : symptom?.advice;
+  return advice ? `${advice} ${hint}` : hint;
 }
 
 function introduce(name: string, symptom: Symptom | undefined) {
