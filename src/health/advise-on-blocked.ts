@@ -1,6 +1,7 @@
 /** Tells how to get past pods that can't be evicted. The plan and the drain give the same advice. */
 import { findBudgetOperator } from "./budget-operators.ts";
-import { covers, matchesSelector, podTitle, whyRemaining } from "./drained-pods.ts";
+import { covers, matchesAny, matchesSelector, podTitle, whyRemaining } from "./drained-pods.ts";
+import { hasGuardedData } from "./has-guarded-data.ts";
 import type { DisruptionBudget, KubernetesPod } from "./observation.ts";
 
 export interface DrainedNode {
@@ -11,18 +12,23 @@ export interface DrainedNode {
   readonly exclude?: readonly string[];
 }
 
-/** Writes a hint: first how to remove the cause, then the flags that delete just these pods. */
+/** Writes a hint: first how to remove the cause, then the flags that delete just these pods, if that can't lose data. */
 export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: DrainedNode): string {
+  const isGuarded = (pod: KubernetesPod) => hasGuardedData(pod, node.budgets);
   const exclusions = new Set(blocked.flatMap((pod) => findHoldingExclusions(pod, node)));
   if (exclusions.size > 0) {
     const [deletions, kept] = ["--drain-delete", "--drain-exclude"].map((flag) => toFlags(flag, exclusions));
+    const excluded = node.pods.filter((pod) => matchesAny([...exclusions], pod));
+    const flags = excluded.some(isGuarded) ? `without ${kept}` : `${deletions} without ${kept}`;
     return (
       "Stop excluding pods that use a volume, because the budget stays until their volumes are detached. " +
-      `Remove them from \`operations.drainExclude\` if they are there, and run \`<command> ${deletions} without ${kept}\`.`
+      `Remove them from \`operations.drainExclude\` if they are there, and run \`<command> ${flags}\`.`
     );
   }
 
   const fixes = new Set(blocked.map((pod) => adviseOnCause(pod, node.budgets)));
+  // A drain deletes nothing while another pod is blocked, so flags for only the other pods wouldn't work.
+  if (blocked.some(isGuarded)) return [...fixes].join(" ");
   return [...fixes, offerDeletion(blocked, node.budgets)].join(" ");
 }
 
@@ -40,7 +46,9 @@ function adviseOnCause(pod: KubernetesPod, budgets: readonly DisruptionBudget[])
 
   const operator = findBudgetOperator(pod);
   if (operator !== undefined) return operator.advice;
-  if (budget?.currentHealthy === 0) return "Wait until the budget's pods are healthy.";
+
+  const isDegraded = budget?.currentHealthy === 0 || (budget?.lacksPods && hasGuardedData(pod, budgets));
+  if (isDegraded) return "Wait until the budget's pods are healthy.";
   return "Add a replica, or allow one disruption in the budget.";
 }
 

@@ -19,7 +19,8 @@ const operators: readonly BudgetOperator[] = [
     guards: ({ owner, labels }) =>
       owner === "Cluster" && (labels["cnpg.io/instanceRole"] ?? labels["role"]) === "primary",
     willLift: hasReplicaElsewhere,
-    advice: "Give the database a healthy instance on another node, so that CloudNativePG can switch over.",
+    advice:
+      "Give the database a healthy instance on another node, so that CloudNativePG can switch over. If it is meant to have only one instance, set `enablePDB: false` in its Cluster.",
   },
   // Longhorn removes the budget of a cordoned node once its volumes are detached, unless it has a last replica.
   // https://longhorn.io/docs/latest/maintenance/maintenance/

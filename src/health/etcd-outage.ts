@@ -81,7 +81,7 @@ function findSplit(sources: readonly EtcdSource[]): GateFinding | undefined {
     evidence: clusters.map(
       (cluster, index) => `cluster ${index + 1}: ${cluster.map(({ node }) => node.name).join(", ")}`,
     ),
-    hint: "Check the node addresses. If they are right, save each cluster with `talosctl etcd snapshot` and choose one to keep. Wipe EPHEMERAL (or the ETCD partition) on the other nodes, so that they join it.",
+    hint: "Check the node addresses. If they are right, save each cluster with `talosctl etcd snapshot` and choose one to keep. Save the local volumes of the other nodes, and wipe EPHEMERAL (or the ETCD partition) there, so that they join it.",
   };
 }
 

@@ -237,6 +237,7 @@ export interface KubernetesPod {
   /** The grace period of a terminating pod. `endsAt` is in Unix milliseconds, by the API server's clock. */
   readonly grace?: { readonly seconds: number; readonly endsAt: number };
   readonly hasEmptyDir?: boolean;
+  readonly hasHostPath?: boolean;
   readonly hostNetwork?: boolean;
   /** Its IP address. */
   readonly address?: string;

@@ -70,7 +70,7 @@ export const etcdCodes = {
     text: "a node is a member of another etcd cluster",
     severity: "error",
     when: "a node has another cluster's data, or was removed from this one",
-    fix: "Check that the other members have your data. Wipe `EPHEMERAL` on that node.",
+    fix: "Check that the other members have your data. Save that node's local volumes, then wipe its `EPHEMERAL` (or `ETCD`) partition with `talosctl reset --system-labels-to-wipe EPHEMERAL --graceful=false --reboot`.",
   },
   etcd_members_differ: {
     areas: ["etcd"],

@@ -84,7 +84,7 @@ export const imageCodes = {
     text: "a node has no free META key",
     severity: "error",
     when: "other tools use the META keys `0x0c` to `0x0e`, so an install can't be recorded",
-    fix: "Free one with `talosctl meta delete`.",
+    fix: "List them with `talosctl get meta`, and delete one that no tool needs.",
   },
   fallback_lost: {
     areas: [],

@@ -28,17 +28,17 @@ export const kubernetesCodes = {
     text: "a PodDisruptionBudget blocks the drain",
     severity: "warning",
     when: "a PodDisruptionBudget allows no eviction, and no known operator will lift it",
-    fix: "Add a replica, allow one disruption, or [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
+    fix: "Add a replica, or allow one disruption. If the budget guards no replicated data, you can [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
     otherCases: [
       {
         severity: "error",
         when: "a pod has several budgets, so it can never be evicted",
-        fix: "Keep one budget, or add `--drain-delete`.",
+        fix: "Keep one budget.",
       },
       {
         severity: "error",
         when: "a budget blocks the drain of the only node",
-        fix: "Add `--drain-delete`, or [skip the drain](../internals/operations.md#get-past-a-budget).",
+        fix: "Turn the budget off, or [get past it](../internals/operations.md#get-past-a-budget).",
       },
     ],
   },
@@ -68,7 +68,7 @@ export const kubernetesCodes = {
     text: "no other node can take a node's pods",
     severity: "error; an operation [waits](obstacles.md)",
     when: "the other nodes that would take the node's pods are unhealthy or cordoned, or this operation has tainted them",
-    fix: "Fix those nodes, or add `--no-drain`.",
+    fix: "Fix those nodes. If no budget guards data, you can add `--no-drain`.",
   },
   drain_skipped: {
     areas: [],

@@ -44,7 +44,7 @@ function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly 
   if (!facts.isMetaFull || target === undefined || runsTarget(facts, target)) return [];
 
   const message = `Cannot record an install on ${node.name}: the META keys 0x0c to 0x0e are all in use`;
-  const hint = "Free one with `talosctl meta delete`.";
+  const hint = "List them with `talosctl get meta`, and delete one that no tool needs.";
   return [{ code: "meta_full", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 

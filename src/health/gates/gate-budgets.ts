@@ -2,6 +2,7 @@ import { adviseOnBlocked, type DrainedNode, findHoldingExclusions, offerDeletion
 import { findBudgetOperator } from "../budget-operators.ts";
 import { covers, matchesAny, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
+import { hasGuardedData } from "../has-guarded-data.ts";
 import type { DrainPolicy } from "../intent.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type {
@@ -56,10 +57,17 @@ function gateBudget(budget: DisruptionBudget, pods: readonly KubernetesPod[], dr
 
   const isOnlyNode = drain.cluster.nodes.length === 1;
   if (isOnlyNode && blocked.filter(({ ready }) => ready).length > budget.disruptionsAllowed) {
-    const hint = `${offerDeletion(blocked, drain.budgets)} No other node can take pods, so you can also run \`<command> --no-drain\`.`;
+    const hint = adviseOnOnlyNode(blocked, drain);
     return [{ ...noDisruption(budget, blocked, drain), severity: "error", hint }];
   }
   return budget.disruptionsAllowed > 0 ? [] : [noDisruption(budget, blocked, drain)];
+}
+
+function adviseOnOnlyNode(blocked: readonly KubernetesPod[], { budgets }: Drain): string {
+  if (blocked.some((pod) => hasGuardedData(pod, budgets))) {
+    return "Turn the budget off in the chart or operator that creates it, because no other node can take its pods.";
+  }
+  return `${offerDeletion(blocked, budgets)} No other node can take pods, so you can also run \`<command> --no-drain\`.`;
 }
 
 function isLifted(budget: DisruptionBudget, pod: KubernetesPod, drain: Drain): boolean {

@@ -1,6 +1,7 @@
 import { presentIn } from "../absent-workers.ts";
 import { whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
+import { hasGuardedData } from "../has-guarded-data.ts";
 import type { OperationIntent } from "../intent.ts";
 import { findKubernetesNode, podsOn } from "../kubernetes-objects.ts";
 import { type ConditionType, whyNoPods } from "../node-conditions.ts";
@@ -32,9 +33,18 @@ export function gateDrainTarget(
   if (evidence.length === 0) return [];
 
   const message = `No other node can take the pods of ${name}`;
-  const hint =
-    "Fix one of the other nodes first, or remove its cordon or new taint. To stop the pods with their node, run `<command> --no-drain`.";
+  const fix = "Fix one of the other nodes first, or remove its cordon or new taint.";
+  const skip = "To stop the pods with their node, run `<command> --no-drain`.";
+  const hint = needsDrains(observation) ? fix : `${fix} ${skip}`;
   return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
+}
+
+/** Looks at all nodes, because `--no-drain` overrides the budgets on every node of the command. */
+function needsDrains({ kubernetes }: ClusterObservation): boolean {
+  if (kubernetes.kind !== "read") return false;
+
+  const { pods, budgets } = kubernetes.facts;
+  return pods.some((pod) => hasGuardedData(pod, budgets));
 }
 
 /** The pods that a node has already keep working without these. */

@@ -81,7 +81,7 @@ function foreignMember({ node: { name, address } }: ObservedNode): GateFinding {
     severity: "error",
     message: `${name} is a member of another etcd cluster, or was removed from this one`,
     evidence: [`${name}: etcd runs, but the other members don't list it`],
-    hint: `Check that the other members have the data you want to keep. Then run \`talosctl -n ${address} reset --system-labels-to-wipe EPHEMERAL --graceful=false --reboot\`. It also deletes the node's local volumes. If the node has an ETCD partition, write ETCD instead of EPHEMERAL.`,
+    hint: `Check the node's address. If it is right, save the node's local volumes, and its etcd with \`talosctl -n ${address} etcd snapshot ${name}.db\`. If the other members have the data that you want, wipe EPHEMERAL (or the ETCD partition) on ${name}, so that it joins them.`,
     node: name,
   };
 }

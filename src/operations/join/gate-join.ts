@@ -40,7 +40,7 @@ export function gateOldMachine(observation: ClusterObservation, node: Node): rea
   const { name, address } = node;
   const finding = { code: "node_still_running", severity: "error", evidence: [], node: name } as const;
   if (factsIn(observation, name) !== undefined) {
-    const hint = `Power the old machine off, or use \`reset ${name}\`. If this is the new machine, run \`join ${name}\`.`;
+    const hint = `Power the old machine off. If this is the new machine, run \`join ${name}\`.`;
     return [{ ...finding, message: `${name} still answers at ${address}`, hint }];
   }
 

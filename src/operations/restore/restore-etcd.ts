@@ -60,7 +60,7 @@ export function gateRestore({ nodes, kubernetes }: ClusterObservation): readonly
   if (evidence.length === 0) return [];
 
   const hint =
-    "Use `replace` for a dead node. To go back to a snapshot anyway, run `reset-cluster` first. After an interrupted restore, run `status`: the other nodes join by themselves.";
+    "Use `replace` for a dead node. Going back to a snapshot anyway needs a reset of the cluster, which deletes the data on all nodes. After an interrupted restore, run `status`: the other nodes join by themselves.";
   return [
     { code: "etcd_has_quorum", severity: "error", message: "Cannot restore while etcd has a quorum", evidence, hint },
   ];

@@ -138,13 +138,28 @@ function gateProxy(
 function gateKept(planned: readonly PlannedObject[]): readonly GateFinding[] {
   const kept = planned.filter(({ change }) => !isWritten(change));
 
+  // One consent deletes all of these objects.
+  const mayLoseData = kept.filter(isDeletion).some(({ change }) => kindsWithData.includes(change.kind));
   return [...Map.groupBy(kept, ({ needs }) => needs?.join())].map(([consents, objects]) => ({
     code: "manifest_kept",
     severity: "warning",
     ...explainKept(consents),
+    ...(mayLoseData && objects.some(isDeletion) && { hint: dataHint }),
     evidence: objects.map(({ change }) => objectTitle(change)),
   }));
 }
+
+const isDeletion = ({ needs }: PlannedObject) => needs?.includes("manifest-delete");
+
+const kindsWithData = [
+  "Namespace",
+  "CustomResourceDefinition",
+  "PersistentVolume",
+  "PersistentVolumeClaim",
+  "StatefulSet",
+];
+const dataHint =
+  "Check what they hold before you delete them yourself, because deleting some of them also deletes data.";
 
 function explainKept(consents: string | undefined): Problem {
   const command = `\`<command> --allow ${consents}\``;

@@ -17,7 +17,7 @@ describe("bootstrap apps", () => {
   test("removes a pending revision only if it started that release", async () => {
     const { kubernetes, client, run } = await startApps(helmfile(release("web")));
     kubernetes.apply(record("pending-install"));
-    expect((await run("apps")).reason?.hint).toContain("helm uninstall -n default web");
+    expect((await run("apps")).reason?.hint).toMatch(/kubectl -n default delete secret \S*web\.v1`/);
     expect(await revisions(client)).toEqual(["web.v1 pending-install"]);
     const metadata = { name: "talos-chatops-bootstrap", namespace: "talos-chatops" };
     kubernetes.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { "release.default.web": "started" } });

@@ -157,3 +157,10 @@ it("an upgrade fails if kube-proxy crashes soon after its rollout", async () => 
 
   expect(await operate("upgrade-k8s")).toHaveProperty("progress.reason.code", "kubernetes_failed");
 });
+
+it("offers no command that deletes a Namespace", async () => {
+  const { findings } = await (await takenOver()).prepare("upgrade-k8s");
+  const kept = findings.filter(({ code }) => code === "manifest_kept");
+  expect(kept.flatMap(({ evidence }) => evidence).join()).toContain("Namespace");
+  expect(kept.map(({ hint }) => hint).join()).not.toContain("manifest-delete");
+});

@@ -21,7 +21,8 @@ const order: readonly Kind[] = ["timeout", "unreachable", "credential", "refused
 const hints: Readonly<Record<Kind, string>> = {
   credential: "Check that the kubeconfig from `talosctl kubeconfig` matches the cluster.",
   timeout: "Run `status`. The API server may be overloaded, or etcd may be slow.",
-  refused: "Read the API server's log: talosctl logs -k kube-apiserver.",
+  refused:
+    "Find the API server's container with `talosctl containers -k`, and read its log with `talosctl logs -k <id>`.",
   unreachable: "Check that the control plane nodes are up and reachable from here.",
 };
 

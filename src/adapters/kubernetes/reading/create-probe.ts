@@ -214,6 +214,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     grace: readGrace(metadata),
     images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),
     hasEmptyDir: spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined),
+    hasHostPath: spec?.volumes?.some(({ hostPath }) => hostPath !== undefined) || undefined,
     hostNetwork: spec?.hostNetwork || undefined,
     address: status?.podIP,
     priorityClass: spec?.priorityClassName,

@@ -56,6 +56,6 @@ function deleteKey(action: string, key: number): ControlCall<void> {
 function noFreeKey({ name }: Node): UserError {
   return failedCall(`Cannot record the install on ${name}`, "the META keys 0x0c to 0x0e are all in use", {
     code: "operation_refused",
-    hint: "Free one with `talosctl meta delete`.",
+    hint: "List them with `talosctl get meta`, and delete one that no tool needs.",
   });
 }

@@ -65,7 +65,7 @@ async function install(release: Release, { callFor }: HelmfilePlan, context: Sta
   onLine(isDone ? "already installed" : "installing");
   if (isDone) return false;
 
-  if (pending && !isInterrupted) throw busy(release);
+  if (pending && !isInterrupted) throw busy(release, pending.name);
   // A killed helm leaves its revision pending, which blocks every retry. Without it, helm adopts the objects.
   if (pending) await underLock(() => context.ports.kubernetesControl.removeObject(pending, context), context);
 
@@ -98,9 +98,10 @@ async function observe(release: Release, cluster: Cluster, reader: ObjectReader)
 const namespaceOf = ({ namespace }: Release) => namespace || "default";
 const noteKey = (release: Release) => `release.${namespaceOf(release)}.${release.name}`;
 
-function busy(release: Release): UserError {
+/** `helm uninstall` would also delete the volumes of the release, so the hint removes only the pending revision. */
+function busy(release: Release, secret: string): UserError {
   return new UserError(`Cannot install ${release.name}: another Helm client has started to install it`, {
     code: "helmfile_failed",
-    hint: `Wait for it to finish. If it was interrupted, run \`helm uninstall -n ${namespaceOf(release)} ${release.name}\`.`,
+    hint: `Wait for it to finish. If it was interrupted, run \`kubectl -n ${namespaceOf(release)} delete secret ${secret}\`.`,
   });
 }
