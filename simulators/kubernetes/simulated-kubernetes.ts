@@ -8,6 +8,7 @@ import { applyObject } from "./api/patch-object.ts";
 import type { ClusterLife } from "./controllers/cluster-life.ts";
 import type { MachineView } from "./controllers/machine-view.ts";
 import type { Program } from "./controllers/programs.ts";
+import type { ResolvConf } from "./controllers/resolv-conf.ts";
 import { setSpec } from "./controllers/write-objects.ts";
 import { nodeKind } from "./objects/built-in-kinds.ts";
 import { asObject, asText, type JsonObject } from "./objects/json.ts";
@@ -199,6 +200,12 @@ export class SimulatedKubernetes {
     if (pod === undefined) throw new RangeError(`There is no pod ${namespace}/${name}`);
     for (const kubelet of life.kubelets) kubelet.crash(pod);
     life.wake();
+  }
+
+  /** Returns the resolv.conf that a pod has started with. */
+  resolvConfOf(namespace: string, name: string): ResolvConf | undefined {
+    const pod = this.get("pods", name, namespace);
+    return pod && this.#parts.life.kubelets.map((kubelet) => kubelet.resolvConfOf(pod)).find(Boolean);
   }
 
   /** Cordons the node as another user. */

@@ -191,6 +191,8 @@ export interface KubernetesNode {
   readonly awaitsCni?: true;
   /** The conditions that say that it lacks something, such as `DiskPressure`. Undefined if there are none. */
   readonly pressure?: readonly string[];
+  /** How many pods its kubelet admits. */
+  readonly maxPods?: number;
   readonly unschedulable: boolean;
   /** Those that keep pods away, apart from the ones for a cordon or a condition. Undefined if there are none. */
   readonly taints?: readonly Taint[];

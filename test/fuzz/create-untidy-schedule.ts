@@ -108,6 +108,10 @@ export function createUntidySchedule(seed: number) {
     ...sampled,
     lookAlike: [0, 3].includes(seed % 5) ? sample(lookAlike, seed) : undefined,
     podObstacle: seed % 3 === 0 ? sample(podObstacle, seed) : undefined,
+    /** A search domain of each node has had a wildcard record all along. */
+    hasOldWildcard: seed % 11 < 2,
+    /** A test pod has room only on a drained node. */
+    hasFullNodes: seed % 13 === 5,
     /** Each app can only run on its own node. */
     pinsApps: seed % 7 < 3,
     /** The check for backups has `guards: reboots`. */

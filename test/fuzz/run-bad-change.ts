@@ -53,6 +53,7 @@ const skills = [
   "cluster-dns",
   "new-pods",
   "pod-network",
+  "search-list",
 ] as const;
 const leaders = ["kube-controller-manager", "kube-scheduler"] as const;
 const losing = (kind: keyof typeof changes, some: readonly Skill[]) => some.map((skill) => ({ kind, skill }));

@@ -47,6 +47,7 @@ export class Troubles {
     world.resources = ({ kind }) => this.#objectsOf(kind);
     world.work.lacks = (_, skill) => this.#lacks(skill);
     world.testPods.isDenied = schedule.podObstacle === "default-deny";
+    if (schedule.hasFullNodes) world.testPods.isFull = (one) => !isDrained(one);
     if (schedule.pinsApps) world.work.pinApps();
     world.work.agentRevision = () => (this.secondsSince("daemon-set", 0) > 0 || this.has("daemon-set") ? "2" : "1");
     world.pullMs = schedule.pullSeconds * 1000;
@@ -93,6 +94,7 @@ export class Troubles {
     const { podObstacle } = this.#schedule;
     if (skill === "agent") return this.has("daemon-set");
     if (skill === "image") return podObstacle === "missing-image";
+    if (skill === "search-list") return this.#schedule.hasOldWildcard;
     if (skill === "admission") return this.has("webhook");
     return (skill === "app" || skill === "registry") && this.has(skill);
   }

@@ -6,7 +6,9 @@ import { seedsUpTo } from "./seeds-up-to.ts";
 const regressions = [104, 102, 171, 324, 1899];
 /** The only other node is off. A test pod outlasts the checks' answer. An app waits for another worker of the batch. */
 const aroundPods = [859, 1270, 1561];
-const seeds = [...seedsUpTo(50), ...regressions, ...aroundPods];
+/** A webhook refuses the test pod of a full node for a moment. */
+const withFullNodes = [135];
+const seeds = [...seedsUpTo(50), ...regressions, ...aroundPods, ...withFullNodes];
 
 it.each(seeds)("the good change with seed %i gets through an untidy cluster", async (seed) => {
   expect((await runUntidySchedule(seed)).failure).toBeUndefined();

@@ -43,7 +43,7 @@ test.for(cases.filter(({ passes }) => passes.length > 0))(
   "the script passes $passes for $target, without waiting for its time limit",
   async ({ target, passes }) => {
     const command = commandOf(checksOf(passes, targets[target]));
-    const patient = command.map((part) => part.replace(/^seconds=\d+$/m, "seconds=3600"));
+    const patient = withAnHour(command);
 
     expect(patient).not.toEqual(command);
     expect(await run(patient, targets[target])).toEqual(checksOf(passes, targets[target]).toSorted());
@@ -57,9 +57,39 @@ test.for(cases.filter(({ fails }) => fails.length > 0))(
   },
 );
 
+test.for([
+  { target: "a healthy DNS pod", domains: "", passes: ["search"] },
+  { target: "a healthy DNS pod", domains: "plain.test other.test", passes: ["search"] },
+  { target: "a healthy DNS pod", domains: "plain.test wildcard.test", passes: ["wildcard"] },
+  { target: "a healthy DNS pod", domains: "servfail.test plain.test", passes: [] },
+  { target: "a healthy DNS pod", domains: "empty.test", passes: [] },
+  { target: "a DNS pod with only IPv6", domains: "plain.test", passes: ["search"] },
+  { target: "a DNS pod with only IPv6", domains: "wildcard.test", passes: ["wildcard"] },
+  { target: "a DNS pod with a dead upstream", domains: "", passes: ["search"] },
+] as const)(
+  "the script passes $passes with the search domains $domains and $target",
+  async ({ target, domains, passes }) => {
+    const others = checksOf(["service", "dns"], targets[target]);
+    const command = withAnHour(commandOf(["search", "wildcard", ...others]));
+    expect(await run(command, targets[target], domains)).toEqual([...passes, ...others].toSorted());
+  },
+);
+
+test.for([
+  { target: "a healthy DNS pod", domains: "silent.test" },
+  { target: "a server that answers NXDOMAIN", domains: "" },
+  { target: "a pod that is no nameserver", domains: "" },
+] as const)("the script gets no address with the search domains $domains and $target", async ({ target, domains }) => {
+  expect(await run(commandOf(["search", "wildcard"]), targets[target], domains)).toEqual([]);
+});
+
 test("the script has nothing that the kubelet would expand", () => {
   expect(commandOf([]).join(" ")).not.toMatch(/\$\$|\$\(\w+\)/);
 });
+
+function withAnHour(command: readonly string[]): string[] {
+  return command.map((part) => part.replace(/^seconds=\d+$/m, "seconds=3600"));
+}
 
 function checksOf(kinds: Kinds, address: string): PodCheck[] {
   return kinds.map((kind): PodCheck => (kind === "service" ? kind : `${kind}/${address}`));
@@ -74,12 +104,12 @@ function commandOf(checks: readonly PodCheck[]): string[] {
 }
 
 /** Returns the sorted lines of the termination message. */
-async function run(command: readonly string[], nameserver: string): Promise<string[]> {
+async function run(command: readonly string[], nameserver: string, domains = ""): Promise<string[]> {
   const namespaces = ["--map-root-user", "--net", "--mount", "--pid", "--kill-child"];
   const enter = join(import.meta.dirname, "support/test-pod-network/enter.sh");
   const message = await outputOf("unshare", [...namespaces, enter, nameserver, ...command], {
     directory: await temporaryFolder(),
-    environment: { KUBERNETES_SERVICE_HOST: nameserver.includes(":") ? "fd00::1" : "10.96.0.1" },
+    environment: { DOMAINS: domains, KUBERNETES_SERVICE_HOST: nameserver.includes(":") ? "fd00::1" : "10.96.0.1" },
   });
   return message.split("\n").filter(Boolean).toSorted();
 }

@@ -33,6 +33,7 @@ export function describeNode(machine: MachineView): JsonObject {
 export interface NodeFacts {
   readonly kubeletVersion: string;
   readonly ready: boolean;
+  readonly maxPods: number;
   /** The conditions that hold, such as `DiskPressure`. */
   readonly pressure: readonly string[];
 }
@@ -43,14 +44,14 @@ const pressures = [
   { type: "PIDPressure", reason: "KubeletHasSufficientPID", message: "kubelet has sufficient PID available" },
 ] as const;
 
-const resources = { cpu: "4", "ephemeral-storage": "96Gi", memory: "16Gi", pods: "110" };
+const resources = { cpu: "4", "ephemeral-storage": "96Gi", memory: "16Gi" };
 
 /** The status that the kubelet posts. */
 export function nodeStatus(
   api: ApiState,
   machine: MachineView,
   node: KubeObject,
-  { kubeletVersion, ready, pressure }: NodeFacts,
+  { kubeletVersion, ready, pressure, maxPods }: NodeFacts,
 ): JsonObject {
   const { conditions } = viewAs(nodeSchema, node).status;
   const states = [...pressures.map((one) => pressureState(one, pressure)), readyState(ready)];
@@ -64,8 +65,8 @@ export function nodeStatus(
       { type: "InternalIP", address: machine.address },
       { type: "Hostname", address: machine.nodeName },
     ],
-    capacity: resources,
-    allocatable: resources,
+    capacity: { ...resources, pods: String(maxPods) },
+    allocatable: { ...resources, pods: String(maxPods) },
     conditions: next,
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
     nodeInfo: describeSystem(machine, kubeletVersion),

@@ -15,6 +15,7 @@ import { type MachineView, runsPods } from "./machine-view.ts";
 import { installsCni, isNewCluster } from "./pod-network.ts";
 import type { Programs } from "./programs.ts";
 import { readComponents, versionOfImage } from "./read-components.ts";
+import { describeResolvConf, type ResolvConf } from "./resolv-conf.ts";
 import { StaticPods } from "./static-pods.ts";
 import { isTestPod } from "./test-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
@@ -37,6 +38,7 @@ export interface KubeletOptions {
 type PodState = "crashing" | "without-network" | "starting" | "ready" | "stopping" | "stopped";
 
 interface LocalPod {
+  readonly resolvConf: ResolvConf;
   state: PodState;
   restarts: number;
   crashedAt?: Date;
@@ -63,7 +65,7 @@ export class Kubelet {
   #isLeaving = false;
   #image: string;
   /** The limit that it has started with. */
-  #maxPods: number | undefined;
+  #maxPods: number;
   #nodeReady = false;
   #cancelReady: () => void = () => undefined;
 
@@ -107,7 +109,7 @@ export class Kubelet {
       const assigned = this.#assigned();
       const surplus = this.#findSurplus(assigned);
       for (const object of assigned) {
-        if (surplus.includes(object)) this.#keepPending(object);
+        if (surplus.includes(object)) this.#reject(object);
         else if (this.#lacksImage(object)) this.#keepPending(object, "ErrImagePull");
         else this.#syncPod(object);
       }
@@ -138,6 +140,11 @@ export class Kubelet {
     local.cancel = this.#later(this.#options.timing.podStartMs, () => (local.state = "ready"));
   }
 
+  /** Undefined unless the pod has started here. */
+  resolvConfOf({ metadata }: KubeObject): ResolvConf | undefined {
+    return this.#pods.get(metadata.uid)?.resolvConf;
+  }
+
   stop(): void {
     this.#cancelReady();
     this.#stopAll();
@@ -153,19 +160,21 @@ export class Kubelet {
     if (isStepTo134) this.static.recreate();
   }
 
-  /**
-   * Lists the pods above its limit. Static pods get their room first, then those of DaemonSets.
-   * In Kubernetes, such a pod fails, and so does each that its owner creates in its place. Here one pod waits for room.
-   */
+  /** Lists the pods above its limit. Static pods get their room first, then those of DaemonSets, then those that run. */
   #findSurplus(assigned: readonly KubeObject[]): readonly KubeObject[] {
-    if (this.#maxPods === undefined) return [];
-
-    const rank = (object: KubeObject) => (isOfDaemonSet(object) ? 0 : 1);
+    const rank = (object: KubeObject) =>
+      (isOfDaemonSet(object) ? 0 : 2) + (this.#pods.has(object.metadata.uid) ? 0 : 1);
     const active = assigned.filter((object) => {
       const hasEnded = ["Succeeded", "Failed"].includes(viewAs(podSchema, object).status.phase);
       return !hasEnded && object.metadata.deletionTimestamp === undefined;
     });
     return active.toSorted((a, b) => rank(a) - rank(b)).slice(Math.max(0, this.#maxPods - this.static.count));
+  }
+
+  /** In Kubernetes, a controller replaces a rejected pod, perhaps again and again. Here its one pod waits for room. */
+  #reject(object: KubeObject): void {
+    if (object.metadata.ownerReferences?.some(({ controller }) => controller)) this.#keepPending(object);
+    else setStatus(this.#options.api, podKind, object, { phase: "Failed", reason: "OutOfpods" }, "kubelet");
   }
 
   /** Only a test pod has to pull its image. */
@@ -202,6 +211,7 @@ export class Kubelet {
     const facts = {
       kubeletVersion: versionOfImage(this.#image),
       pressure: this.pressure,
+      maxPods: this.#maxPods,
       ready: this.#nodeReady && !this.neverReady && !this.machine.broken?.has("node") && this.#hasNetwork(),
     };
     setStatus(api, nodeKind, node, nodeStatus(api, this.machine, node, facts), "kubelet");
@@ -257,7 +267,7 @@ export class Kubelet {
     }
     const facts = { machine: this.machine, ready: local.state === "ready", restarts: local.restarts };
     const reason = local.state === "crashing" ? "CrashLoopBackOff" : undefined;
-    const { exitCode, message } = facts.ready ? this.#options.programs.run(object, this.machine) : {};
+    const { exitCode, message } = facts.ready ? this.#options.programs.run(object, this.machine, local.resolvConf) : {};
     setStatus(
       api,
       podKind,
@@ -272,6 +282,7 @@ export class Kubelet {
     const wasRunning = status.phase === "Running";
     const restarts = status.containerStatuses[0]?.restartCount ?? 0;
     const local: LocalPod = {
+      resolvConf: describeResolvConf(this.machine, placeOf(object).namespace),
       state: "starting",
       restarts: wasRunning ? restarts + 1 : restarts,
       cancel: () => undefined,

@@ -37,6 +37,8 @@ export interface MachineView {
   readonly kubeletImage?: string | undefined;
   /** Whether one of its nameservers answers. Default: true. */
   readonly hasNameserver?: boolean;
+  /** Default: none. */
+  readonly searchDomains?: readonly string[];
   /** Pulls a pod's image unless the machine has it, and returns whether it has it now. Default: true. */
   pullImage?(reference: string): boolean;
   /** Returns undefined if Talos has no manifest for the pod. Default: a manifest with the config's image. */

@@ -5,6 +5,7 @@ import { crashLog } from "../../defects.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { podSchema, viewAs } from "../objects/shapes.ts";
 import type { MachineView } from "./machine-view.ts";
+import type { ResolvConf } from "./resolv-conf.ts";
 import { isTestPod, type TestPods } from "./test-pods.ts";
 
 /** Runs once for each pod, as soon as the pod has started. Without an exit code, the pod keeps running. */
@@ -28,8 +29,8 @@ export class Programs {
   }
 
   /** Runs the program of the pod's first container, unless it has run. */
-  run(pod: KubeObject, machine: MachineView): ReturnType<Program> {
-    const result = this.#runs.get(pod.metadata.uid) ?? this.#find(pod, machine)?.();
+  run(pod: KubeObject, machine: MachineView, resolvConf: ResolvConf): ReturnType<Program> {
+    const result = this.#runs.get(pod.metadata.uid) ?? this.#find(pod, machine, resolvConf)?.();
     if (result !== undefined) this.#runs.set(pod.metadata.uid, result);
     return result ?? {};
   }
@@ -40,9 +41,9 @@ export class Programs {
     return this.#runs.get(metadata.uid)?.log ?? [];
   }
 
-  #find(object: KubeObject, machine: MachineView): Program | undefined {
+  #find(object: KubeObject, machine: MachineView, resolvConf: ResolvConf): Program | undefined {
     const pod = viewAs(podSchema, object);
-    if (isTestPod(object)) return () => ({ exitCode: 0, message: this.#testPods.run(pod, machine) });
+    if (isTestPod(object)) return () => ({ exitCode: 0, message: this.#testPods.run(pod, machine, resolvConf) });
 
     const isOfJob = pod.metadata.ownerReferences.some(({ kind }) => kind === "Job");
     return this.#byImage.get(pod.spec.containers[0]?.image ?? "") ?? (isOfJob ? succeed : undefined);

@@ -9,8 +9,7 @@ export interface KubernetesComponents {
   readonly images: Readonly<Record<StaticComponent | "kubelet" | "kube-proxy", string>>;
   /** Extra arguments, such as `--feature-gates=…`. */
   readonly arguments: Readonly<Record<StaticComponent | "kubelet", readonly string[]>>;
-  /** Undefined unless the config limits the kubelet's pods. */
-  readonly maxPods: number | undefined;
+  readonly maxPods: number;
   readonly cniDisabled: boolean;
   readonly proxyDisabled: boolean;
   readonly schedulerDisabled: boolean;
@@ -91,9 +90,11 @@ function parseComponents(config: Uint8Array, profile: MachineView["profile"]): K
   };
 }
 
-function readMaxPods(view: ConfigView): number | undefined {
+const defaultMaxPods = 110;
+
+function readMaxPods(view: ConfigView): number {
   const { config, extraConfig, extraArgs } = view.section("KubeletConfig", "machine.kubelet");
-  return Number(asObject(extraArgs)["max-pods"] ?? asObject(config ?? extraConfig)["maxPods"]) || undefined;
+  return Number(asObject(extraArgs)["max-pods"] ?? asObject(config ?? extraConfig)["maxPods"]) || defaultMaxPods;
 }
 
 /** Turns `extraArgs` into flags. */

@@ -30,6 +30,7 @@ function fits(pod: Pod, node: KubeNode, pods: readonly Pod[]): boolean {
   const { nodeSelector, tolerations } = pod.spec;
   return (
     isReady(node) &&
+    hasRoom(node, pods) &&
     matchSelector({ matchLabels: nodeSelector })(node.metadata.labels) &&
     repellingTaints(node, tolerations).length === 0 &&
     !isRepelled(
@@ -37,6 +38,14 @@ function fits(pod: Pod, node: KubeNode, pods: readonly Pod[]): boolean {
       pods.filter(({ spec }) => spec.nodeName === node.metadata.name),
     )
   );
+}
+
+const limited = z.looseObject({ allocatable: z.looseObject({ pods: z.coerce.number() }) });
+
+function hasRoom(node: KubeNode, pods: readonly Pod[]): boolean {
+  const limit = limited.safeParse(node.status).data?.allocatable.pods ?? Number.POSITIVE_INFINITY;
+  const assigned = pods.filter(({ spec }) => spec.nodeName === node.metadata.name);
+  return assigned.filter(({ status }) => !["Succeeded", "Failed"].includes(status.phase)).length < limit;
 }
 
 const antiAffinity = z.looseObject({

@@ -39,7 +39,7 @@ import {
 import { publishService, publishStatus } from "./machine-events.ts";
 import { MachineFaults } from "./machine-faults.ts";
 import { createServices, type ServicePhase, type ServiceState, withEvents } from "./services.ts";
-import { whyNoRegistry, whyUnresolved } from "./way-out.ts";
+import { readSearchDomains, whyNoRegistry, whyUnresolved } from "./way-out.ts";
 import type { WriteLog } from "./write-log.ts";
 
 /** What a machine sees of its cluster. */
@@ -126,6 +126,8 @@ export class Machine {
   readonly events: EventLog;
   readonly resources: ResourceStore;
   readonly sequencer: Sequencer;
+  /** What its DHCP server offers. */
+  dhcpSearchDomains: readonly string[] = [];
   readonly faults: MachineFaults;
   readonly #surroundings: MachineContext;
   readonly #listeners = new Set<(machine: Machine) => void>();
@@ -323,6 +325,10 @@ export class Machine {
 
   get hasNameserver(): boolean {
     return whyUnresolved(this, "example.org") === undefined;
+  }
+
+  get searchDomains(): readonly string[] {
+    return readSearchDomains(this, this.dhcpSearchDomains);
   }
 
   /** Pulls a pod's image unless the machine has it, and returns whether it has it now. */

@@ -41,6 +41,13 @@ function readNameservers(config: ConfigView): readonly string[] {
   return servers.length > 0 ? servers : ["1.1.1.1", "8.8.8.8"];
 }
 
+/** Lists the search domains of the config. If it has none, Talos takes those from DHCP, since 1.14. */
+export function readSearchDomains({ activeConfig, profile }: Machine, fromDhcp: readonly string[]): readonly string[] {
+  const { searchDomains } = viewConfig(activeConfig).section("ResolverConfig", "machine.network");
+  const domains = Array.isArray(searchDomains) ? searchDomains : valueAt(searchDomains, "domains");
+  return domains === undefined && isAtLeast(profile, "1.14") ? fromDhcp : textsIn(domains);
+}
+
 export interface TimeSettings {
   readonly servers: readonly string[];
   readonly usesNts: boolean;

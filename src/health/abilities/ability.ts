@@ -48,8 +48,11 @@ export interface Probe {
 }
 
 export interface Outcome {
-  /** `gone`: there is nothing to test, such as after a DaemonSet was deleted. */
-  readonly state: "works" | "fails" | "unknown" | "gone";
+  /**
+   * - `gone`: there is nothing to test, such as after a DaemonSet was deleted.
+   * - `no-room`: not tested, because a node is too full for the test pod. The drain of another node can fill it.
+   */
+  readonly state: "works" | "fails" | "unknown" | "gone" | "no-room";
   /** Since when it fails, in Unix milliseconds, if that is known. */
   readonly since?: number;
   /** Takes the place of `describeLoss`. */
@@ -62,6 +65,8 @@ export interface Outcome {
   readonly isByApiServer?: boolean;
   /** Why the probe couldn't run. Completes "Not tested, because …". */
   readonly whyUntested?: string;
+  /** For a probe that needs another host: an outage of that host doesn't explain the failure. */
+  readonly hasOtherHostAnswered?: true;
 }
 
 export interface PodRun {

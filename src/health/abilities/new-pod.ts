@@ -14,6 +14,7 @@ import type { PodCheck, TestPodResult } from "./test-pod.ts";
 const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
   ran: { state: "works" },
   "not-started": { state: "fails" },
+  "no-room": { state: "no-room" },
   refused: { state: "fails", text: "the API server refuses a new pod", isByApiServer: true },
   // The kubelet pulls an image only after the pod has got its network. The probe of the registries judges the pull.
   "lacks-image": { state: "unknown", text: "the image in the setting operations.testPod can't be pulled" },
@@ -50,6 +51,7 @@ async function testWayIn({ runTestPod, server }: AbilitySource, { neighbor, ownD
   if (neighbor === undefined || ownDns.length === 0) return { state: "gone" };
 
   const result = await runTestPod?.({ nodeName: neighbor, server, checks: toChecks("dns", ownDns) });
+  if (result?.kind === "no-room") return { state: "no-room" };
   return result?.kind === "ran" ? toOutcome(result.passed.length > 0) : { state: "unknown" };
 }
 
@@ -97,6 +99,28 @@ export const outsideNames: Probe = {
   ),
 };
 
+/**
+ * A pod inherits the search domains of its node, and tries most names there first. With a record for `*.home.example`,
+ * `github.com` gets the address of `github.com.home.example`.
+ */
+export const searchList: Probe = {
+  seen: "A new pod gets the right address for a name through its search domains",
+  use: "change",
+  isSlow: true,
+  needsOtherHost: true,
+  describeLoss: () =>
+    "a new pod there can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
+  ...inTestPod(
+    () => ["search", "wildcard"],
+    ([isRight, isWrong]) => {
+      if (isRight || !isWrong) return toOutcome(isRight);
+      const text =
+        "a search domain from its config or from DHCP has a wildcard record, so new pods get wrong addresses";
+      return { state: "fails", text, hasOtherHostAnswered: true };
+    },
+  ),
+};
+
 /** Builds a probe from its checks, and from a judge that gets whether each has passed. Without checks, there is nothing to test. */
 function inTestPod(
   podChecks: (targets: PodTargets) => readonly PodCheck[],
@@ -106,6 +130,7 @@ function inTestPod(
     podChecks,
     test: async (_source, _subject, runPod) => {
       const { result, targets } = await runPod();
+      if (result.kind === "no-room") return { state: "no-room" };
       if (result.kind !== "ran") return { state: "unknown" };
 
       const passed = podChecks(targets).map((check) => result.passed.includes(check));

@@ -4,7 +4,8 @@ import { UserError } from "../../shared/errors.ts";
 import type { AbilitySource, Outcome, PodRun, Probe } from "./ability.ts";
 import { apiClients, kubeletRoute } from "./api-server.ts";
 import { endpoint, virtualIpHolder, virtualIpLink } from "./endpoint.ts";
-import { clusterNames, outsideNames, podNetwork, podStart } from "./new-pod.ts";
+import { clusterNames, outsideNames, podNetwork, podStart, searchList } from "./new-pod.ts";
+import { podLimit } from "./pod-limit.ts";
 import { findPodTargets } from "./pod-targets.ts";
 import { apps, daemonSets, resources } from "./pods.ts";
 import { names, registries, time } from "./way-out.ts";
@@ -20,11 +21,13 @@ export const probes: ReadonlyMap<string, Probe> = new Map([
   ["endpoint", endpoint],
   ["kubelet-route", kubeletRoute],
   ["resources", resources],
+  ["pod-limit", podLimit],
   ["daemon-set", daemonSets],
   ["pod-start", podStart],
   ["pod-network", podNetwork],
   ["cluster-names", clusterNames],
   ["outside-names", outsideNames],
+  ["search-list", searchList],
   ["apps", apps],
 ]);
 

@@ -85,6 +85,8 @@ export interface NodeContext extends NodeView, Timing {
   noteTry(revertsAt: number | undefined): void;
   /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
   verify(options?: Verification): Promise<void>;
+  /** Runs the test pod that had no room before the drain. */
+  completeBaseline?(): Promise<void>;
   /** Lists why a node that is up again can't have its pods back yet. It may start test pods. */
   whyCordoned?(facts: NodeFacts): Promise<readonly Symptom[]>;
   /** Anyone can read the reports. */

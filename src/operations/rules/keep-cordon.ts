@@ -2,15 +2,20 @@
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { podNetwork, podStart } from "../../health/abilities/new-pod.ts";
+import { podLimit } from "../../health/abilities/pod-limit.ts";
 import { daemonSets } from "../../health/abilities/pods.ts";
 import type { Ability } from "../../health/abilities/probe-node.ts";
 import { isNetworkAgent } from "../../health/daemon-pods.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
 import { type Loss, quickSeconds } from "./whose-fault.ts";
 
-/** Checks whether an ability is tested before the uncordon. Names aren't, because the DNS server may need the node. */
-export function guardsCordon({ probe }: Ability): boolean {
-  return probe === podStart || probe === podNetwork || probe === daemonSets;
+/**
+ * Checks whether an ability is tested before the uncordon. Names usually aren't, because the DNS server may need the node.
+ * @param mayFillUp so many pods wait for a node that no test pod may fit after the uncordon
+ */
+export function guardsCordon({ probe }: Ability, mayFillUp: boolean): boolean {
+  if (mayFillUp && probe.podChecks) return true;
+  return [podStart, podNetwork, podLimit, daemonSets].includes(probe);
 }
 
 export interface CordonFacts {

@@ -2,7 +2,8 @@
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Probe } from "../../health/abilities/ability.ts";
-import { clusterNames, outsideNames, podNetwork, podStart } from "../../health/abilities/new-pod.ts";
+import { clusterNames, outsideNames, podNetwork, podStart, searchList } from "../../health/abilities/new-pod.ts";
+import { podLimit } from "../../health/abilities/pod-limit.ts";
 import { daemonSets } from "../../health/abilities/pods.ts";
 import { type Ability, describeLoss, type TestedAbility } from "../../health/abilities/probe-node.ts";
 import { names, registries } from "../../health/abilities/way-out.ts";
@@ -20,10 +21,13 @@ export function hasToKeep({ probe }: Ability, { allow = [] }: Pick<Consents, "al
 
 /** While a probe fails, it explains these others. */
 const effectsByCause = new Map<Probe, readonly Probe[]>([
-  [names, [outsideNames]],
+  [names, [outsideNames, searchList]],
   [registries, [daemonSets]],
-  [podStart, [podNetwork, clusterNames, outsideNames]],
-  [podNetwork, [clusterNames, outsideNames]],
+  [podLimit, [daemonSets]],
+  [podStart, [podNetwork, clusterNames, outsideNames, searchList]],
+  [podNetwork, [clusterNames, outsideNames, searchList]],
+  [clusterNames, [searchList]],
+  [outsideNames, [searchList]],
 ]);
 
 /**
@@ -94,7 +98,8 @@ export interface Comparison {
 
 /** Says whose fault each loss of a changed node is. It returns the causes, the likeliest first, each with its victims. */
 export function judgeLosses(lost: readonly TestedAbility[], comparison: Comparison): readonly Loss[] {
-  const failing = lost.filter(({ state }) => state === "fails");
+  // Without DNS, a lookup through the search list fails too, but not because of a search domain.
+  const failing = lost.filter(({ state, probe }) => state === "fails" && probe !== searchList);
   const byProbe = [...Map.groupBy(withoutEffects(lost), ({ probe }) => probe).values()];
   const causes = byProbe.flatMap((alike) => alike.sort(byPods));
 
@@ -127,18 +132,20 @@ function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {
  * A witness that is known to have failed since before the change excuses nothing, such as with a DaemonSet's pod that
  * has crashed there since yesterday.
  */
-function findOtherCause({ key, probe, isByApiServer }: TestedAbility, { elsewhere, changedAt }: Comparison) {
+function findOtherCause(lost: TestedAbility, { elsewhere, changedAt }: Comparison) {
+  const { key, probe, isByApiServer } = lost;
+  const mayBeOutage = probe.needsOtherHost && !lost.hasOtherHostAnswered;
   const same = elsewhere.filter((other) => other.key === key);
   const worksElsewhere = same.some(({ state }) => state === "works");
   // A witness may have been broken for days, and a test pod can't tell. If the cluster were broken, none would pass.
-  if (worksElsewhere && probe.podChecks && !probe.needsOtherHost) return undefined;
+  if (worksElsewhere && probe.podChecks && !mayBeOutage) return undefined;
 
   const isNewlyBroken = ({ state, since = changedAt }: TestedAbility) => state === "fails" && since >= changedAt;
   if (same.some(isNewlyBroken)) return "and other nodes have the same problem";
 
   if (probe === podNetwork && same.length === 0) return "and the other nodes are down";
 
-  const isAlone = (probe.needsOtherHost || isByApiServer) && !worksElsewhere;
+  const isAlone = (mayBeOutage || isByApiServer) && !worksElsewhere;
   return isAlone ? "and no other node shows that the cause is on this node" : undefined;
 }
 

@@ -39,6 +39,8 @@ export const baselineSchema = storedObject({
       hasRebooted: z.optional(z.boolean()),
       /** The node had lost one of them to an earlier change already. */
       hasOlderLoss: z.optional(z.boolean()),
+      /** Some probes are missing, because the test pod had no room. */
+      lacksRoom: z.optional(z.boolean()),
     }),
   ),
   /** The fields that stay in effect during this boot, even if the node gets back the config with this SHA-256. */

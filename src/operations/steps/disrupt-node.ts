@@ -38,6 +38,7 @@ export async function disruptNode(context: NodeContext, { prepare, act, wait }: 
 
   try {
     await cordonAndDrain(context);
+    await context.completeBaseline?.();
     await prepare?.();
     await takeDown(context, act);
     await wait();

@@ -20,16 +20,22 @@ import { openTestPods } from "./run-test-pod.ts";
 /** Lists what the node has yet to get back, causes first. @throws UserError `lock_held` */
 export type FindLosses = (facts: NodeFacts) => Promise<readonly Loss[]>;
 
-/**
- * Returns a function for each look at the node. It doesn't test an ability again that has come back.
- *
- * @param isWanted default: all abilities
- */
+interface AbilityWatch {
+  /** Default: all abilities. */
+  readonly isWanted?: (ability: Ability) => boolean;
+  /** Called if a test pod had no room, which is no loss. Default: the report says so. */
+  readonly onNoRoom?: () => void;
+}
+
+const describeNoRoom = ({ name }: Node) =>
+  `New pods weren't fully checked on ${name}, because the limit of pods (maxPods) left no room for the test pod.`;
+
+/** Returns a function for each look at the node. It doesn't test an ability again that has come back. */
 export function watchAbilities(
   node: Node,
   before: Pick<Baseline, "abilities" | "servedApi"> | undefined,
   execution: Execution,
-  isWanted = (_: Ability) => true,
+  { isWanted = () => true, onNoRoom = () => execution.progress.note(describeNoRoom(node)) }: AbilityWatch = {},
 ): FindLosses {
   const { journal, intent, cluster, clock } = execution;
   const { keys = [], at: changedAt = 0 } = before?.abilities ?? {};
@@ -37,19 +43,32 @@ export function watchAbilities(
   const mayBeSilent = ({ probe }: Ability) => probe.needsRoute && !before?.servedApi;
   const isLost = (one: TestedAbility) => one.state === "fails" || (one.state === "unknown" && !mayBeSilent(one));
   let missing = parseAbilities(keys).filter((ability) => isWanted(ability) && hasToKeep(ability, intent.consents));
+  let lost: TestedAbility[] = [];
 
   return withGrowingPauses(clock, async (facts) => {
+    if (before?.abilities?.lacksRoom) onNoRoom();
     if (missing.length === 0) return [];
 
     const hasRebooted = before?.abilities?.hasRebooted || hasRebootedFor(journal.entry(node.name));
     const tested = await testOn({ node, facts, server, hasRebooted }, missing, execution);
-    const { lost = [], settled = [] } = Object.groupBy(tested, (one) => (isLost(one) ? "lost" : "settled"));
+    const settled = tested.filter((one) => !isLost(one));
     noteUntested(settled, execution);
+    if (settled.some(({ state }) => state === "no-room")) onNoRoom();
+    lost = tested.map((one) => keepFailure(one, lost)).filter(isLost);
     missing = lost;
 
     const elsewhere = await testOnWitnesses(node, facts, withoutEffects(lost).filter(needsWitness), execution);
     return judgeLosses(lost, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
   });
+}
+
+/** A failure doesn't end when its node fills up. But it may have been a short one, so the change isn't blamed. */
+function keepFailure(current: TestedAbility, earlier: readonly TestedAbility[]): TestedAbility {
+  const failure = earlier.find(({ key, state }) => key === current.key && state === "fails");
+  if (current.state !== "no-room" || failure === undefined) return current;
+  // A pod that the kubelet has rejected got past the API server.
+  if (failure.isByApiServer) return current;
+  return { ...failure, otherCause: "and its limit of pods (maxPods) leaves no room for another test pod" };
 }
 
 const maxPauseMs = 30_000;

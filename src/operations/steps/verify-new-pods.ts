@@ -1,6 +1,9 @@
 /** A rebooted node is Ready before its pod network works. So it stays cordoned until a new pod can start there. */
 
+import { takesRoom } from "../../health/abilities/pod-limit.ts";
 import { noNode, podsOn } from "../../health/kubernetes-objects.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import { observeTwice } from "../../health/observe-cluster.ts";
 import { hasOtherHost } from "../../health/pod-hosts.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
@@ -18,15 +21,28 @@ export function watchNewPods(view: NodeView, execution: Execution): FindLosses {
     const mayHaveRebooted = hasRebootedFor(execution.journal.entry(node.name)) || hasOurCordon(view, observation);
     if (!mayHaveRebooted || !hasOtherHost(node.name, observation)) return [];
 
-    const find = watchersByBoot.get(facts.bootId) ?? watchBoot(view, execution);
+    const find = watchersByBoot.get(facts.bootId) ?? watchBoot(view, await hasBacklog(facts, execution), execution);
     watchersByBoot.set(facts.bootId, find);
     return find(facts);
   };
 }
 
-function watchBoot({ node }: NodeView, execution: Execution): FindLosses {
+/** Checks whether the pods that wait for a node could fill this one. */
+async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }: Execution): Promise<boolean> {
+  if (node === undefined) return false;
+
+  const reading = await observeTwice(ports.probes.kubernetes, { signal, node, podsOn: [node, noNode] });
+  if (reading.kind !== "read") return false;
+
+  const { nodes, pods } = reading.facts;
+  return pods.filter(takesRoom).length >= (nodes[0]?.maxPods ?? Number.POSITIVE_INFINITY);
+}
+
+function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindLosses {
   const { journal, ports, cluster, clock, signal } = execution;
-  const findLosses = watchAbilities(node, baselineOf(journal.entry(node.name)), execution, guardsCordon);
+  const findLosses = watchAbilities(node, baselineOf(journal.entry(node.name)), execution, {
+    isWanted: (ability) => guardsCordon(ability, mayFillUp),
+  });
   const startedAt = clock.now();
   let unsureSince: number | undefined;
 

@@ -70,7 +70,7 @@ describe("KubernetesProbe.observe()", () => {
     expect(facts?.nodes.filter(({ controlPlane }) => controlPlane)).toHaveLength(3);
     expect(facts?.nodes.every(({ ready }) => ready)).toBe(true);
     expect(facts?.nodes.find(({ name }) => name === "talos-w02")).toMatchObject({
-      ...{ unschedulable: true, cordon: mark, kubeletVersion: gitVersion },
+      ...{ unschedulable: true, cordon: mark, kubeletVersion: gitVersion, maxPods: 110 },
     });
     expect(facts?.pods.map(({ uid, node, phase }) => [uid, node, phase])).toEqual(
       pods.items.map(({ metadata, spec, status }) => [metadata?.uid, spec?.nodeName, status?.phase]),

@@ -4,7 +4,7 @@ import { mergePatch, type Scene } from "../../adapters/kubernetes/contract/open-
 const path = "/api/v1/namespaces/talos-chatops/pods";
 
 /**
- * Stands in for the kubelets: reports that each new test pod has passed all of its checks.
+ * Stands in for the kubelets: reports that each new test pod has found a healthy network.
  *
  * @returns the nodes of those pods
  */
@@ -15,7 +15,7 @@ export async function finishTestPods({ succeed, send }: Scene): Promise<readonly
   for (const { metadata, spec } of pending) {
     const containerStatuses = spec?.containers.map(({ name, args = [] }) => ({
       name,
-      state: { terminated: { exitCode: 0, message: args.join("\n") } },
+      state: { terminated: { exitCode: 0, message: args.filter((check) => check !== "wildcard").join("\n") } },
     }));
     await send(
       "PATCH",

@@ -148,6 +148,37 @@ describe("a test pod", () => {
     expect(await failures("m3", "m1")).toEqual(failed);
   });
 
+  it("reaches only the DNS port if a policy allows no more", async () => {
+    const { kubernetes, failures } = await start();
+    const to = [{ namespaceSelector: {}, podSelector: { matchLabels: { "k8s-app": "kube-dns" } } }];
+    const spec = { podSelector: {}, policyTypes: ["Egress"], egress: [{ to, ports: [{ port: 53 }] }] };
+    kubernetes.apply({ apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata: { name: "dns" }, spec });
+    expect(await failures("m3", "m1")).toEqual(["peer"]);
+  });
+
+  it.each([
+    { line: "network: { searchDomains: [home.test] }", passed: ["service", "search"] },
+    { line: "network: { searchDomains: [wildcard.test] }", passed: ["service", "wildcard"] },
+    { line: "network: { searchDomains: [silent.test] }", passed: ["service"] },
+    { line: "kubelet: { extraConfig: { clusterDomain: other.local } }", passed: [] },
+  ])("passes $passed with $line", async ({ line, passed }) => {
+    const { change, run } = await start();
+    change("m3", inMachine(line));
+    expect(await run(podOn("m3", { checks: ["service", "search", "wildcard"] }))).toEqual({ kind: "ran", passed });
+  });
+
+  it("has no room on a node that the scheduler has filled", async () => {
+    const { kubernetes, change, run } = await start();
+    change("m3", inMachine("kubelet: { extraConfig: { maxPods: 5 } }"));
+    const place = { nodeSelector: { "kubernetes.io/hostname": "m3" }, tolerations: [{ operator: "Exists" }] };
+    const spec = { ...place, containers: [{ name: "app", image: "app:1" }] };
+    for (const name of ["x", "y"]) kubernetes.apply({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec });
+    kubernetes.settle();
+
+    expect(kubernetes.list("pods", "default").map((pod) => valueAt(pod, "spec.nodeName"))).toEqual(["m3", undefined]);
+    expect(await run(podOn("m3"))).toEqual({ kind: "no-room" });
+  });
+
   it("is refused by an API server that reaches no pod of a webhook", async () => {
     const { cluster, kubernetes, clock, control } = await start();
     const metadata = { name: "policy", labels: { app: "policy" } };
@@ -180,6 +211,20 @@ describe("a test pod", () => {
       control.createTestPod(podOn("m1", { server: nodeOf(cluster, name) }), abortable);
     expect([await createVia("m2"), await createVia("m3")]).toEqual(["created", "refused"]);
   });
+});
+
+it("leaves a pod the resolv.conf that it has started with", async () => {
+  const { cluster, kubernetes, change } = await start();
+  const spec = { nodeName: "m3", containers: [{ name: "app", image: "app:1" }] };
+  cluster.node("m3").machine.dhcpSearchDomains = ["dhcp.test"];
+  kubernetes.apply({ apiVersion: "v1", kind: "Pod", metadata: { name: "old" }, spec });
+  kubernetes.settle();
+
+  change("m3", withDocument("ResolverConfig", "searchDomains: { domains: [home.test] }"));
+  kubernetes.apply({ apiVersion: "v1", kind: "Pod", metadata: { name: "new" }, spec });
+  kubernetes.settle();
+  const domains = ["old", "new"].map((name) => kubernetes.resolvConfOf("default", name)?.search.at(-1));
+  expect(domains).toEqual(["dhcp.test", "home.test"]);
 });
 
 it("lists the pods that have no node", async () => {

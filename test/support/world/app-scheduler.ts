@@ -59,6 +59,8 @@ export class AppScheduler {
     const isUp = one.registered && one.phase === "running" && one.kubeletReady;
     if (!isUp || one.cordon !== undefined || one.broken.has("kubelet") || one.broken.has("node")) return false;
 
+    if (one.pods.length >= this.#world.testPods.maxPods(one)) return false;
+
     const isHome = waiting.node === one.node.name;
     const isTolerated = isHome && this.#tolerating.has(waiting.name);
     return (isTolerated || !this.#world.work.isTainted(one)) && (isHome || !this.isPinned(waiting));

@@ -6,6 +6,7 @@ import { isRunning, pod, type World, type WorldNode } from "./world.ts";
 /**
  * `agent`, `app` and `cni` are its pods. A node that lacks a component crashes it as soon as that leads.
  * Only a new pod shows that it lacks `admission`, `cluster-dns`, `forwarding`, `image`, `new-pods` or `pod-network`.
+ * Without `search-list`, one of its search domains has a wildcard record. Without `search-answers`, one is silent.
  */
 export type Skill =
   | "admission"
@@ -21,6 +22,8 @@ export type Skill =
   | "new-pods"
   | "pod-network"
   | "registry"
+  | "search-answers"
+  | "search-list"
   | "time"
   | "virtual-ip"
   | ElectedComponent;

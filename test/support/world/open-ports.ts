@@ -342,6 +342,7 @@ function observeKubernetes(
               ? [{ key: "dedicated", effect: "NoSchedule" }]
               : undefined,
             pressure: world.work.lacks(world.at(node.name), "memory") ? ["MemoryPressure"] : undefined,
+            maxPods: world.testPods.maxPods(world.at(node.name)),
             unschedulable: cordon !== undefined,
             ...(cordon !== undefined && cordon !== "other" && { cordon }),
             kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",

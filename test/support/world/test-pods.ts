@@ -14,8 +14,14 @@ export class TestPods {
   readonly requested: TestPod[] = [];
   /** A network policy closes the namespace of the test pods. */
   isDenied = false;
+  /** A network policy lets the test pods reach the DNS pods, and no others. */
+  allowsOnlyDns = false;
   /** The nodes with a DNS pod. Default: the first two that are in service. */
   dnsHosts = (): readonly WorldNode[] => this.#world.nodes.filter(isInService).slice(0, 2);
+  /** The limit of a node's kubelet. */
+  maxPods = (_one: WorldNode): number => 110;
+  /** Default: the node's pods, without those of Kubernetes itself, have reached its limit. */
+  isFull = (one: WorldNode): boolean => one.pods.length >= this.maxPods(one);
   readonly #world: World;
   readonly #createdAt = new Map<string, number>();
 
@@ -66,14 +72,23 @@ export class TestPods {
     if (ageMs < runMs) return undefined;
 
     const host = this.#world.nodes.find(({ hostname, node }) => (hostname ?? node.name) === nodeName);
-    if (host?.phase !== "running" || !host.kubeletReady || this.#lacks(host, "cni", "new-pods")) return undefined;
+    if (host?.phase !== "running" || !host.kubeletReady) return undefined;
+    if (this.isFull(host)) return { kind: "no-room" };
+    if (this.#lacks(host, "cni", "new-pods")) return undefined;
     if (this.#lacks(host, "image")) return { kind: "lacks-image" };
 
     const passed = checks.filter((check) => !this.isDenied && this.#passes(check, host));
-    return passed.length === checks.length || ageMs >= 2 * runMs ? { kind: "ran", passed } : undefined;
+    const isAnswered = checks.every((check) => check === "wildcard" || passed.includes(check));
+    return isAnswered || ageMs >= 2 * runMs ? { kind: "ran", passed } : undefined;
   }
 
   #passes(check: PodCheck, host: WorldNode): boolean {
+    if (check === "search" || check === "wildcard") {
+      const isAnswered = this.#passes("service", host) && !this.#lacks(host, "search-answers");
+      return isAnswered && this.#lacks(host, "search-list") === (check === "wildcard");
+    }
+    if (check.startsWith("peer/") && this.allowsOnlyDns) return false;
+
     if (check === "service") {
       const hosts = this.dnsHosts();
       const chosen = hosts[this.requested.length % hosts.length];

@@ -71,6 +71,9 @@ function specOf({ name, nodeName, image, checks }: TestPod): V1PodSpec {
  * Runs each `PodCheck` in its arguments at the same time, with BusyBox. `$0` is the pod's name, which no cache has seen.
  *
  * BusyBox's nslookup ignores the search domains for a name with a dot, so the script completes the name itself.
+ * wget resolves as an app does: a name with fewer than five dots is tried in each search domain first. Its first line
+ * has the address, so nothing waits for its connection. The node's domains follow the cluster's three. Each has to say
+ * NXDOMAIN, because the resolver of Alpine images gives up at any other answer, even where that of BusyBox goes on.
  * A Service may send a lookup to a DNS pod that has a problem of its own, so one answer in three is enough.
  * A lookup is sent again each second, in case a packet was lost.
  * The kubelet replaces `$$` and `$(VARIABLE)` in a command, so the script must have neither.
@@ -81,10 +84,18 @@ api=kubernetes.default.$(grep -o ' svc\\.[^ ]*' /etc/resolv.conf | head -n 1 | t
 case $KUBERNETES_SERVICE_HOST in *:*) type=aaaa ;; *) type=a ;; esac
 ask() { nslookup -type=$type -timeout=$seconds -retry=$seconds "$@" 2>&1; }
 answers() { said=$(ask "$@") || echo "$said" | grep -q NXDOMAIN; }
+resolve() { (timeout $seconds wget -Y off -O /dev/null "http://$api:9" 2>&1 &) | head -n 1 | tr -d '[]'; }
+right="($KUBERNETES_SERVICE_HOST:9)"
 passes() {
   to=\${1#*/}
   case $1 in
     service) (ask "$api" & ask "$api" & ask "$api") | grep -q '^Name:' ;;
+    search)
+      for domain in $(grep '^search ' /etc/resolv.conf | cut -d ' ' -f 5-); do
+        ask "$api.$domain" | grep -q NXDOMAIN || return
+      done
+      resolve | grep -qF "$right" ;;
+    wildcard) resolve | grep '^Connecting' | grep -qvF "$right" ;;
     dns/*) answers "$api" "$to" ;;
     upstream/*) answers "$0.example.com" "$to" ;;
     peer/*)

@@ -53,6 +53,7 @@ async function read(call: CallApi, pod: TestPod, abortable: Abortable): Promise<
     const lines = end.message?.split("\n") ?? [];
     return { kind: "ran", passed: pod.checks.filter((check) => lines.includes(check)) };
   }
+  if (status?.reason === "OutOfpods") return { kind: "no-room" };
   if (end !== undefined || status?.phase === "Failed") return { kind: "not-started" };
   return readTrouble(status) === "lacks-image" ? { kind: "lacks-image" } : undefined;
 }

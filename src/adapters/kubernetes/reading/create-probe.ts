@@ -155,6 +155,7 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     ready: ready?.status === "True",
     awaitsCni: lacksNetwork || undefined,
     pressure: pressure?.length ? pressure.map(({ type }) => type) : undefined,
+    maxPods: Number(status?.allocatable?.["pods"]) || undefined,
     unschedulable: spec?.unschedulable ?? false,
     taints: readTaints(spec),
     cordon,

@@ -1,3 +1,4 @@
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Ability } from "../../../health/abilities/probe-node.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
@@ -12,27 +13,39 @@ import { elsewhereHint } from "../../steps/verify-node.ts";
  *
  * For example, a webhook on m01 crashes a minute after m01 was verified, and no API server admits a pod any more.
  * On m02 that looks like an old policy. Only m01, whose test pod has worked, shows that it is new.
+ * A full node shows nothing, so the next verified one is asked.
  *
  * @returns whether a verified node had the loss too, and has recovered
  * @throws UserError `waiting` if it doesn't recover
  */
 export async function awaitVerified(lacking: readonly Ability[], execution: Execution): Promise<boolean> {
-  const { journal, nodes, ports, cluster, clock } = execution;
-  const isLacking = (key: string) => lacking.some((one) => one.key === key);
-  const entry = journal.nodes().find((one) => one.podKeys?.some(isLacking) && openChangeOf(one) === undefined);
-  const node = nodes.find(({ name }) => name === entry?.name);
-  if (node === undefined) return false;
+  const { journal, nodes } = execution;
+  for (const entry of journal.nodes().filter((one) => openChangeOf(one) === undefined)) {
+    const node = nodes.find(({ name }) => name === entry.name);
+    const keys = entry.podKeys?.filter((key) => lacking.some((one) => one.key === key)) ?? [];
+    if (node === undefined || keys.length === 0) continue;
 
-  const abilities = { keys: entry?.podKeys?.filter(isLacking) ?? [], at: clock.now() };
-  const findLosses = watchAbilities(node, { abilities }, execution);
+    const result = await testAgain(node, keys, execution);
+    if (result !== "no-room") return result === "recovered";
+  }
+  return false;
+}
+
+async function testAgain(node: Node, keys: readonly string[], execution: Execution) {
+  const { ports, cluster, clock } = execution;
+  let hasRoom = true;
+  const onNoRoom = () => {
+    hasRoom = false;
+  };
+  const findLosses = watchAbilities(node, { abilities: { keys, at: clock.now() } }, execution, { onNoRoom });
   const findProblem = async () => {
     const reading = await ports.probes.nodes.observe(node, execution);
     return reading.kind === "read" ? (await findLosses(reading.facts))[0]?.text : "it does not answer";
   };
-  if ((await findProblem()) === undefined) return false;
+  if ((await findProblem()) === undefined) return hasRoom ? "passed" : "no-room";
 
   const problem = await waitWhile(findProblem, execution, limitOf("broken_elsewhere", cluster.operations));
-  if (problem === undefined) return true;
+  if (problem === undefined) return "recovered";
   throw new UserError(`${node.name} no longer passes its test pod: ${problem}`, {
     code: waitingCode,
     hint: elsewhereHint,

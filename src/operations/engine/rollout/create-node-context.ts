@@ -25,6 +25,7 @@ import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { watchNewPods } from "../../steps/verify-new-pods.ts";
+import { completeAbilities } from "./read-abilities.ts";
 import { noteReadyApps } from "./track-apps.ts";
 import { watchInService } from "./watch-in-service.ts";
 
@@ -113,6 +114,7 @@ export function createNodeContext(
       const phase = journal.entry(name)?.phase;
       if (phase?.kind === "changing") journal.note(name, { phase: { ...phase, revertsAt } });
     },
+    completeBaseline: () => completeAbilities(view, execution),
     whyCordoned: watchNewPods(view, execution),
     isPublished: execution.isPublished,
     isVerifying: () => verifying !== undefined,
@@ -136,7 +138,9 @@ export function createNodeContext(
 }
 
 function verifyChange(context: NodeContext, options: Verification | undefined, isFirst: boolean, execution: Execution) {
-  const { node, task, before, limits } = context;
+  const { node, task, limits } = context;
+  // The journal also has what was added after the drain.
+  const before = baselineOf(execution.journal.entry(node.name));
   const findNonLeaders = watchLeaders(node, before, execution);
   const stabilizationSeconds = isWatchedMeanwhile(task, isFirst) ? 0 : limits.stabilizationSeconds;
   return verifyNode(

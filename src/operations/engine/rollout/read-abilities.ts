@@ -1,6 +1,6 @@
 /** Finds out what a node can do before its change. Only that is asked of it afterwards. */
 
-import { podStart } from "../../../health/abilities/new-pod.ts";
+import { podStart, searchList } from "../../../health/abilities/new-pod.ts";
 import { openSource, type ProbeSubject } from "../../../health/abilities/open-source.ts";
 import {
   type Ability,
@@ -49,55 +49,92 @@ export async function readAbilities(task: NodeTask, view: NodeView, servesApi: b
     runTestPod: canRunPods ? runTestPod : undefined,
   };
 
-  const test = () => testUntilSure(subject, owed, observation, execution);
+  // A policy stops the pod for good, so an operation waits only on its first node.
+  const awaitsHiccup = owed.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
+  const test = () => testUntilSure(subject, { owed, observation, awaitsHiccup }, execution);
   const first = await test();
   const isNew = ({ key }: Ability) => !owed.includes(key);
-  const hasWaited = await awaitVerified(first.lacking.filter(isNew), execution);
-  const { keys, lacking, withoutRoute } = hasWaited ? await test() : first;
+  const hasWaited = await awaitVerified([...first.lacking, ...first.withoutRoom].filter(isNew), execution);
+  const { keys, lacking, withoutRoom, withoutRoute } = hasWaited ? await test() : first;
   noteLeftOut(lacking.filter(isNew), withoutRoute.filter(isNew), execution);
 
   const unchecked = lacking.filter(isNew);
   noteUnchecked(unchecked, execution);
   if (runTestPod && !canRunPods && owed.length === 0) execution.progress.note(downNote);
-  return { keys: [...new Set([...owed, ...keys])], at, hasOlderLoss: unchecked.length < lacking.length };
+  const lacksRoom = withoutRoom.some(isNew) || undefined;
+  return { keys: [...new Set([...owed, ...keys])], at, hasOlderLoss: unchecked.length < lacking.length, lacksRoom };
+}
+
+/** Adds the test pod's probes to the baseline of a node that was full until its drain. Call it before the reboot. */
+export async function completeAbilities({ node, reading, observation }: NodeView, execution: Execution) {
+  const phase = execution.journal.entry(node.name)?.phase;
+  if (phase?.kind !== "changing" || !phase.before?.abilities?.lacksRoom || reading.kind !== "read") return;
+
+  const { abilities, servedApi } = phase.before;
+  const server = servedApi ? node : undefined;
+  const subject = {
+    node,
+    facts: reading.facts,
+    steadySince: abilities.at,
+    server,
+    runTestPod: openTestPods(execution),
+  };
+  // The drain may just have moved a webhook or a DNS pod.
+  const options = { owed: [], observation, awaitsHiccup: true, onlyTestPod: true };
+  const { keys, lacking, withoutRoom } = await testUntilSure(subject, options, execution);
+  noteUnchecked(lacking, execution);
+
+  const completed = {
+    ...abilities,
+    keys: [...new Set([...abilities.keys, ...keys])],
+    lacksRoom: withoutRoom.length > 0,
+  };
+  execution.journal.note(node.name, { phase: { ...phase, before: { ...phase.before, abilities: completed } } });
+}
+
+interface BaselineTest {
+  readonly owed: readonly string[];
+  readonly observation: ClusterObservation;
+  readonly awaitsHiccup: boolean;
+  readonly onlyTestPod?: boolean;
 }
 
 /**
  * Repeats the probes that the node doesn't pass, because a probe that fails now isn't asked after the change.
  *
  * For example, one lost DNS answer would let a config with a dead nameserver pass. So a failing probe gets two
- * attempts, and one without an answer gets four while Kubernetes answers. On the operation's first node, a failing test
+ * attempts, and one without an answer gets four while Kubernetes answers. With `awaitsHiccup`, a failing test
  * pod is repeated for 20 seconds, in case a webhook or a DNS pod is just restarting.
  */
 async function testUntilSure(
   subject: ProbeSubject,
-  owed: readonly string[],
-  { kubernetes }: ClusterObservation,
+  { owed, observation: { kubernetes }, awaitsHiccup, onlyTestPod }: BaselineTest,
   execution: Execution,
 ) {
-  const { journal, clock, signal } = execution;
-  const isFirstBaseline = owed.length === 0 && !journal.nodes().some(({ verified }) => verified);
+  const { clock, signal } = execution;
   const keys: string[] = [];
   const lacksRoute = ({ probe }: Ability) => probe.needsRoute && subject.server === undefined;
   const isOpen = (one: Ability) => !keys.includes(one.key) && !lacksRoute(one);
   const hiccupEndsAt = clock.now() + hiccupMs;
 
   const needsAnother = (one: TestedAbility, attempts: number) => {
-    // A policy stops the pod for good, so an operation waits only once. Many clusters never resolve outside names.
+    // Many clusters never resolve outside names.
     const mayBeHiccup = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
-    if (mayBeHiccup && isFirstBaseline && clock.now() < hiccupEndsAt) return true;
+    if (mayBeHiccup && awaitsHiccup && clock.now() < hiccupEndsAt) return true;
     return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
   };
 
   for (let attempts = 1; ; attempts++) {
     const source = await openSource(subject, execution);
     const all = parseAbilities([...new Set([...listAbilities(source).map(({ key }) => key), ...owed])]);
-    const tested = await testAbilities(source, all.filter(isOpen));
+    const wanted = all.filter(({ probe }) => probe.podChecks || !onlyTestPod);
+    const tested = await testAbilities(source, wanted.filter(isOpen));
     keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
 
     const lacking = tested.filter(({ state }) => state === "fails" || state === "unknown");
+    const withoutRoom = tested.filter(({ state }) => state === "no-room");
     const withoutRoute = all.filter(lacksRoute);
-    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking, withoutRoute };
+    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking, withoutRoom, withoutRoute };
     if (attempts > 1) await clock.sleep(sampleMs, signal);
   }
 }
@@ -116,12 +153,13 @@ function isUnanswered({ state, probe, text, whyUntested }: TestedAbility): boole
 /** The sentences name no node, so that the report has each only once. */
 function noteUnchecked(lacking: readonly TestedAbility[], { progress, cluster }: Execution): void {
   const first = lacking.find(({ probe }) => probe.podChecks);
-  if (first === undefined) return;
+  if (first !== undefined) progress.note(describeUnchecked(first, cluster.operations.lockNamespace));
+}
 
-  const { lockNamespace } = cluster.operations;
-  const note =
-    first.probe === podStart
-      ? `New pods weren't checked on every node, because ${first.text ?? "the test pod doesn't run"}, even without the change.`
-      : `The network and DNS of new pods weren't fully checked, because the test pod lacked some of that before the change too. A network policy in the namespace ${lockNamespace} can cause this.`;
-  progress.note(note);
+function describeUnchecked({ probe, text }: TestedAbility, namespace: string): string {
+  if (probe === podStart)
+    return `New pods weren't checked on every node, because ${text ?? "the test pod doesn't run"}, even without the change.`;
+  if (probe === searchList)
+    return "Search domains weren't checked on every node, because a search domain had a wildcard record or didn't answer with NXDOMAIN, even without the change.";
+  return `The network and DNS of new pods weren't fully checked, because the test pod lacked some of that before the change too. A network policy in the namespace ${namespace} can cause this.`;
 }

@@ -154,7 +154,7 @@ export async function verifyRevert(task: NodeTask, execution: Execution, { runsP
   const reverted = withoutEffects(await openNodeContext(task, execution));
   noteStalePods(reverted, reverted.before?.abilities?.at, execution);
 
-  const findAll = watchAbilities(reverted.node, reverted.before, execution, () => runsProbes);
+  const findAll = watchAbilities(reverted.node, reverted.before, execution, { isWanted: () => runsProbes });
   // Other nodes may still have the change, so only what is wrong with this node alone counts.
   const findLosses: FindLosses = async (facts) => (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
   await verifyNode(reverted, { findLosses });

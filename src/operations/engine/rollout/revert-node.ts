@@ -81,7 +81,9 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
     if (unfinished !== undefined) return unfinished;
 
     const message = `${failure}. ${await verifyRevert(task, execution)}. ${describeExtent(revert, execution)}`;
-    return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log });
+    // The pod that has failed is healthy or gone by now, so its log would show nothing.
+    const hint = [revert.symptom?.advice, fixHint(revert)].filter(Boolean).join(" ");
+    return new UserError(message, { code: "canary_failed", hint, log });
   } catch (error) {
     return notReverted(revert, error, execution);
   }
