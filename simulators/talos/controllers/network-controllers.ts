@@ -10,7 +10,7 @@ export const operatorSpecs = "OperatorSpecs.net.talos.dev";
 
 export const networkControllers: readonly Controller[] = [
   publish("Link", "Specs", "Merge", (link) => [describeLinkSpec(link)]),
-  publish("Link", "Statuses", "Status", (link) => [describeLinkStatus(link)]),
+  publish("Link", "Statuses", "Status", (link, context) => [describeLinkStatus(withKeptMtu(link, context))]),
   publish("Address", "Specs", "Merge", describeAddresses),
   publish("Address", "Statuses", "Status", describeAddresses),
   publish("Route", "Specs", "Merge", describeRoutes),
@@ -38,7 +38,7 @@ function publish(
   noun: string,
   plural: "Specs" | "Statuses",
   job: string,
-  describe: (link: Link) => readonly Output[],
+  describe: (link: Link, context: ControllerContext) => readonly Output[],
 ): Controller {
   const withLayer = ({ id, spec }: Output) => ({ id, spec: { ...spec, layer: "configuration" } });
   return {
@@ -46,7 +46,8 @@ function publish(
     run: (context) => {
       const links = listLinks(context);
       const existing = links.filter(({ exists }) => exists);
-      const outputs = plural === "Specs" ? links.flatMap(describe).map(withLayer) : existing.flatMap(describe);
+      const outputsOf = (link: Link) => describe(link, context);
+      const outputs = plural === "Specs" ? links.flatMap(outputsOf).map(withLayer) : existing.flatMap(outputsOf);
       context.replace(`${noun}${plural}.net.talos.dev`, outputs);
     },
   };
@@ -75,6 +76,11 @@ const bareLink: Link = {
 
 function describeLinkSpec({ name, kind, up, mtu }: Link): Output {
   return { id: name, spec: { name, logical: kind !== "", up, mtu, kind, type: kind === "" ? "netrom" : "ether" } };
+}
+
+/** Talos leaves the MTU alone if the config has none. A boot starts without any status. */
+function withKeptMtu(link: Link, { outputs }: ControllerContext): Link {
+  return { ...link, mtu: link.mtu || Number(outputs.get("LinkStatuses.net.talos.dev", link.name)?.spec["mtu"] ?? 0) };
 }
 
 function describeLinkStatus({ name, alias, kind, up, mtu }: Link): Output {

@@ -10,7 +10,7 @@ export interface Link {
   /** Every link exists, unless its name or selector has `no-such`. A VLAN also needs its parent. */
   readonly exists: boolean;
   readonly up: boolean;
-  /** 0 keeps the kernel's default. */
+  /** 0 keeps what the link has. */
   readonly mtu: number;
   /** `192.0.2.7/24` */
   readonly addresses: readonly string[];
