@@ -23,7 +23,9 @@ export function findDelays(
   if (documents.length === 0) return [];
 
   const transition = { live: sideOf(documents, "live"), desired: sideOf(documents, "desired"), etcdAddresses };
+  const touches = documents.flatMap((document) => document.changes.map((change) => touchedBy(document, change)));
   const rules = delayRules
+    .filter(({ fields }) => touches.some((isTouched) => fields.some(isTouched)))
     .filter(({ until }) => until === undefined || !hasFeature(talosVersion, until))
     .filter(({ when }) => when === undefined || when(transition));
   return documents.flatMap((document) => document.changes.flatMap((change) => delaysOf(document, change, rules)));

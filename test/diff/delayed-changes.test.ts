@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { findDelays } from "../../src/diff/delayed-changes.ts";
+import { forecastReboot } from "../../src/diff/forecast-reboot.ts";
 import { delayRules } from "../../src/talos/changes/delay-rules.ts";
 import { findField } from "../../src/talos/fields/find-field.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
@@ -72,4 +73,66 @@ test.each([
   const delays = findDelays(documents, version);
 
   expect(delays.map((delay) => delay.waitsFor)).toEqual(waitsFor);
+});
+
+const devices = (...items: readonly string[]) => `machine: { network: { interfaces: [{ ${items.join(" }, { ")} }] } }`;
+const eth0 = (entries = "") => devices(`interface: eth0, dhcp: true, ${entries}`);
+const selected = (driver: string, entries = "") => `deviceSelector: { driver: ${driver} }, dhcp: true, ${entries}`;
+const link = (kind: string, entries = "") => `${empty}\n---\n{ kind: ${kind}Config, name: eth0, ${entries} }`;
+const alias = "\n---\n{ kind: LinkAliasConfig, name: eth0, selector: { match: 'true' } }";
+const jumbo = "mtu: 9000";
+
+test.each([
+  ["an interface's MTU is removed", "manual", eth0(jumbo), eth0()],
+  ["an MTU becomes 0", "manual", eth0(jumbo), eth0("mtu: 0")],
+  ["an interface with an MTU is removed", "manual", eth0(jumbo), empty],
+  ["an interface with an MTU is ignored", "manual", eth0(jumbo), eth0(`${jumbo}, ignore: true`)],
+  ["an MTU goes to another interface", "manual", eth0(jumbo), eth0(jumbo).replace("eth0", "eth1")],
+  [
+    "one of two selectors loses its MTU",
+    "manual",
+    devices(selected("a", jumbo), selected("b", jumbo)),
+    devices(selected("a", jumbo), selected("b")),
+  ],
+  ["a document's MTU is removed", "manual", link("Link", jumbo), link("Link")],
+  ["a LinkConfig with an MTU is removed", "manual", link("Link", jumbo), empty],
+  ["an MTU is lost in a move", "manual", eth0(jumbo), link("Link", "up: true")],
+  ["a bond's MTU is removed", "manual", link("Bond", jumbo), link("Bond")],
+  [
+    "a VLAN's MTU of 1500 is removed",
+    "manual",
+    eth0("vlans: [{ vlanId: 5, mtu: 1500 }]"),
+    eth0("vlans: [{ vlanId: 5 }]"),
+  ],
+  ["an MTU is new", "none", eth0(), eth0(jumbo)],
+  ["an MTU gets another value", "none", eth0(jumbo), eth0("mtu: 1400")],
+  ["an MTU of 1500 is removed", "none", eth0("mtu: 1500"), eth0()],
+  ["an MTU moves to a document", "none", eth0(jumbo), link("Link", jumbo)],
+  ["an MTU moves back with another value", "none", link("Link", jumbo), eth0("mtu: 1400")],
+  ["an MTU moves from a selector to an alias", "none", devices(selected("a", jumbo)), link("Link", jumbo) + alias],
+  ["a bond is removed with its MTU", "none", link("Bond", jumbo), empty],
+  ["a VLAN is removed with its MTU", "none", eth0(`vlans: [{ vlanId: 5, ${jumbo} }]`), eth0()],
+  ["multicast is no longer off", "manual", link("Link", "multicast: false"), empty],
+  ["a bridge's address is removed", "manual", link("Bridge", "hardwareAddr: '02:00:00:00:00:01'"), link("Bridge")],
+  ["a bond's primary is removed", "manual", eth0("bond: { miimon: 1, primary: a }"), eth0("bond: { miimon: 1 }")],
+  ["LACP is no longer passive", "manual", link("Bond", "adLACPActive: 'off'"), link("Bond")],
+  ["a bond's miimon is removed", "none", link("Bond", "miimon: 100"), link("Bond")],
+  [
+    "an offload replaces another",
+    "manual",
+    link("Ethernet", "features: { a: false }"),
+    link("Ethernet", "features: { b: false }"),
+  ],
+  ["an EthernetConfig is removed", "manual", link("Ethernet", "rings: { rx: 64 }"), empty],
+  [
+    "an offload is turned off",
+    "none",
+    link("Ethernet", "features: { a: true }"),
+    link("Ethernet", "features: { a: false }"),
+  ],
+  ["Wake-on-LAN is turned off", "none", link("Ethernet", "wakeOnLan: [magic]"), link("Ethernet", "wakeOnLan: []")],
+])("forecastReboot(), if %s, gives %s", (_, kind, live, desired) => {
+  const parse = (text: string) => parseMachineConfig(text, { file: "x.yaml" });
+
+  expect(forecastReboot(compareConfigs(parse(desired), parse(live)), "v1.14.0").kind).toBe(kind);
 });

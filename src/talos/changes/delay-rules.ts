@@ -2,6 +2,7 @@
 
 import { withBothForms } from "../forms/spellings.ts";
 import type { Feature } from "../releases.ts";
+import { dropsLinkSetting } from "./drops-link-setting.ts";
 import {
   changesIpv6,
   etcdSubnetFields,
@@ -50,6 +51,26 @@ const ofUserVolumes = (...fields: readonly string[]) =>
     fields.map((field) => `${kind}.${field}`),
   );
 
+const ofLinks = (field: string) => [
+  ...["Link", "Bond", "Bridge", "VLAN", "Wireguard", "DummyLink", "VRF", "Veth"].map(
+    (kind) => `${kind}Config.${field}`,
+  ),
+  `VethConfig.peer.${field}`,
+];
+
+/** Builds the rule for link settings that Talos writes only while the config has them. */
+function keptUntilBoot(what: string, fields: readonly string[], rootFields: readonly string[] = []): DelayRule {
+  return {
+    waitsFor: "reboot",
+    fields: [...fields, ...rootFields.map((field) => `machine.network.interfaces.*.${field}`)],
+    when: (transition) => fields.some((field) => dropsLinkSetting(transition, field)),
+    reason: {
+      message: `Removing ${what} needs a reboot, because the link keeps a value that the config no longer sets`,
+      hint: "To avoid the reboot, set the value that the link should have.",
+    },
+  };
+}
+
 const listedRules: readonly DelayRule[] = [
   // Read by a task of the boot sequence, or by a service that Talos never restarts.
   {
@@ -85,6 +106,21 @@ const listedRules: readonly DelayRule[] = [
     unlessNew: "parent",
   },
   { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
+  // Source: `syncLink` in `controllers/network/link_spec.go` of Talos.
+  keptUntilBoot("an MTU", ofLinks("mtu"), ["mtu", "vlans.*.mtu", "interface", "ignore"]),
+  keptUntilBoot("`multicast`", ofLinks("multicast")),
+  keptUntilBoot(
+    "`hardwareAddr`",
+    ["Bond", "Bridge", "DummyLink", "VRF"].map((kind) => `${kind}Config.hardwareAddr`),
+  ),
+  // Talos resets a bond's other options. Source: `Encode` in `adapters/network/bond_master_spec.go`.
+  keptUntilBoot("a bond's `primary`", ["BondConfig.primary"], ["bond.primary"]),
+  keptUntilBoot("a bond's `adLACPActive`", ["BondConfig.adLACPActive"]),
+  // Source: `apply` in `controllers/network/ethernet_spec.go`.
+  keptUntilBoot(
+    "an Ethernet setting",
+    ["features.*", "rings.*", "channels.*", "wakeOnLan"].map((field) => `EthernetConfig.${field}`),
+  ),
   // containerd reads credentials at its start. Since 1.14, Talos restarts it.
   {
     waitsFor: "reboot",
