@@ -119,7 +119,7 @@ const listedRules: readonly DelayRule[] = [
   // Source: `apply` in `controllers/network/ethernet_spec.go`.
   keptUntilBoot(
     "an Ethernet setting",
-    ["features.*", "rings.*", "channels.*", "wakeOnLan"].map((field) => `EthernetConfig.${field}`),
+    ["features", "rings", "channels", "wakeOnLan"].map((field) => `EthernetConfig.${field}`),
   ),
   // containerd reads credentials at its start. Since 1.14, Talos restarts it.
   {

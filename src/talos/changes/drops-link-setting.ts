@@ -2,7 +2,7 @@
 
 import { effectiveConfig } from "../forms/effective-config.ts";
 import { linkForms } from "../forms/link-forms.ts";
-import { entriesAt, textOf } from "../forms/values.ts";
+import { textOf } from "../forms/values.ts";
 import { type ConfigNode, type MapNode, nodeAt, scalarAt } from "../tree/config-node.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
@@ -10,7 +10,7 @@ import type { Transition } from "./transitions.ts";
 
 interface Setting {
   readonly link: MapNode;
-  /** What the field's `*` stands for. */
+  /** Set if the field is a map. */
   readonly key?: string;
   readonly value: ConfigNode;
 }
@@ -28,7 +28,7 @@ const bootValues: Readonly<Record<string, string>> = {
 
 /**
  * Checks whether a link that goes on existing loses a setting, unless a boot would give it the same value.
- * @param field of a link's document: `LinkConfig.mtu`. It may end in `*`.
+ * @param field of a link's document: `LinkConfig.mtu`. Each entry of a map is a setting of its own.
  */
 export function dropsLinkSetting({ live, desired }: Transition, field: string): boolean {
   const [kind = "", ...steps] = field.split(".");
@@ -49,10 +49,8 @@ function listLinks(config: MachineConfig, kind: string): readonly MapNode[] {
 }
 
 function listSettings(link: MapNode, steps: readonly string[]): readonly Setting[] {
-  if (steps.at(-1) === "*") {
-    return entriesAt(link, steps.slice(0, -1).join(".")).map(([key, value]) => ({ link, key: key.text, value }));
-  }
   const value = nodeAt(link, steps.join("."));
+  if (value?.kind === "map") return [...value.entries].map(([key, entry]) => ({ link, key, value: entry }));
   return value === undefined ? [] : [{ link, value }];
 }
 
