@@ -63,7 +63,7 @@ const hiddenCause = fc.constantFrom(
   ...losing("config", [...skills, "app"]),
   ...losing("reboot", skills),
   ...losing("talos", skills),
-  ...losing("kubernetes", leaders),
+  ...losing("config", leaders),
 );
 
 const badChange = fc.record({
@@ -168,7 +168,12 @@ function sceneOptions({ cause, size, autoRevert, pool, hidden }: BadChange) {
   const operations = `rebootTimeout: 2m, autoRevert: ${autoRevert}`;
   const cluster = pool ? poolOptions(pool, operations) : { nodes, settings: `    operations: { ${operations} }\n` };
   const live = hidden?.skill === "virtual-ip" ? { documents: virtualIp } : {};
-  return { ...syncing(live, changes[cause.kind].desired), ...cluster };
+  const options = { ...syncing(live, changes[cause.kind].desired), ...cluster };
+  // A patch release has no elections, so a leader's fault comes with a new flag.
+  const leader = leaders.find((name) => name === hidden?.skill);
+  if (leader)
+    options.desired = options.desired.replace(RegExp(`/${leader}:.*\n`), "$&    extraArgs: { new-flag: x }\n");
+  return options;
 }
 
 function affects({ cause, every, lateSeconds }: Trial, { node }: WorldNode): boolean {

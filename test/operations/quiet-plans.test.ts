@@ -198,7 +198,7 @@ describe("a warning about the files", () => {
 });
 
 it.each([
-  { layout: template, versions: kubernetesPatch, line: "the operation starts elections." },
+  { layout: template, versions: { ...firstVersions, kubernetes: "v1.35.2" }, line: "the operation starts elections." },
   { layout: single, versions: talosPatch, line: "the Kubernetes API go down with it." },
 ])("a plan says $line as a plain line", async ({ layout, versions, line }) => {
   const view = await (await start(layout, layout.files(versions))).plan("sync");

@@ -238,11 +238,12 @@ describe("whose fault it is", () => {
 describe("a controller manager that fails only as the leader", () => {
   it.each([
     { options: newFlag, command: "sync" },
-    { options: syncing({}, { kubernetes: "v1.34.2" }), command: "upgrade-k8s" },
+    { options: syncing({}, { kubernetes: "v1.35.2" }), command: "upgrade-k8s" },
+    { options: syncing({}, { kubernetes: "v1.35.2" }), command: "sync" },
   ])("gets no further than the first node with $command", async ({ options, command }) => {
     const reached = new Set<string>();
     const isBad = (one: WorldNode) =>
-      /new-flag|manager:v1\.34\.2/.test(String(one.config)) && !!reached.add(one.node.name);
+      /new-flag|manager:v1\.35\.2/.test(String(one.config)) && !!reached.add(one.node.name);
     const { world, operate } = await lacking(options, "kube-controller-manager", isBad);
     const result = await operate(command);
 
@@ -251,6 +252,13 @@ describe("a controller manager that fails only as the leader", () => {
       message: expect.stringContaining("stops each time that it leads"),
     });
     expect([reached.size, world.nodes.filter(isBad)]).toEqual([1, []]);
+  });
+
+  it.each(["sync", "upgrade-k8s"])("isn't looked for in a patch release by %s", async (command) => {
+    const { world, prepare, operate } = await operateScene({ ...syncing({}, { kubernetes: "v1.34.2" }), nodes: three });
+
+    expect((await prepare(command)).findings.map(({ code }) => code)).not.toContain("leader_election");
+    expect([outcomeOf(await operate(command)), writesIn(world, "elect ")]).toEqual(["succeeded", []]);
   });
 
   it("is looked for with elections that the plan lists, on the first node only", async () => {

@@ -13,7 +13,6 @@ import { nodesOf } from "../support/world/large-cluster.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
 
-const electionMinutes = 2;
 const settings = "    operations: { maxUnavailable: 4 }\n";
 
 async function planTexts(scene: Scene, commandText: string) {
@@ -53,7 +52,7 @@ describe("a plan", () => {
 
   it("assumes that a control plane node takes longer for Kubernetes than a worker", async () => {
     const scene = await operateScene(syncing({}, { kubernetes: "v1.34.2" }));
-    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 + electionMinutes });
+    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 });
   });
 
   it("has no estimate for work without a typical time", async () => {

@@ -4,10 +4,16 @@ import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { ElectedComponent, LeaderLease } from "../../health/probes.ts";
 import type { Component } from "../../talos/images/kubernetes-images.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
 import { acceptsAll } from "./obstacles.ts";
 import type { Loss } from "./whose-fault.ts";
 
 const elected: readonly ElectedComponent[] = ["kube-controller-manager", "kube-scheduler"];
+
+/** Lists the restarted components that may work differently afterwards. A patch release keeps its flags and APIs. */
+export function listUnproven({ restarts = [], patched = [] }: PlannedTask): readonly Component[] {
+  return restarts.filter((component) => !patched.includes(component));
+}
 
 /**
  * Lists the components that have to lead on the first node with a change that restarts these. Without a watch, none has.

@@ -15,6 +15,8 @@ export interface PlannedTask {
   readonly restartsKubernetes?: boolean;
   /** The Kubernetes components that get another config or image with it. */
   readonly restarts?: readonly Component[];
+  /** Those of `restarts` that keep their config and their minor version. */
+  readonly patched?: readonly Component[];
   /** Set if it activates a new config. */
   readonly effects?: ExpectedEffects;
   /** What the summary leaves out, such as the changed fields. Workers that differ in it have their own canary. */

@@ -46,7 +46,7 @@ import type { PlannedTask } from "../state/planned-task.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
 import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
-import { type DesiredImage, lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { type DesiredImage, hasMinorOf, lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateStagedByOthers, gateTalosRounds, gateWindow } from "./gate-sync.ts";
@@ -336,11 +336,12 @@ function toPasses(rounds: readonly Round[], forecasts: readonly Forecast[]): rea
     const own = round.nodes.flatMap((name) => byNode.get(name)?.shift() ?? []);
     if (round.kind !== "kubernetes") return { tasks: own.flatMap(({ task }) => task ?? []) };
 
-    const nodes = own.map(({ gap }) => gap.desired.node).sort((a, b) => a.role.localeCompare(b.role));
-    const tasks = nodes.map((node) => {
+    const gaps = own.map(({ gap }) => gap).sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));
+    const tasks = gaps.map(({ desired: { node }, current }) => {
       const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
       const restarts = node.role === "controlplane" ? components : ["kubelet" as const];
-      return { intent, summary: round.version, unchanged: false, revertible: true, restarts };
+      const patched = restarts.filter((component) => hasMinorOf(imageIn(current, component), round.version));
+      return { intent, summary: round.version, unchanged: false, revertible: true, restarts, patched };
     });
     return { tasks, isKubernetes: true };
   });

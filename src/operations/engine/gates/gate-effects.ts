@@ -6,7 +6,7 @@ import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.t
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { effectTable } from "../../../talos/changes/effect-table.ts";
-import { findLeaders } from "../../rules/leader-trial.ts";
+import { findLeaders, listUnproven } from "../../rules/leader-trial.ts";
 import { baselineOf, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
@@ -29,9 +29,7 @@ export function gateElections(
   settings: OperationSettings,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const planned = passes.flatMap(({ tasks }) =>
-    tasks.flatMap(({ unchanged, restarts = [] }) => (unchanged ? [] : restarts)),
-  );
+  const planned = passes.flatMap(({ tasks }) => tasks.flatMap((task) => (task.unchanged ? [] : listUnproven(task))));
   const inherited = unfinished?.nodes.flatMap((entry) => baselineOf(entry)?.mustLead ?? []) ?? [];
   const leaders = findLeaders([...planned, ...inherited], nodes, settings, intent.consents);
   if (leaders.length === 0) return [];

@@ -1,6 +1,6 @@
 /** Predicts how long an operation takes, and how many runs it needs. */
 
-import { findLeaders } from "../../rules/leader-trial.ts";
+import { findLeaders, listUnproven } from "../../rules/leader-trial.ts";
 import { type ExpectedBatch, estimateTime, secondsOf } from "../../state/estimate-time.ts";
 import { isDone } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
@@ -46,8 +46,8 @@ function markElections(
   { passes = [], nodes, intent }: ExecutablePlan,
   { cluster }: OperationSpec,
 ): readonly ExpectedBatch[] {
-  const needsElections = ({ unchanged, restarts }: PlannedTask) =>
-    !unchanged && findLeaders(restarts, nodes, cluster.operations, intent.consents).length > 0;
+  const needsElections = (task: PlannedTask) =>
+    !task.unchanged && findLeaders(listUnproven(task), nodes, cluster.operations, intent.consents).length > 0;
 
   const marked = new Set<ExpectedBatch | undefined>();
   for (const { tasks, isKubernetes } of passes) {

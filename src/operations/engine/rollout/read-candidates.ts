@@ -11,7 +11,7 @@ import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { findLeaders, freeAfterSeconds } from "../../rules/leader-trial.ts";
+import { findLeaders, freeAfterSeconds, listUnproven } from "../../rules/leader-trial.ts";
 
 /**
  * Lists the components that have to lead after the task. Call it before the node changes.
@@ -24,7 +24,7 @@ export async function readCandidates(
   execution: Execution,
 ): Promise<readonly ElectedComponent[]> {
   const { nodes, cluster, intent } = execution;
-  const restarted = findLeaders(task.restarts, nodes, cluster.operations, intent.consents);
+  const restarted = findLeaders(listUnproven(task), nodes, cluster.operations, intent.consents);
   if (restarted.length === 0) return [];
 
   const config = live && parseLiveConfig(task.intent.node, live).config;
