@@ -18,6 +18,19 @@ describe("the controllers of a simulated machine", () => {
     expect(secondsTo((await read(...services))["kubelet"]?.createdMs)).toBe(4);
   });
 
+  it("keep a removed MTU until the next boot", async () => {
+    const { configure, read, pass, node } = await startControllerScene();
+    const readMtu = async () => (await read("network", "LinkStatuses.net.talos.dev"))["eth0"]?.spec.mtu;
+
+    configure({}, { kind: "LinkConfig", name: "eth0", mtu: 9000 });
+    configure({});
+    expect(await readMtu()).toBe(9000);
+
+    void node.reboot();
+    await pass(60);
+    expect(await readMtu()).toBe(1500);
+  });
+
   it("keep the node's IP if no address is in the valid subnets", async () => {
     const { configure, read, node } = await startControllerScene();
     configure({ "machine.kubelet.nodeIP.validSubnets": ["203.0.113.0/24"] });
