@@ -43,6 +43,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     effects: isActivated ? change.effects : undefined,
     restarts: isActivated ? change.restarts : undefined,
     config: isActivated && !reboots ? change.config : undefined,
+    isInert: change.isInert && !reboots,
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {

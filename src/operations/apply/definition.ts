@@ -1,6 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { requireConfigs } from "../../desired/cluster/require-configs.ts";
+import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
 import { compareImages } from "../../diff/compare-images.ts";
 import { expectEffects } from "../../diff/effects.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
@@ -66,6 +67,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
     unsaved: diff?.kind === "unchanged" && known.facts?.stagedConfig === true,
     reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
     changes: listChanges(documents),
+    isInert: changesOnlyInstaller(documents),
     restarts: forecastRestarts(documents, node.role),
     effects: expectEffects(documents, { ...configs.live, role: node.role, awaitsImage }),
   };

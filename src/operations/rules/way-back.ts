@@ -1,6 +1,6 @@
 /** Says how a change is protected while it is verified, and how it comes off again. */
 
-import type { Baseline } from "../state/operation-record.ts";
+import { type Baseline, baselineOf, type NodeRecord } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 
 /**
@@ -16,11 +16,20 @@ export function confirmsFirst(before: Baseline | undefined, hasOwnTime: boolean)
 }
 
 /**
+ * Checks whether a healthy node is held for the stabilization time.
+ * @param entry from before the task. It has a baseline if an earlier change to the node has yet to be verified.
+ */
+export function needsWatch(task: PlannedTask, isFirst: boolean, entry: NodeRecord | undefined): boolean {
+  if (task.isInert) return baselineOf(entry) !== undefined;
+  return !isWatchedMeanwhile(task, isFirst);
+}
+
+/**
  * Checks whether the next node may start as soon as this one is healthy, while the rollout keeps looking at it.
  *
  * A Kubernetes component is the same on all control plane nodes, so the watch on the first one stands for the others.
  */
-export function isWatchedMeanwhile({ intent, restartsKubernetes }: PlannedTask, isFirst: boolean): boolean {
+function isWatchedMeanwhile({ intent, restartsKubernetes }: PlannedTask, isFirst: boolean): boolean {
   return !isFirst && restartsKubernetes === true && intent.node.role === "controlplane";
 }
 

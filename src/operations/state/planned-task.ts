@@ -17,6 +17,8 @@ export interface PlannedTask {
   readonly restarts?: readonly Component[];
   /** Those of `restarts` that keep their config and their minor version. */
   readonly patched?: readonly Component[];
+  /** It changes nothing that runs, so a watch would prove nothing. */
+  readonly isInert?: boolean;
   /** Set if it activates a new config. */
   readonly effects?: ExpectedEffects;
   /** What the summary leaves out, such as the changed fields. Workers that differ in it have their own canary. */

@@ -21,6 +21,8 @@ export interface ConfigChange {
   readonly changes: readonly string[];
   /** The Kubernetes components that restart with it. */
   readonly restarts: readonly Component[];
+  /** It changes nothing that runs. */
+  readonly isInert?: boolean;
   readonly effects: ExpectedEffects;
 }
 

@@ -3,6 +3,7 @@
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { type DesiredNode, type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
 import type { ChangedValues } from "../../diff/changed-values.ts";
+import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -179,6 +180,7 @@ export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange
     unsaved: documents.length === 0 && replacesStaged(gap),
     reboot: forecastReboot(documents, facts.version, live.etcdAddresses),
     changes: listChanges(documents),
+    isInert: changesOnlyInstaller(documents),
     restarts: forecastRestarts(documents, desired.node.role),
     effects: expectEffects(documents, { ...facts, role: desired.node.role, awaitsImage }),
   };

@@ -204,6 +204,7 @@ function describeRevert(
   const outcome = verification.autoRevert
     ? "it is reverted, and the operation stops"
     : "the operation stops without a revert";
+  if (verification.stabilizationSeconds === 0) return `If ${subject} isn't healthy afterwards, ${outcome}.`;
   return `If ${subject} doesn't stay healthy for at least ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 

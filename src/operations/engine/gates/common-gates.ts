@@ -48,7 +48,7 @@ export async function withCommonGates(
   const own = gateDamage(plan, prepared.findings);
 
   const settings = {
-    verification: spec.cluster.operations,
+    verification: describeVerification(plan, spec),
     silences: listSilences(plan, spec),
     testPod: listTestPod(plan, spec, found),
   };
@@ -119,4 +119,11 @@ function listTestPod({ passes = [], intent }: ExecutablePlan, { cluster, previou
 function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) {
   const silences = cluster.notifications?.flatMap(({ silence }) => silence) ?? [];
   return silences.length > 0 && prepared.nodes.some(({ disruptive }) => disruptive) ? silences : undefined;
+}
+
+/** A plan promises no watch if it changes nothing that runs. */
+function describeVerification({ passes = [] }: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
+  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ unchanged }) => !unchanged);
+  const isInert = tasks.length > 0 && tasks.every((task) => task.isInert);
+  return isInert ? { ...operations, stabilizationSeconds: 0 } : operations;
 }

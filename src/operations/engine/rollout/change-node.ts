@@ -15,6 +15,7 @@ import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
+import { needsWatch } from "../../rules/way-back.ts";
 import {
   baselineOf,
   bootSecondsLeft,
@@ -63,12 +64,13 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   progress.node(name, "running");
   const endWork = progress.startWork(name);
   const endPreparation = watchPreparation(change, execution);
+  const isWatched = needsWatch(task, isFirst, execution.journal.entry(name));
   let hasWorked = status !== "done" || view.started !== undefined;
 
   try {
     await progress.step(name, "check", () => begin(change, execution));
     const start = startOf(task, view, status);
-    const context = createNodeContext(task, view, { start, isFirst, awaitCordons, endPreparation }, execution);
+    const context = createNodeContext(task, view, { start, isWatched, awaitCordons, endPreparation }, execution);
     const isVerified = await runAndVerify(context, change, execution).catch((error) =>
       explain(error, context, execution),
     );

@@ -17,7 +17,6 @@ import {
 import type { Detail } from "../../execution/record-progress.ts";
 import { isRevertOf } from "../../rules/board.ts";
 import { judgeGates } from "../../rules/judge-gates.ts";
-import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import type { StepName } from "../../state/operation.ts";
 import { baselineOf, hasStarted, type NodeRecord } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
@@ -60,8 +59,8 @@ export function startOf({ image, intent: { node } }: NodeTask, view: NodeView, s
 interface ContextOptions {
   /** It is stored with the first write. */
   readonly start?: Start;
-  /** As in `ChangeAction`. */
-  readonly isFirst?: boolean;
+  /** The result of `needsWatch`. */
+  readonly isWatched?: boolean;
   readonly awaitCordons?: NodeContext["awaitCordons"];
   readonly endPreparation?: NodeContext["endPreparation"];
 }
@@ -72,7 +71,7 @@ export function createNodeContext(
   view: NodeView,
   {
     start = {},
-    isFirst = true,
+    isWatched = true,
     awaitCordons = async () => undefined,
     endPreparation = () => undefined,
   }: ContextOptions,
@@ -119,7 +118,7 @@ export function createNodeContext(
     isPublished: execution.isPublished,
     isVerifying: () => verifying !== undefined,
     verify: (options) => {
-      verifying ??= verifyChange(context, options, isFirst, execution);
+      verifying ??= verifyChange(context, options, isWatched, execution);
       return verifying;
     },
     holdLock: () => journal.hold({ signal }),
@@ -137,12 +136,17 @@ export function createNodeContext(
   return context;
 }
 
-function verifyChange(context: NodeContext, options: Verification | undefined, isFirst: boolean, execution: Execution) {
-  const { node, task, limits } = context;
+function verifyChange(
+  context: NodeContext,
+  options: Verification | undefined,
+  isWatched: boolean,
+  execution: Execution,
+) {
+  const { node, limits } = context;
   // The journal also has what was added after the drain.
   const before = baselineOf(execution.journal.entry(node.name));
   const findNonLeaders = watchLeaders(node, before, execution);
-  const stabilizationSeconds = isWatchedMeanwhile(task, isFirst) ? 0 : limits.stabilizationSeconds;
+  const stabilizationSeconds = isWatched ? limits.stabilizationSeconds : 0;
   return verifyNode(
     { ...context, limits: { ...limits, stabilizationSeconds } },
     { ...options, findNonLeaders, findLosses: watchInService(context, before, execution) },
