@@ -5,6 +5,7 @@ import { benchMerge } from "./merge.ts";
 import { benchNode } from "./node.ts";
 import { benchObserve } from "./observe.ts";
 import { benchOverlap } from "./overlap.ts";
+import { benchPatch } from "./patch.ts";
 import { benchPlan, benchRender } from "./plan.ts";
 import { benchRecovery } from "./recovery.ts";
 import { benchScale } from "./scale.ts";
@@ -27,6 +28,7 @@ const benches = new Map(
     scale: benchScale,
     overlap: benchOverlap,
     watch: benchWatch,
+    patch: benchPatch,
     merge: benchMerge,
     bot: benchBot,
   }),

@@ -6,7 +6,7 @@ import { report } from "./measure.ts";
 
 const nodes = ["m1", "m2", "m3"].map((name) => ({ name, role: "controlplane" as const }));
 const changes = [
-  { name: "Kubernetes patch", desired: { kubernetes: "v1.34.2" }, times: 2.7 },
+  { name: "Kubernetes patch", desired: { kubernetes: "v1.34.2" }, times: 2.1 },
   { name: "Talos patch", desired: { talos: "v1.13.9" }, times: 2.2 },
 ];
 

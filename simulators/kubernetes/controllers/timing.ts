@@ -41,5 +41,5 @@ export const usualTiming: KubernetesTiming = {
   etcdTimeoutMs: 7000,
 };
 
-/** What a real cluster on a busy machine took. Tests choose it if the length of an outage matters. */
-export const measuredTiming: Partial<KubernetesTiming> = { staticPodMs: 30_000, apiServerExtraMs: 15_000 };
+/** Real static pods on a busy machine took 19 to 62 seconds. Tests choose it if the length of an outage matters. */
+export const measuredTiming: Partial<KubernetesTiming> = { staticPodMs: 19_000, apiServerExtraMs: 43_000 };

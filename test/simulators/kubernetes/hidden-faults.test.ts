@@ -163,7 +163,7 @@ describe("a virtual IP", () => {
 
   it("stays with a node whose API server restarts", async () => {
     const { probe, pass, change } = await start(onLink("eth0"), { kubernetes: { timing: measuredTiming } });
-    await change("m1", [...onLink("eth0"), { kind: "KubeAPIServerConfig", extraArgs: { v: "2" } }], 40);
+    await change("m1", [...onLink("eth0"), { kind: "KubeAPIServerConfig", extraArgs: { v: "2" } }], 57);
     expect(await probe.reachesEndpoint(abortable)).toBe(false);
     await pass(10);
     expect(await probe.reachesEndpoint(abortable)).toBe(true);
