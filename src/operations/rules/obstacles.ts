@@ -96,6 +96,7 @@ const table = {
     meaning: "not-yet",
     limit: "rebootTimeout",
     consent: "no-effect",
+    codes: ["apps_missing"],
   },
   drain_blocked: {
     seen: "A pod or a volume can't leave the node",

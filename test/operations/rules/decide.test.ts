@@ -136,8 +136,8 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       expected: "finish",
     },
     {
-      name: "doesn't hold an undo",
-      journal: { undone: ["c-w2"] },
+      name: "doesn't hold a fix",
+      journal: { fixes: ["c-w2"] },
       seen: { checks: [warning] },
       expected: "change c-w2",
     },

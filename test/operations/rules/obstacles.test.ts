@@ -35,6 +35,7 @@ const symptomRows = {
 /** A gate reports one of these codes. */
 const codeRows = {
   check_false: ["check_false check_matches_nothing", "starts, pause at once"],
+  apps_missing: ["apps_missing", "starts, pause after 15 min"],
   drain_blocked: ["drain_blocked", "starts, pause at once"],
   no_other_host: ["drain_without_target", "starts, pause after 15 min"],
   budget_exhausted: ["budget_blocks_drain", "refused, pause after 15 min"],

@@ -61,10 +61,10 @@ function inheritTolerated({ nodes, reverts, toleratedFailures }: OperationRecord
  * A change with a reboot can't spread in that way, because it waits for every failing check. So after such a change,
  * the failures are inherited only if a check has `onFailure: revert`, which needs them to blame the change.
  */
-export function inheritFailures(found: OperationRecord, { checks }: Cluster): readonly string[] | undefined {
-  const suspects = found.nodes.filter(unverifiedOf);
+export function inheritFailures(found: OperationRecord | undefined, { checks }: Cluster): readonly string[] | undefined {
+  const suspects = found?.nodes.filter(unverifiedOf) ?? [];
   const canBlame = checks.some(({ onFailure }) => onFailure === "revert");
-  return suspects.some((entry) => canBlame || !hasStarted(entry, "cordon")) ? found.knownFailures : undefined;
+  return suspects.some((entry) => canBlame || !hasStarted(entry, "cordon")) ? found?.knownFailures : undefined;
 }
 
 /**
