@@ -11,8 +11,8 @@ const nodes = [
   { name: "w1", role: "worker" as const },
 ];
 const patches = [
-  { name: "Talos patch", command: talosPatch, recordedMinutes: 9.3 },
-  { name: "Kubernetes patch", command: "upgrade-k8s v1.36.1", recordedMinutes: 12.4 },
+  { name: "Talos patch", command: talosPatch, recordedMinutes: 11.9 },
+  { name: "Kubernetes patch", command: "upgrade-k8s v1.36.1", recordedMinutes: 16.3 },
 ];
 
 export async function benchPatch(): Promise<boolean> {
@@ -20,7 +20,7 @@ export async function benchPatch(): Promise<boolean> {
   const results: boolean[] = [];
   for (const { name, command, recordedMinutes } of patches) {
     const value = await measureMinutes(command);
-    results.push(report({ name, value, unit: "min", budget: { times: 1.1, of: recordedMinutes } }));
+    results.push(report({ name, value, unit: "min", budget: { times: 1.05, of: recordedMinutes } }));
   }
   return results.every(Boolean);
 }

@@ -32,7 +32,7 @@ export async function execute(
   command: string,
   cluster: SimulatedCluster,
   clock: IdleClock,
-  settings?: string,
+  settings = "operations: {}",
 ): Promise<void> {
   const snapshots = mkdtempSync(join(tmpdir(), "talos-chatops-"));
   const nodes = cluster.nodes.map(({ name, role, address }) => ({ name, role, address }));
