@@ -5,7 +5,7 @@
  * revert, on whichever nodes have 5. A plan that changes it from 5 to 200 isn't.
  */
 
-import { type ConfigNode, type MapNode, mapChildren, revealTextAt } from "../talos/tree/config-node.ts";
+import { type ConfigNode, type MapNode, revealTextAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, resolvedKey, rootDocument } from "../talos/tree/machine-config.ts";
 import { type Leaf, leavesOf, unset } from "./compare-fields.ts";
 import { canonicalText } from "./compare-trees.ts";
@@ -98,50 +98,42 @@ export function revertedConfig(
   desired: MachineConfig,
   failed: ChangedValues,
 ): MachineConfig | undefined {
-  const fields = configChanges(live, desired);
-  const reverts = fields.filter((field) => isRevert(field, failed));
-  const others = fields.filter((field) => !reverts.includes(field));
-  if (others.every(({ from, to }) => from === to)) return desired;
+  const fields = configChanges(live, desired).map((field) => ({ ...field, reverts: isRevert(field, failed) }));
+  const changes = fields.filter(({ from, to }) => from !== to);
+  if (changes.every(({ reverts }) => reverts)) return desired;
 
   // A version has its own rounds, so any config may meet it.
-  if (others.some((field) => field.path.at(-1) !== "image" && hasFailedValue(field, failed))) return undefined;
+  const staying = fields.filter(({ reverts, path }) => !reverts && path.at(-1) !== "image");
+  if (staying.some((field) => hasFailedValue(field, failed))) return undefined;
 
-  // A removal may take an empty parent with it, which another field needs.
-  const removalsFirst = reverts.toSorted((one, other) => Number(one.to !== unset) - Number(other.to !== unset));
-  return removalsFirst.reduce(withField, live);
+  const byKey = ({ documents }: MachineConfig) => new Map(documents.map((one) => [resolvedKey(one), one]));
+  const [before, after] = [byKey(live), byKey(desired)];
+  const documents = [...new Map([...before, ...after])].flatMap(([key, document]) => {
+    const own = changes.filter((change) => resolvedKey(change.document) === key);
+    const root = takeReverts(before.get(key)?.root, after.get(key)?.root, own);
+    return root?.kind === "map" ? { ...document, root } : [];
+  });
+  return { documents };
 }
 
-const emptyMap: MapNode = { kind: "map", entries: new Map() };
+type Subtree = ConfigNode | undefined;
 
-/** The fields that make a document, and so come and go with it. */
-const headers = ["apiVersion", "kind", "name"];
+/** @param changes those below this subtree, with their paths from there */
+function takeReverts(
+  live: Subtree,
+  desired: Subtree,
+  changes: readonly { readonly path: readonly string[]; readonly reverts: boolean }[],
+): Subtree {
+  if (!changes.some(({ reverts }) => reverts)) return live;
+  if (changes.every(({ reverts }) => reverts)) return desired;
 
-function withField({ documents }: MachineConfig, { document, path, to }: FieldChange): MachineConfig {
-  const own = documents.find((one) => resolvedKey(one) === resolvedKey(document));
-  const removesDocument = to === unset && (own === undefined || headers.includes(path.join(".")));
-  if (removesDocument) return { documents: documents.filter((one) => one !== own) };
-
-  const before =
-    own?.root ?? mapChildren(document.root, (value, key) => (headers.includes(`${key}`) ? value : undefined));
-  const root = withValue(before, path, to === unset ? undefined : valueAt(document.root, path));
-  const changed = { ...(own ?? document), root };
-  return { documents: own ? documents.with(documents.indexOf(own), changed) : [...documents, changed] };
+  const [before, after] = [entriesOf(live), entriesOf(desired)];
+  const entries = [...new Set([...before.keys(), ...after.keys()])].flatMap((key) => {
+    const below = changes.flatMap(({ path: [first, ...path], reverts }) => (first === key ? { path, reverts } : []));
+    const value = takeReverts(before.get(key), after.get(key), below);
+    return value === undefined ? [] : [[key, value] as const];
+  });
+  return entries.length === 0 ? undefined : { kind: "map", entries: new Map(entries) };
 }
 
-/** A key can have dots, as a sysctl has. So these two take a path as a list. */
-function valueAt(node: ConfigNode | undefined, [key, ...rest]: readonly string[]): ConfigNode | undefined {
-  if (key === undefined) return node;
-  return node?.kind === "map" ? valueAt(node.entries.get(key), rest) : undefined;
-}
-
-function withValue(map: MapNode, [key = "", ...rest]: readonly string[], value: ConfigNode | undefined): MapNode {
-  const child = map.entries.get(key);
-  const parent = child?.kind === "map" ? child : emptyMap;
-  const changed = rest.length === 0 ? value : withValue(parent, rest, value);
-
-  const entries = new Map(map.entries);
-  const isEmptied = value === undefined && changed?.kind === "map" && changed.entries.size === 0;
-  if (changed === undefined || isEmptied) entries.delete(key);
-  else entries.set(key, changed);
-  return { ...map, entries };
-}
+const entriesOf = (node: Subtree): MapNode["entries"] => (node?.kind === "map" ? node.entries : new Map());

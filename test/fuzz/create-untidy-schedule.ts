@@ -71,6 +71,9 @@ const lookAlike = fc.oneof(
 /** What a test pod meets, whatever the change is. The webhook is tied to the last node. */
 const podObstacle = fc.constantFrom("default-deny", "missing-image", "webhook");
 
+/** What looks like apps that don't come back from a drain. */
+const evictedApps = fc.constantFrom("slow", "updated", "scaled-up", "scaled-down");
+
 const schedule = fc.record({
   change: fc.constantFrom(...(Object.keys(goodChanges) as (keyof typeof goodChanges)[])), // `keys` loses their type.
   usesSync: fc.boolean(),
@@ -112,6 +115,7 @@ export function createUntidySchedule(seed: number) {
     hasOldWildcard: seed % 11 < 2,
     /** A test pod has room only on a drained node. */
     hasFullNodes: seed % 13 === 5,
+    evictedApps: seed % 2 === 1 ? sample(evictedApps, seed) : undefined,
     /** Each app can only run on its own node. */
     pinsApps: seed % 7 < 3,
     /** The check for backups has `guards: reboots`. */

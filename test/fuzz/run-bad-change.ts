@@ -1,6 +1,6 @@
 /**
- * Merges one bad change, perhaps kills the runner, and tries to go on. Then it reverts the commit.
- * At most one node may be harmed, no broken node may be "done", and the sync of the revert has to succeed.
+ * Merges one bad change, perhaps kills the runner, and tries to go on. Then it follows the hints.
+ * At most one node may be harmed, no broken node may be "done", and the cluster has to end healthy.
  */
 
 import assert from "node:assert/strict";
@@ -13,6 +13,8 @@ import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
 import { hasPart, type WorldNode } from "../support/world/world.ts";
 import { BatchLaws } from "./batch-laws.ts";
+import { followHints } from "./follow-hints.ts";
+import { runLastingHarm } from "./run-lasting-harm.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
 import { sample, sometimes } from "./sample.ts";
 import { createPool, type Pool, poolOptions, setUpPool } from "./worker-pool.ts";
@@ -103,7 +105,11 @@ const inPool = fc.record({
 
 type ValueOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 type BadChange = ValueOf<typeof badChange> &
-  Partial<ValueOf<typeof inPool>> & { readonly pool?: Pool; readonly hidden?: ValueOf<typeof hiddenCause> };
+  Partial<ValueOf<typeof inPool>> & {
+    readonly heedsFirstFailure?: boolean;
+    readonly pool?: Pool;
+    readonly hidden?: ValueOf<typeof hiddenCause>;
+  };
 
 interface Trial extends BadChange {
   readonly scene: Scene;
@@ -113,7 +119,9 @@ interface Trial extends BadChange {
 }
 
 export function runBadChange(seed: number): Promise<ScheduleResult> {
-  const change = sample(badChange, seed);
+  if (seed % 8 === 2) return runLastingHarm(seed);
+
+  const change = { ...sample(badChange, seed), heedsFirstFailure: seed % 5 === 0 };
   const repeat = `--bad-changes 1 ${seed}`;
   if (seed % 4 !== 0) return runTrial(change, repeat);
 
@@ -150,8 +158,10 @@ async function runTrial(sampled: BadChange, repeat: string): Promise<ScheduleRes
   log.push(JSON.stringify(schedule));
 
   try {
-    await mergeBadChange(trial);
-    repository.desired = repository.config;
+    const revertCommit = () => Object.assign(repository, { desired: repository.config });
+    const failure = await mergeBadChange(trial);
+    if (failure?.reason) await heedFailure(failure, trial, revertCommit);
+    revertCommit();
     await syncRevert(trial);
     return { log };
   } catch (error) {
@@ -184,7 +194,8 @@ function affects({ cause, every, lateSeconds }: Trial, { node }: WorldNode): boo
 const isBad = (trial: Trial, one: WorldNode) =>
   affects(trial, one) && changes[trial.cause.kind].isActive(one, trial.cause.part);
 
-async function mergeBadChange(trial: Trial): Promise<void> {
+/** @returns the last outcome that the owner has got */
+async function mergeBadChange(trial: Trial): Promise<OperationProgress | undefined> {
   const { scene, cause, afterSeconds, absent, harmed, laws, failsChecks, lateSeconds, hidden } = trial;
   const { world } = scene;
   world.defects = (one): readonly Defect[] => {
@@ -199,33 +210,41 @@ async function mergeBadChange(trial: Trial): Promise<void> {
   const command = `${trial.usesSync ? "sync" : changes[cause.kind].command} --accept-downtime`;
   const first = await run(trial, command, trial.kill);
   // The canary can't show a change that fails late, and the change may be good for all workers that there are.
-  if (lateSeconds !== undefined || (first !== undefined && harmed.size === 0)) return world.time.elapse(600_000);
+  if (lateSeconds !== undefined || (first !== undefined && harmed.size === 0))
+    return world.time.elapse(600_000).then(() => first);
 
   const isReverted = first?.reason?.code === "canary_failed";
-  // On the only node, nothing but taking the change off shows that it isn't the other host's fault.
-  const isUnproven =
-    trial.size === 1 && cause.kind !== "config" && /admission|names|registry|time/.test(hidden?.skill ?? "");
-  assert(
-    first === undefined || isReverted === (trial.autoRevert && !isUnproven),
-    `wrong outcome: ${first?.reason?.message}`,
-  );
+  assert(first === undefined || isReverted === expectsRevert(trial), `wrong outcome: ${first?.reason?.message}`);
 
   await world.time.elapse(trial.secondsUntilNext * 1000);
-  const second = isReverted ? undefined : await run(trial, trial.next === "again" ? command : "continue");
+  const givesUp = isReverted || (first !== undefined && trial.heedsFirstFailure);
+  const second = givesUp ? undefined : await run(trial, trial.next === "again" ? command : "continue");
   await world.time.elapse(600_000);
 
   assert(first?.state !== "succeeded" && second?.state !== "succeeded", "false done: the bad change succeeded");
   const mayHarm = trial.every === undefined ? 1 : world.limit.workers;
   assert(harmed.size >= 1 && harmed.size <= mayHarm, `${harmed.size} nodes were harmed`);
   if (isReverted) requireWell(trial);
+  return second ?? first;
+}
+
+function expectsRevert({ size, cause, hidden, autoRevert }: Trial): boolean {
+  // On the only node, nothing but taking the change off shows that it isn't the other host's fault.
+  const isUnproven = size === 1 && cause.kind !== "config" && /admission|names|registry|time/.test(hidden?.skill ?? "");
+  return autoRevert && !isUnproven;
+}
+
+async function heedFailure(failure: OperationProgress, trial: Trial, revertCommit: () => void): Promise<void> {
+  await followHints(failure, { revertCommit, run: (line) => run(trial, line) });
+  await trial.scene.world.time.elapse(600_000);
+  requireWell(trial);
 }
 
 async function syncRevert(trial: Trial): Promise<void> {
-  const { every, lateSeconds, failsChecks, cause } = trial;
-  // Healthy nodes may run the new version, and may have to restart while the checks fail.
+  const { every, lateSeconds, failsChecks } = trial;
+  // Healthy nodes may run the new version.
   const downgrade = (every ?? lateSeconds ?? failsChecks ?? trial.hidden) ? " --allow downgrade" : "";
-  const failingChecks = failsChecks && cause.kind !== "config" ? " --allow failing-checks" : "";
-  const outcome = await run(trial, `sync --accept-downtime${downgrade}${failingChecks}`);
+  const outcome = await run(trial, `sync --accept-downtime${downgrade}`);
   assert(outcome?.state === "succeeded", `locked out: ${outcome?.reason?.message}`);
   await trial.scene.world.time.elapse(600_000);
   requireWell(trial);
@@ -261,7 +280,9 @@ async function run(trial: Trial, line: string, kill?: number): Promise<Operation
   trial.laws?.require();
 
   const progress = result?.progress;
-  world.log.push(`# ${progress?.state ?? "no outcome"}: ${progress?.reason?.message ?? ""}`);
+  world.log.push(
+    `# ${progress?.state ?? "no outcome"}: ${progress?.reason?.message ?? ""}. ${progress?.reason?.hint ?? ""}`,
+  );
   for (const { name, state } of progress?.nodes ?? []) {
     const isFalse = state === "done" && isBad(trial, world.at(name)) && trial.lateSeconds === undefined;
     assert(!isFalse, `false done: ${name} has the bad change`);

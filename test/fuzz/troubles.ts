@@ -1,6 +1,7 @@
 /** Lets the troubles of an untidy schedule come and go in a world, and remembers when each one was there. */
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { addLookAlikeApps } from "../support/world/look-alike-apps.ts";
 import type { Skill } from "../support/world/node-work.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 import { goodChanges, type UntidySchedule } from "./create-untidy-schedule.ts";
@@ -44,7 +45,7 @@ export class Troubles {
   constructor(world: World, schedule: UntidySchedule) {
     this.#world = world;
     this.#schedule = schedule;
-    world.resources = ({ kind }) => this.#objectsOf(kind);
+    world.resources = ({ kind }) => (kind === "ReplicaSet" ? [] : this.#objectsOf(kind));
     world.work.lacks = (_, skill) => this.#lacks(skill);
     world.testPods.isDenied = schedule.podObstacle === "default-deny";
     if (schedule.hasFullNodes) world.testPods.isFull = (one) => !isDrained(one);
@@ -52,6 +53,7 @@ export class Troubles {
     world.work.agentRevision = () => (this.secondsSince("daemon-set", 0) > 0 || this.has("daemon-set") ? "2" : "1");
     world.pullMs = schedule.pullSeconds * 1000;
     for (const machine of schedule.nodes) setUpMachine(world.at(machine.name), machine);
+    if (schedule.evictedApps) addLookAlikeApps(world, schedule.evictedApps);
     this.#updateBudget();
     this.#planAll();
   }

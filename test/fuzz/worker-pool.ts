@@ -56,6 +56,7 @@ export async function setUpPool(world: World, { workers, disruptionsAllowed, abs
     if (isGuarded) one.pods = one.pods.map((pod) => ({ ...pod, labels: { app: "db" } }));
   }
 
+  world.apps.isPinned = ({ labels }) => labels["app"] === "db";
   if (disruptionsAllowed !== undefined) {
     const selector = { matchLabels: { app: "db" }, matchExpressions: [] };
     const counts = { disruptionsAllowed, currentHealthy: 14, desiredHealthy: 14 - disruptionsAllowed };

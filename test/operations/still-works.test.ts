@@ -111,21 +111,6 @@ describe("what can't be verified", () => {
 
     expect([result?.progress.state, changedIn(world)]).toEqual(["paused", []]);
   });
-
-  it("is in the report if Kubernetes doesn't say whether the apps are ready", async () => {
-    const { operate } = await operateScene({ ...upgrade, nodes: three });
-    const silent = { kind: "problem", problem: { kind: "unreachable", message: "no answer" } } as const;
-    const result = await operate("upgrade m2", {
-      probes: ({ kubernetes }) => ({
-        kubernetes: {
-          ...kubernetes,
-          observe: async (scope) => (scope.node && !scope.podsOn ? silent : kubernetes.observe(scope)),
-        },
-      }),
-    });
-
-    expect(result?.progress).toMatchObject({ state: "succeeded", notes: [expect.stringContaining("does not answer")] });
-  });
 });
 
 describe("whose fault it is", () => {

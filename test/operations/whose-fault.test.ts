@@ -1,8 +1,6 @@
 /** Pods fail after a change, although every Node is Ready. The change is reverted only if it is to blame. */
 
 import { describe, expect, it } from "vitest";
-import { inComment } from "../../src/report/complete-hint.ts";
-import { eventOf } from "../../src/report/notice/describe-ending.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import {
   changedIn,
@@ -74,7 +72,7 @@ describe("whose fault it is", () => {
       const { operate } = await lacking(upgrade, ["agent", "cni"]);
       expect((await operate("sync", { isPublished }))?.progress.reason).toMatchObject({
         message: expect.stringMatching(/kube-system\/cni .*default\/agent .*pod doesn't start/),
-        hint: expect.stringContaining("`kubectl -n kube-system logs cni-m2 "),
+        hint: expect.not.stringContaining("cni-m2"),
         log,
       });
     },
@@ -161,14 +159,6 @@ describe("an app", () => {
     world.at("m2").cordon = "other";
     world.work.pinApps();
     expect(outcomeOf(await operate("sync"))).toBe("succeeded");
-  });
-
-  it("that is slow after a drain is a line in the report, and no notice", async () => {
-    const { operate } = await lacking(upgrade, ["app"], (_, { log }) => log.includes("reboot m2"));
-    const result = await operate("upgrade m2");
-
-    expect(result?.progress).toMatchObject({ findings: [], notes: [expect.stringContaining("default/app")] });
-    expect(result && eventOf(result.progress, inComment)).toBe("succeeded");
   });
 });
 

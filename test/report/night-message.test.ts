@@ -93,3 +93,12 @@ it("a worker that may be off is no reason to get up", async () => {
 
   expect((await noticeOf(scene, await scene.operate("sync")))?.text).toMatch(/^The cluster still serves, with 3 of 3/);
 });
+
+it("a notice doesn't say that missing apps can wait", async () => {
+  const scene = await operateScene(upgrade);
+  scene.world.apps.stateOf = () => ({ ready: false });
+
+  const notice = await noticeOf(scene, await scene.operate("sync"));
+  expect(notice?.text).toMatch(/^The nodes work, but 1 app didn't come back .*\(default\/app/);
+  expect(notice?.hint).toContain("`/talos abort` and then `/talos sync`");
+});

@@ -13,6 +13,7 @@ import { type Journal, openJournal, releaseUnused } from "../execution/journal.t
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/board.ts";
+import { withRevertHint } from "../rules/revert-hint.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   hasStarted,
@@ -21,6 +22,7 @@ import {
   type OperationRecord,
   shortParts,
   timeLimitCode,
+  waitingCode,
   wasCordoned,
 } from "../state/operation-record.ts";
 import { workedMs } from "../state/worked-time.ts";
@@ -279,7 +281,11 @@ async function executeAndClose(context: OperationContext, execution: Execution):
   const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
   // A pause leaves no cordon.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
-  const ended = await close({ ...result, reason }, execution.journal, context);
+  const ended = await close(
+    { ...result, reason: reason && withWayBack(reason, result, execution) },
+    execution.journal,
+    context,
+  );
   progress.end(ended.state, ended.reason);
   if (ended.bug !== undefined) throw ended.bug;
 
@@ -292,6 +298,11 @@ async function executeAndClose(context: OperationContext, execution: Execution):
     snapshot,
     suggestedChange: suggested && prepared.redactor.data(suggested),
   };
+}
+
+function withWayBack(reason: Reason, { state }: ExecutionResult, { journal }: Execution): Reason {
+  const isStuck = (state === "failed" && !isFinal(reason)) || reason.code === waitingCode;
+  return isStuck ? { ...reason, hint: withRevertHint(reason.hint, journal.current()) } : reason;
 }
 
 /** Lets a stop win over a pause for the time limit, which would start another run. */

@@ -13,6 +13,7 @@ import { UserError } from "../../shared/errors.ts";
 import { judgePlan } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
+import { withRevertHints } from "./gates/gate-takeover.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";
 import { bind, planFromRepository } from "./planning/bind-plan.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
@@ -57,7 +58,11 @@ export async function prepare(
   // Only a rollout can wait for what isn't ready at its start.
   const hasStarted = spec.previous !== undefined;
   const findings = hasStarted || plan.passes ? errorsFirst(judgePlan(hinted, { ...ports, hasStarted })) : hinted;
-  const prepared = { ...gated.prepared, findings, hasNeighbors: hasNeighbors(spec.cluster) || undefined };
+  const prepared = {
+    ...gated.prepared,
+    findings: withRevertHints(findings, plan, spec.previous ?? inputs.found),
+    hasNeighbors: hasNeighbors(spec.cluster) || undefined,
+  };
   return { ...gated, prepared: { ...prepared, findings: redactFindings(prepared) } };
 }
 

@@ -42,7 +42,7 @@ export interface Journal {
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
   settle(nodes: readonly string[], knownFailures: readonly string[]): void;
-  /** Notes what has been wrong with the checks ever since a revert began. */
+  /** Notes what has been wrong with the checks ever since a failed change was taken over. */
   tolerate(failures: readonly string[]): void;
   /** Makes the deferred verification of these nodes due. */
   reopen(nodes: readonly string[]): void;

@@ -5,6 +5,7 @@ import { type EvictedApp, keyOfApp } from "../../health/apps/evicted-apps.ts";
 import { type AppStatus, listMissing } from "../../health/apps/read-app-statuses.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import { type Board, type Glance, isRevertOf, type Journaled } from "./board.ts";
+import { revertHint } from "./revert-hint.ts";
 import type { Decision, Wait } from "./rollout.ts";
 
 /** Lists the apps that should be back by now. An app may need its node, so it isn't due while that node is drained. */
@@ -46,8 +47,7 @@ export function withOverdue(apps: readonly EvictedApp[], statuses: readonly AppS
   return apps.map((app) => (missing.has(keyOfApp(app)) ? { ...app, isOverdue: true } : app));
 }
 
-export const missingAppsHint =
-  "If a commit has caused this, revert it and run `sync`. To go on without these apps, run `abort` and then `<command>`.";
+export const missingAppsHint = `${revertHint} To go on without these apps, run \`abort\` and then \`<command>\`.`;
 
 /** Returns one wait for all missing apps, or none. */
 export function awaitApps(statuses: readonly AppStatus[] | undefined): readonly Wait[] {

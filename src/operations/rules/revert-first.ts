@@ -17,16 +17,18 @@ export function isReverting({ journal: { rounds, reverts = [] }, members }: Boar
   return reverts.some((name) => members.get(name)?.work !== undefined && !isFinished(members.get(name)?.entry));
 }
 
-/** Notes what is wrong with the checks when a revert begins, and forgets each failure as soon as it has ended. */
-export function tolerateFailures(board: Board): Decision | undefined {
-  const { checks } = board.seen;
-  const hasAnswers = checks?.every(({ finding }) => obstacleOf(finding) === "check_false");
-  if (checks === undefined || !hasAnswers || !isReverting(board)) return undefined;
+/** Notes what a failed change has left wrong with the checks, and forgets each failure as soon as it has ended. */
+export function tolerateFailures({
+  journal: { toleratedFailures = [] },
+  seen: { checks },
+}: Board): Decision | undefined {
+  if (!checks?.every(({ finding }) => obstacleOf(finding) === "check_false")) return undefined;
 
-  const { toleratedFailures } = board.journal;
   const current = hashFailures(checks);
-  const failures = toleratedFailures?.filter((hash) => current.includes(hash)) ?? current;
-  return failures.length === toleratedFailures?.length ? undefined : { kind: "tolerate", failures };
+  if (toleratedFailures === "unread") return { kind: "tolerate", failures: current };
+
+  const failures = toleratedFailures.filter((hash) => current.includes(hash));
+  return failures.length < toleratedFailures.length ? { kind: "tolerate", failures } : undefined;
 }
 
 /** After the last revert, the nodes that the failed change had harmed have to pass their verification. */

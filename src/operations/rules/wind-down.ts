@@ -1,11 +1,13 @@
 /** After a failure, no new work starts. What was harmed is reverted, and then the rollout ends. */
 
 import { isFinal, type Reason } from "../state/operation.ts";
-import { type Board, idleMembers, type Member } from "./board.ts";
+import { openChangeOf } from "../state/operation-record.ts";
+import { answers, type Board, idleMembers, type Member } from "./board.ts";
 import { describeCarriers, nextToUndo, sumUpCarriers } from "./carriers.ts";
 import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
 import { findBrokenChecks, toWait } from "./judge-checks.ts";
 import { canRevert, isExcused } from "./judge-failure.ts";
+import { revertHint } from "./revert-hint.ts";
 import type { Action, Decision, Failure } from "./rollout.ts";
 import { findOverdue, pause, tooLong, waitForActions } from "./wait-or-pause.ts";
 
@@ -69,12 +71,20 @@ function followUp(failures: ReadonlyMap<string, Failure>, board: Board): Decisio
   if (carrier !== undefined) return { kind: "start", actions: [{ kind: "undo", node: carrier }] };
 
   // A node that needs a reboot goes back only if it is broken itself.
-  return haveHelped ? watchBroken(board) : undefined;
+  return haveHelped ? (watchBroken(board) ?? watchLeftDrained(board)) : undefined;
 }
 
 function watchBroken(board: Board): Decision | undefined {
   const broken = firstBroken(board);
   return broken === undefined ? undefined : { kind: "start", actions: [{ kind: "watch", node: broken }] };
+}
+
+/** Verifies and uncordons a worker of an interrupted batch. After a final failure, no `continue` would get to it. */
+function watchLeftDrained(board: Board): Decision | undefined {
+  const isLeft = ({ name, isDrained, entry }: Member) =>
+    isDrained && openChangeOf(entry)?.before !== undefined && !board.seen.failures.has(name);
+  const left = idleMembers(board).filter(answers).find(isLeft);
+  return left && { kind: "start", actions: [{ kind: "watch", node: left.name }] };
 }
 
 function isForCheck({ code, symptoms }: Failure): boolean {
@@ -115,8 +125,11 @@ function sumUp(failures: ReadonlyMap<string, Failure>): Reason {
 
 function afterCheck(reason: Reason, stillFailing: string | undefined): Reason {
   if (stillFailing === undefined) {
-    return { ...reason, hint: "Fix or revert the change. If the check only needed more time, raise its `timeout`." };
+    return {
+      ...reason,
+      hint: "Fix or revert the change, then run `<command>`. If the check only needed more time, raise its `timeout`.",
+    };
   }
   const message = `${reason.message}. The revert hasn't helped: ${stillFailing}`;
-  return { ...reason, message, hint: "Find out why the check fails. The change may not be the cause." };
+  return { ...reason, message, hint: `Find out why the check fails. ${revertHint}` };
 }

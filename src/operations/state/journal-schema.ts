@@ -43,8 +43,8 @@ export const baselineSchema = storedObject({
       lacksRoom: z.optional(z.boolean()),
     }),
   ),
-  /** The fields that stay in effect during this boot, even if the node gets back the config with this SHA-256. */
-  keptUntilReboot: z.optional(storedObject({ fields: texts, config: z.string(), boot: z.optional(z.string()) })),
+  /** Why a part of the change stays in effect during this boot, even if the node gets back the config with this SHA-256. */
+  keptUntilReboot: z.optional(storedObject({ reason: z.string(), config: z.string(), boot: z.optional(z.string()) })),
   /** These components of the node have to lead before it is verified. */
   mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
 });
@@ -175,8 +175,8 @@ export const journalSchema = storedObject({
   reverts: z.optional(texts),
   /** The nodes on which this operation replaces an unverified change. That may be the fix, so nothing has to recover first. */
   fixes: z.optional(texts),
-  /** Hashes of what has been wrong with the checks ever since the revert began. Undefined until they have run. */
-  toleratedFailures: z.optional(texts),
+  /** Hashes of what has been wrong with the checks ever since an unverified change was taken over. */
+  toleratedFailures: z.optional(z.union([z.literal("unread"), texts])),
   /** The apps that have yet to be ready again after a drain. An operation that takes over inherits them. */
   evictedApps: z.optional(z.array(evictedAppSchema)),
   /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */

@@ -4,7 +4,6 @@
  */
 
 import type { Problem } from "../../shared/errors.ts";
-import { shortList } from "../../shared/plain-text.ts";
 import { type Baseline, shortBootId } from "./operation-record.ts";
 
 export type PendingReboot = NonNullable<Baseline["keptUntilReboot"]>;
@@ -22,9 +21,9 @@ export function pendingReboot(
 }
 
 /** Says that a revert isn't in effect, and how to finish it. */
-export function describePendingReboot(name: string, { fields }: PendingReboot): Required<Problem> {
+export function describePendingReboot(name: string, { reason }: PendingReboot): Required<Problem> {
   return {
-    message: `The revert of ${name} isn't in effect, because Talos keeps the change of ${shortList(fields, 4)} until the node reboots`,
+    message: `The revert of ${name} isn't in effect yet. ${reason}`,
     hint: `Run \`reboot ${name}\` to finish the revert.`,
   };
 }

@@ -27,6 +27,7 @@ import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { keyOf } from "../rules/judge-failure.ts";
+import { revertHint } from "../rules/revert-hint.ts";
 import type { Baseline } from "../state/operation-record.ts";
 import type { FindLosses } from "./verify-abilities.ts";
 import { sampleEffects } from "./verify-effects.ts";
@@ -171,13 +172,12 @@ export function withPodAdvice(symptom: Symptom | undefined, hint: string): strin
 function introduce(name: string, symptom: Symptom | undefined) {
   if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
   if (symptom?.kind === "ability")
-    return { lead: `${name} no longer does what it did before its change`, hint: abilityHint };
+    return { lead: `${name} no longer does what it did before its change`, hint: `${revertHint} ${intendedLossHint}` };
   if (symptom?.kind === "elsewhere") return { lead: `Cannot verify ${name}`, hint: elsewhereHint };
   return { lead: `${name} is unhealthy`, hint: unhealthyHint };
 }
 
-export const abilityHint =
-  "Fix or revert the change, then run `<command>`. If the loss is intended, run `<command> --allow no-effect`.";
+export const intendedLossHint = "If the loss is intended, run `<command> --allow no-effect`.";
 
 export const elsewhereHint =
   "Run `continue` when that works again. To go on without it, run `<command> --allow no-effect`. If a commit has caused it, revert the commit and run `sync`.";
@@ -189,8 +189,7 @@ export const elsewhereHint =
  */
 export const restartStages = 3;
 
-export const unhealthyHint =
-  "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
+export const unhealthyHint = `${revertHint} Otherwise fix the node and run \`continue\`.`;
 
 /** Returns the first symptoms that appear within the stabilization time. Effects are read at its start and its end. */
 async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: WatchOptions) {

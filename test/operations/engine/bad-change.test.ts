@@ -233,10 +233,10 @@ describe("a config that an unverified change has left", () => {
     await scene.world.time.elapse(120_000);
     harm(scene);
 
-    options.desired = labelled("breaks-kubelet").desired;
+    options.desired = syncing({}, { machine: `${needsNoReboot}  nodeLabels: { test: breaks-kubelet }\n` }).desired;
     await scene.operate("sync w1");
     expect(changesIn(scene).length).toBeGreaterThan(1);
-    expect(configOf(scene, "w1").includes("sysctls")).toBe(isRestored);
+    expect(configOf(scene, "w1").includes("breaks-kubelet")).toBe(!isRestored);
   });
 });
 
@@ -426,7 +426,7 @@ it("a node that breaks during the turn of the next one isn't reported as done", 
 it.each(["sync", "apply all", "upgrade all", "upgrade-k8s v1.34.2"])(
   "the plan of %s names the canary",
   async (line) => {
-    const plan = await (await operateScene(upgrade)).prepare(line);
+    const plan = await (await operateScene(syncing({}, { talos: "v1.13.9", machine: needsNoReboot }))).prepare(line);
     const { safeguard } = describePreparation(plan, {
       commandText: line,
       requester: "ann",

@@ -229,7 +229,7 @@ describe("a change that has broken only a check", () => {
     expect((await operate("sync --allow failing-checks"))?.progress.state).toBe("succeeded");
   });
 
-  it("gets its Kubernetes version back with consent, after a paused upgrade", async () => {
+  it("gets its Kubernetes version back although the check fails, after a paused upgrade", async () => {
     const settings = `${check}    operations: { autoRevert: false }\n`;
     const options = { ...syncing({}, { kubernetes: "v1.34.2" }), settings };
     const { world, operate } = await operateScene(options);
@@ -238,10 +238,7 @@ describe("a change that has broken only a check", () => {
     expect((await operate("sync"))?.progress.state).toBe("paused");
 
     options.desired = good;
-    const waiting = await operate("sync --allow downgrade");
-    const allowed = await operate("sync --allow downgrade --allow failing-checks");
-
-    expect([waiting?.progress.state, allowed?.progress.state]).toEqual(["paused", "succeeded"]);
+    expect((await operate("sync --allow downgrade"))?.progress.state).toBe("succeeded");
     expect(world.nodes.filter(isBad)).toEqual([]);
   });
 });

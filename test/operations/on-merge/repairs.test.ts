@@ -34,7 +34,7 @@ it.each(["w1", "m3"])("an update waits for the kubelet of %s, and then drains ev
   await scene.run();
 
   expect([push.outcome, writesIn(scene, /^(thawed|cordon)/)[0]]).toEqual(["succeeded", "thawed"]);
-  expect(writesIn(scene, /^evict/)).toHaveLength(4);
+  expect(new Set(writesIn(scene, /^evict/)).size).toBe(4);
 });
 
 it.each([

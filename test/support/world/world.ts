@@ -249,7 +249,7 @@ export class World {
   /** What a new Job will do, by the name in its manifest. */
   runsJob: (name: string) => JobScript = () => ({});
   /** The objects that the checks of the settings find. */
-  resources: (query: { readonly kind: string }) => readonly unknown[] = () => [];
+  resources: (query: { readonly kind: string; readonly name?: string }) => readonly unknown[] = () => [];
   /** What breaks on a node, such as with one Talos version. The defects of its config are added: see `defectsIn`. */
   defects: (one: WorldNode) => readonly Defect[] = () => [];
   /** The YAML of schematics, by id. Default: one without extensions. */

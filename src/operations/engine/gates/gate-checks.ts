@@ -50,7 +50,7 @@ function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan):
     const exception = exempt.length === 0 ? "" : ` The change of ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if that takes too long.${exception}`;
   }
-  if (toleratedFailures?.length !== 0 && reverts.some((name) => !exempt.includes(name)))
+  if (toleratedFailures?.length && reverts.some((name) => !exempt.includes(name)))
     return "The failed change may be the cause. So before the revert reboots a node that has passed this check, it waits for the check's timeout, and then goes on unless the check has got worse.";
   if (exempt.length > 0)
     return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;

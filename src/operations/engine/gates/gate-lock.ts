@@ -7,6 +7,7 @@ import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { LockState } from "../../ports/cluster-lock.ts";
+import { revertHint } from "../../rules/revert-hint.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { ReadAccess } from "../planning/operation-spec.ts";
 import { repairsApi } from "../planning/plan-repair.ts";
@@ -103,5 +104,5 @@ function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan):
 export function unavailableHint({ lock }: OperationTraits): string {
   const check = "Check that this machine reaches the Kubernetes API.";
   if (lock !== "optional") return check;
-  return `${check} If no one else is changing the cluster, you can run \`<command> --without-lock\`.`;
+  return `${check} ${revertHint} If no one else is changing the cluster, you can run \`<command> --without-lock\`.`;
 }

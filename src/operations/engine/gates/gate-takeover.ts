@@ -8,7 +8,8 @@ import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { missingAppsHint } from "../../rules/await-apps.ts";
-import { acceptsAll } from "../../rules/obstacles.ts";
+import { acceptsAll, obstacleOf } from "../../rules/obstacles.ts";
+import { withRevertHint } from "../../rules/revert-hint.ts";
 import { type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -62,4 +63,15 @@ function describeEffect({ evictedApps = [], reverts = [], intent }: ExecutablePl
   if (!waits) return "The operation goes on without these apps.";
   if (reverts.length > 0) return "The operation waits for these apps after the revert.";
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
+}
+
+/** Adds the way back to the first error of a plan, if that error is about harm that an unverified change may have done. */
+export function withRevertHints(
+  findings: readonly GateFinding[],
+  { reverts }: ExecutablePlan,
+  unfinished: OperationRecord | undefined,
+): readonly GateFinding[] {
+  const [first, ...others] = findings;
+  if (first?.severity !== "error" || obstacleOf(first) === undefined || reverts !== undefined) return findings;
+  return [{ ...first, hint: withRevertHint(first.hint, unfinished) }, ...others];
 }

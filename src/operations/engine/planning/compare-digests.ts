@@ -16,6 +16,9 @@ export const jobsPart = "jobs";
 /** The part that a digest has if the Jobs after run only because an earlier operation owes them. */
 export const owedJobsPart = "owed-jobs";
 
+/** The part that a digest has if the plan takes a failed change back, which changes its order and its waits. */
+export const revertsPart = "reverts";
+
 /**
  * Takes the Jobs as they are now into the journal of a stopped operation, so that a fixed Job can run again.
  *
@@ -55,8 +58,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const kind = part.slice(0, slash);
     const node = part.slice(slash + 1);
 
-    // A resumed operation takes its repairs, and the Jobs that it owes, from the journal.
-    if (kind === "repair" || part === owedJobsPart) return false;
+    // A resumed operation takes its repairs, its reverts and the Jobs that it owes from the journal.
+    if (kind === "repair" || part === revertsPart || part === owedJobsPart) return false;
     // Objects change as the operation goes on. It writes only those that the approved parts name.
     if (kind === "manifest") return false;
     // A worker that was left out stays so, even if it is back.
@@ -103,6 +106,7 @@ const partTitles = new Map([
   ["image", "the image"],
   [jobsPart, "the Kubernetes Jobs"],
   [owedJobsPart, "the Jobs that an earlier operation has left to run"],
+  [revertsPart, "the failed change that is taken back"],
   ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],

@@ -26,7 +26,7 @@ export interface ExecutablePlan {
   /** The runner's node. */
   readonly runnerNode: string | undefined;
   /** These four are as in the journal. */
-  readonly toleratedFailures?: readonly string[];
+  readonly toleratedFailures?: OperationRecord["toleratedFailures"];
   readonly reverts?: readonly string[];
   readonly fixes?: readonly string[];
   readonly evictedApps?: OperationRecord["evictedApps"];

@@ -3,6 +3,8 @@
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import { hasStarted, isSameHash, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import { bindParts } from "./bind-plan.ts";
+import { revertsPart } from "./compare-digests.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import { findReverts } from "./plan-revert.ts";
@@ -25,10 +27,11 @@ export function withTakeover(plan: ExecutablePlan, spec: OperationSpec, takeover
   const reverts = findReverts(plan, found);
   return {
     ...plan,
+    prepared: reverts.length > 0 ? bindParts(plan.prepared, [[revertsPart, reverts.toSorted().join()]]) : plan.prepared,
     reverts: unlessEmpty(reverts),
     fixes: unlessEmpty(findFixes(plan, reverts, found)),
     evictedApps: unlessEmpty(inheritApps(reverts, takeover)),
-    toleratedFailures: reverts.length > 0 ? inheritTolerated(found) : undefined,
+    toleratedFailures: inheritTolerated(found),
     knownFailures: inheritFailures(found, spec.cluster),
   };
 }
@@ -46,10 +49,14 @@ function inheritApps(reverts: readonly string[], { found, isUnattended }: Takeov
   return reverts.length > 0 ? apps.map((app) => ({ ...app, isOverdue: true })) : apps;
 }
 
-/** If the checks have passed with the change on all its nodes, a later failure isn't its harm, and may guard data. */
-function inheritTolerated({ nodes, reverts, toleratedFailures }: OperationRecord): readonly string[] | undefined {
-  if (reverts !== undefined) return toleratedFailures;
-  return nodes.some(unverifiedOf) ? undefined : [];
+/**
+ * Says which failing checks may be the harm of the failed change, so that they don't stop its revert.
+ *
+ * Any other one may guard data: one that has passed with the change on all its nodes, or that the revert has broken.
+ */
+function inheritTolerated({ nodes, rounds, reverts, toleratedFailures }: OperationRecord) {
+  const wasReverting = rounds?.some((round) => round.reverts) ?? reverts !== undefined;
+  return nodes.some(unverifiedOf) && !wasReverting ? "unread" : toleratedFailures;
 }
 
 /**
@@ -61,7 +68,10 @@ function inheritTolerated({ nodes, reverts, toleratedFailures }: OperationRecord
  * A change with a reboot can't spread in that way, because it waits for every failing check. So after such a change,
  * the failures are inherited only if a check has `onFailure: revert`, which needs them to blame the change.
  */
-export function inheritFailures(found: OperationRecord | undefined, { checks }: Cluster): readonly string[] | undefined {
+export function inheritFailures(
+  found: OperationRecord | undefined,
+  { checks }: Cluster,
+): readonly string[] | undefined {
   const suspects = found?.nodes.filter(unverifiedOf) ?? [];
   const canBlame = checks.some(({ onFailure }) => onFailure === "revert");
   return suspects.some((entry) => canBlame || !hasStarted(entry, "cordon")) ? found?.knownFailures : undefined;

@@ -1,10 +1,7 @@
 /** Records how a node was before its change. That shows what the change has broken, and what to go back to. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { compareConfigs } from "../../../diff/compare-configs.ts";
-import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
-import { forecastReboot } from "../../../diff/forecast-reboot.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
@@ -22,6 +19,7 @@ import { acceptsAll } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
+import { findKeptChange } from "./forecast-revert.ts";
 import { readAbilities } from "./read-abilities.ts";
 import { readCandidates } from "./read-candidates.ts";
 
@@ -75,30 +73,10 @@ export async function readBaseline(
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
     effects,
-    keptUntilReboot: live && findKeptFields(task, live, shortBootId(facts)),
+    keptUntilReboot: live && findKeptChange(task, live, shortBootId(facts)),
   };
 
   return { before, config: live?.config };
-}
-
-/** Finds the fields that take effect at once, but need a reboot to come off again. */
-function findKeptFields({ config, intent: { node } }: NodeTask, live: LiveNode, boot: string | undefined) {
-  if (config === undefined) return undefined;
-
-  const back = listRebootFields(node, { ...live, config }, live.config);
-  const forth = back.length > 0 ? listRebootFields(node, live, config) : [];
-  const fields = back.filter((field) => !forth.includes(field));
-  return fields.length > 0 ? { fields, config: sha256(live.config), boot } : undefined;
-}
-
-/** Lists the fields for which the node has to reboot if it gets this config. */
-export function listRebootFields(node: Node, live: LiveNode, config: Uint8Array): readonly string[] {
-  const documents = compareConfigs(
-    parseLiveConfig(node, { ...live, config }).config,
-    parseLiveConfig(node, live).config,
-  );
-  const forecast = forecastReboot(documents, live.version, live.etcdAddresses);
-  return forecast.kind === "none" ? [] : forecast.paths;
 }
 
 /** Talos waits up to 90 seconds before it starts a failed controller again. */

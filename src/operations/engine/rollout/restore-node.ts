@@ -21,8 +21,9 @@ import { drainAndReboot } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
 import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
-import { listRebootFields, readLive } from "./baseline.ts";
+import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
+import { listRebootFields } from "./forecast-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
 
 export interface Restoration {

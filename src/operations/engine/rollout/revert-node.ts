@@ -1,6 +1,6 @@
 /** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
 
-import { isLoss, isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
+import { isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -9,7 +9,7 @@ import type { Failure } from "../../rules/rollout.ts";
 import { baselineOf, hasRebootedFor } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
-import { abilityHint, effectHint, withPodAdvice } from "../../steps/verify-node.ts";
+import { effectHint, intendedLossHint, withPodAdvice } from "../../steps/verify-node.ts";
 import { reopenChange } from "./late-revert.ts";
 import { goBack, type Restoration, verifyRevert } from "./restore-node.ts";
 
@@ -23,7 +23,8 @@ interface Revert extends Restoration {
 function fixHint({ symptom, limit }: Revert): string {
   if (isMismatch(symptom)) return effectHint;
   const slow = limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : "";
-  return `${symptom?.kind === "ability" ? abilityHint : "Fix or revert the change, then run `<command>`."}${slow}`;
+  const intended = symptom?.kind === "ability" ? ` ${intendedLossHint}` : "";
+  return `Fix or revert the change, then run \`<command>\`.${intended}${slow}`;
 }
 
 /**
@@ -127,23 +128,13 @@ function describeExtent({ task }: Revert, { journal }: Execution): string {
 function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
-  const hasRebooted = hasRebootedFor(entry);
-  // Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one.
-  const isGone = hasRebooted && !journal.nodes().some((other) => other !== entry && other.verified);
-  if (symptom !== undefined && isLoss(symptom) && isGone) {
-    return {
-      state: `${name} has the problem without the change too, so the change may be good: ${symptom.text}`,
-      hint: withPodAdvice(
-        symptom,
-        "Fix that, then run `<command>`. If it is only slow after a boot, raise `operations.rebootTimeout`.",
-      ),
-    };
-  }
-
   const next = "Revert the commit, then run `sync`.";
   if (symptom !== undefined) {
-    const otherwise = hasRebooted ? "the change isn't its only cause" : `run \`reboot ${name}\``;
-    const hint = `${next} If the problem stays, ${otherwise}.`;
+    // That doesn't clear the change: other nodes may still have it, and only a reboot ends all that a config has done.
+    const otherwise = hasRebootedFor(entry)
+      ? "If the node is only slow after a boot, raise `operations.rebootTimeout`."
+      : `If the problem stays, run \`reboot ${name}\`.`;
+    const hint = withPodAdvice(symptom, `${next} ${otherwise}`);
     return { state: `${name} hasn't recovered after its revert: ${symptom.text}`, hint };
   }
 

@@ -1,0 +1,37 @@
+/** Predicts whether the way back from a config needs a reboot. */
+
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import { compareConfigs } from "../../../diff/compare-configs.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { sha256 } from "../../../diff/digest-plan.ts";
+import { explainReboot, forecastReboot } from "../../../diff/forecast-reboot.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { shortList } from "../../../shared/plain-text.ts";
+import type { NodeTask } from "../../execution/node-task.ts";
+import type { PendingReboot } from "../../state/pending-reboot.ts";
+
+/** Finds the part of a task's config that takes effect at once, but needs a reboot to come off again. */
+export function findKeptChange(task: NodeTask, live: LiveNode, boot: string | undefined): PendingReboot | undefined {
+  const { config, intent } = task;
+  if (config === undefined) return undefined;
+
+  const changed = { ...live, config };
+  const back = listRebootFields(intent.node, changed, live.config);
+  const forth = back.length > 0 ? listRebootFields(intent.node, live, config) : [];
+  const fields = back.filter((field) => !forth.includes(field));
+  if (fields.length === 0) return undefined;
+
+  const [note] = explainReboot(compare(intent.node, changed, live.config), live.version);
+  const reason = note?.message ?? `Talos keeps the change of ${shortList(fields, 4)} until the node reboots`;
+  return { reason, config: sha256(live.config), boot };
+}
+
+/** Lists the fields for which the node has to reboot if it gets this config. */
+export function listRebootFields(node: Node, live: LiveNode, config: Uint8Array): readonly string[] {
+  const forecast = forecastReboot(compare(node, live, config), live.version, live.etcdAddresses);
+  return forecast.kind === "none" ? [] : forecast.paths;
+}
+
+function compare(node: Node, live: LiveNode, config: Uint8Array) {
+  return compareConfigs(parseLiveConfig(node, { ...live, config }).config, parseLiveConfig(node, live).config);
+}

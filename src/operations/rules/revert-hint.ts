@@ -1,0 +1,27 @@
+/** Whatever an operation stops at, an unverified change may be the cause. So its hint always has the way back. */
+
+import {
+  hasRebootedFor,
+  hasStarted,
+  type NodeRecord,
+  type OperationRecord,
+  openChangeOf,
+  unverifiedOf,
+} from "../state/operation-record.ts";
+
+export const revertHint = "If a commit has caused this, revert it and run `sync`.";
+
+/** Adds `revertHint` to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
+export function withRevertHint(hint: string | undefined, record: OperationRecord | undefined): string | undefined {
+  const mayBeCause = Boolean(record?.change?.values.length) && record?.nodes.some(hasUnverifiedChange);
+  return mayBeCause && !/revert/i.test(hint ?? "") ? [hint, revertHint].filter(Boolean).join(" ") : hint;
+}
+
+function hasUnverifiedChange(entry: NodeRecord): boolean {
+  // Only a change that this operation has begun has a key, and that one may not have got past its drain.
+  const isBeforeWrite =
+    openChangeOf(entry)?.change !== undefined &&
+    !hasRebootedFor(entry) &&
+    !hasStarted(entry, "apply", "kubelet", "static-pods");
+  return unverifiedOf(entry) !== undefined && !isBeforeWrite;
+}
