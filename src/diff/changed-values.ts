@@ -98,7 +98,10 @@ export function revertedConfig(
   desired: MachineConfig,
   failed: ChangedValues,
 ): MachineConfig | undefined {
-  const fields = configChanges(live, desired).map((field) => ({ ...field, reverts: isRevert(field, failed) }));
+  const fields = configChanges(live, desired).map((field) => ({
+    ...field,
+    reverts: [field, ...asVersionChange(field)].some((change) => isRevert(change, failed)),
+  }));
   const changes = fields.filter(({ from, to }) => from !== to);
   if (changes.every(({ reverts }) => reverts)) return desired;
 
@@ -114,6 +117,15 @@ export function revertedConfig(
     return root?.kind === "map" ? { ...document, root } : [];
   });
   return { documents };
+}
+
+const componentImage = /^(.*\/kube(?:let|-[a-z-]+)):(v[\w.-]+)"$/;
+
+/** Reads another tag of a component's image as a change of Kubernetes, because `upgrade-k8s` records only versions. */
+function asVersionChange({ from, to }: ValueChange): readonly ValueChange[] {
+  const [, repository, running] = componentImage.exec(from) ?? [];
+  const [, nextRepository, target] = componentImage.exec(to) ?? [];
+  return running && target && repository === nextRepository ? kubernetesChanges([running], target) : [];
 }
 
 type Subtree = ConfigNode | undefined;

@@ -27,12 +27,19 @@ export function settleApps({ seen: { apps = [] } }: Board): Decision | undefined
   return settled.length === 0 ? undefined : { kind: "settle-apps", settled };
 }
 
-/** Removes the settled apps. One that is also on a node whose work still runs stays for that node. */
+/**
+ * Removes the settled apps. One that is also on a node whose work still runs stays for that node.
+ *
+ * If it is only excused, it keeps all its nodes, because one of them may be the reason for the excuse.
+ */
 export function withoutSettled(apps: readonly EvictedApp[], settled: readonly AppStatus[]): readonly EvictedApp[] {
-  const nodesByApp = new Map(settled.map(({ app }) => [keyOfApp(app), app.nodes]));
-  return apps
-    .map((app) => ({ ...app, nodes: app.nodes.filter((name) => !nodesByApp.get(keyOfApp(app))?.includes(name)) }))
-    .filter(({ nodes }) => nodes.length > 0);
+  const statuses = new Map(settled.map((status) => [keyOfApp(status.app), status]));
+  return apps.flatMap((app) => {
+    const status = statuses.get(keyOfApp(app));
+    const nodes = app.nodes.filter((name) => !status?.app.nodes.includes(name));
+    if (nodes.length === 0) return [];
+    return status?.state === "ready" ? { ...app, nodes } : app;
+  });
 }
 
 /** Checks whether a decision ends the wait for the missing apps: with a pause, or with a revert that goes on without them. */

@@ -45,17 +45,17 @@ const kubernetesPatches: Readonly<Record<number, number>> = {
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeGap) => desired.node.name;
 
-/** Orders the work into rounds. Those that take a failed change back come first, and an ordinary round ends each sync. */
+/** Orders the work into rounds. Those that take a failed change back come first. */
 export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
-  const reverts = await revertRounds(gaps, kubernetes);
+  const reverts = [...(await revertRounds(gaps, kubernetes))];
   let rest = gaps;
   for (const round of reverts) rest = await Promise.all(rest.map((gap) => predictGap(round, gap)));
 
-  const { rounds, findings } = await planRoute(rest, kubernetes);
-  if (!revertsKubernetes(gaps, kubernetes)) return { rounds: [...reverts, ...rounds], findings };
+  const version = findKubernetesRevert(rest, kubernetes);
+  if (version) reverts.push({ kind: "kubernetes", version, nodes: gaps.map(nameOf), reverts: true });
 
-  const marked = rounds.map((round) => (round.kind === "kubernetes" ? { ...round, reverts: true } : round));
-  return { rounds: [...reverts, ...marked, { kind: "nodes", nodes: gaps.map(nameOf) }], findings };
+  const { rounds, findings } = await planRoute(rest, version ? { running: [version], target: undefined } : kubernetes);
+  return { rounds: [...reverts, ...rounds], findings };
 }
 
 async function revertRounds(gaps: readonly NodeGap[], { running }: KubernetesGap): Promise<readonly Round[]> {
@@ -67,9 +67,15 @@ async function revertRounds(gaps: readonly NodeGap[], { running }: KubernetesGap
   return findings.length > 0 ? [] : rounds.map((round) => ({ ...round, reverts: true }));
 }
 
-function revertsKubernetes([gap]: readonly NodeGap[], { running, target }: KubernetesGap): boolean {
-  const changes = target === undefined ? [] : kubernetesChanges(running, target);
-  return changes.length > 0 && changes.every((change) => isRevert(change, gap?.failedValues ?? []));
+/** Returns the target if it is the version from before a failed upgrade. That round needs the damaged nodes repaired. */
+function findKubernetesRevert(gaps: readonly NodeGap[], { running, target }: KubernetesGap): string | undefined {
+  if (target === undefined || gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0))
+    return undefined;
+
+  const changes = kubernetesChanges(running, target);
+  return changes.length > 0 && changes.every((change) => isRevert(change, gaps[0]?.failedValues ?? []))
+    ? target
+    : undefined;
 }
 
 /**
