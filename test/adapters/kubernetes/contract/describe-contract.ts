@@ -1,4 +1,5 @@
 import { describeApi } from "./describe-api.ts";
+import { describeApps } from "./describe-apps.ts";
 import { describeAudit } from "./describe-audit.ts";
 import { describeJobs } from "./describe-jobs.ts";
 import { describeLeftovers } from "./describe-leftovers.ts";
@@ -16,6 +17,7 @@ export function describeContract(openServer: () => Promise<ServerWithPods>): voi
   describeApi(openServer);
   describeLock(openServer);
   describeNodes(openServer);
+  describeApps(openServer);
   describeManifests(openServer);
   describeJobs(openServer);
   describeAudit(openServer);
