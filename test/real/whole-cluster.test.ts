@@ -29,6 +29,7 @@ test("the CLI builds, changes, upgrades and restores a cluster with real kubelet
   await startWorkloads(scene);
   await scene.edit(files.template, oldTalos, newTalos);
   await drainNextToKubectl(scene);
+  await runJobs(scene, "reboot talos-m02 --yes");
   await upgradeTheRest(scene);
   await expectTestedNodes(scene);
   await expectTestPodsExpired(scene);
@@ -167,7 +168,6 @@ async function drainNextToKubectl(scene: MachinesScene): Promise<void> {
 }
 
 async function upgradeTheRest(scene: MachinesScene): Promise<void> {
-  await runJobs(scene, "upgrade talos-m02 --yes");
   await upgradeWithoutConfigs(scene);
 
   expect(await list(scene, "nodes", ".status.nodeInfo.osImage")).toEqual(names.map(() => `Talos (${newTalos})`));
@@ -176,14 +176,15 @@ async function upgradeTheRest(scene: MachinesScene): Promise<void> {
   await expectServing(scene);
 }
 
-/** The node that is left has a schematic of its own, which Git now doesn't know. */
-async function upgradeWithoutConfigs({ cli, read, write, machines, secretValues }: MachinesScene): Promise<void> {
+/** talos-m01 has a schematic of its own, which Git now doesn't know. */
+async function upgradeWithoutConfigs(scene: MachinesScene): Promise<void> {
+  const { cli, read, write, machines, secretValues } = scene;
   const settings = await read(files.settings);
   await write(files.settings, withoutConfigs(settings));
   await write(variablesFile, variablesWith({ talos: newTalos, kubernetes: "v1.34.3" }));
   const before = await machines.state();
 
-  const output = await cli("upgrade all --yes").exits();
+  const output = await pauseForMissingApp(scene, "upgrade all --yes");
 
   const after = await machines.state();
   expect(after.machines).toEqual(before.machines.map((machine) => ({ ...machine, version: newTalos })));
@@ -193,6 +194,40 @@ async function upgradeWithoutConfigs({ cli, read, write, machines, secretValues 
   // The configs name the same images.
   await write(files.settings, settings);
   await cli("upgrade all --dry-run").exits(0);
+}
+
+/**
+ * Runs a command that drains talos-m01 and talos-m02, in any order. Each has a pod of an app that can't start again.
+ *
+ * @returns what the command and its `continue` have printed
+ */
+async function pauseForMissingApp(scene: MachinesScene, command: string): Promise<string> {
+  const { cli, edit, kubectl } = scene;
+  const applyApp = () => kubectl(`apply -f ${join(import.meta.dirname, "support/machines/licensed-app.yaml")}`).exits();
+  const listReady = () => list(scene, "pods -l app=licensed", '.status.conditions[?(@.type=="Ready")].status');
+  await kubectl("cordon talos-m03").exits();
+  await applyApp();
+  await expect.poll(listReady).toEqual(["True", "True"]);
+  await kubectl("uncordon talos-m03").exits();
+  await kubectl("delete secret license").exits();
+  const timeout = ["operations: {", "operations: { rebootTimeout: 1m,"] as const;
+  await edit(files.settings, timeout[0], timeout[1]);
+
+  const paused = await cli(command).exits(2);
+
+  expect(paused).toMatch(/default\/licensed: .*talos-m03/);
+  expect(paused.match(/: cordon done/g)).toHaveLength(1);
+  expect(await listReady()).toEqual(["False", "True"]);
+  const [, advice = ""] = /`kubectl\s+([^`]*licensed-[^`]*)`/.exec(paused) ?? [];
+  expect(await kubectl(advice.replace(/\s+/g, " ")).exits()).toContain('secret "license" not found');
+
+  await edit(files.settings, timeout[1], timeout[0]);
+  await applyApp();
+  const continued = await cli("continue --yes").exits();
+
+  expect(await listReady()).toEqual(["True", "True"]);
+  await kubectl("delete deployment licensed").exits();
+  return paused + continued;
 }
 
 /** The log of a DNS pod starts with its node's reboot, and a test pod asks the one on its own node for an outside name. */
