@@ -5,12 +5,18 @@ import { seedsUpTo } from "./seeds-up-to.ts";
 
 const seeds = seedsUpTo(20);
 
-const pastFailures = [5083, 7116, 586328466];
+const pastFailures = [33, 121, 5083, 7116, 586328466];
 
 it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no law of batches", async (seed) => {
   expect((await runBatchSchedule(seed)).failure).toBeUndefined();
 });
 
-it.each(seeds)("the bad change with seed %i stops at its batch, and its revert is accepted", async (seed) => {
-  expect((await runBadBatchChange(seed)).failure).toBeUndefined();
-});
+/** The revert of `upgrade-k8s` starts with one kubelet, while a check fails. */
+const pastBadChanges = [38];
+
+it.each([...seeds, ...pastBadChanges])(
+  "the bad change with seed %i stops at its batch, and its revert is accepted",
+  async (seed) => {
+    expect((await runBadBatchChange(seed)).failure).toBeUndefined();
+  },
+);

@@ -46,7 +46,10 @@ describe("the revert of a commit", () => {
     ["upgrade all", upgrade, "autoRevert: false"],
     ["rollback m2", upgrade, ""],
   ])("gets past the node that it heals, and past a failing check: %s (%#)", async (command, change, more) => {
-    const { world, operate, failure } = await withVictim({ ...change, settings: limits(more) + check() });
+    const { world, operate, failure } = await withVictim({
+      ...change,
+      settings: limits(more) + check(change === upgrade ? "onFailure: revert" : ""),
+    });
     expect(failure?.message).not.toContain("may be good");
     expect([outcomeOf(await operate(command)), changedIn(world)]).toEqual(["succeeded", []]);
   });
@@ -115,8 +118,8 @@ describe("a revert takes no working node down", () => {
     expect([outcomeOf(await operate("sync")), writesIn(world, /^reboot/)]).toEqual(["waiting", []]);
   });
 
-  it("past a check that guards only reboots", async () => {
-    const { world, operate } = await withVictim({ ...upgrade, settings: limits() + check("guards: reboots") });
+  it.each(["", "guards: reboots"])("past a check that may guard data (%s)", async (more) => {
+    const { world, operate } = await withVictim({ ...upgrade, settings: limits() + check(more) });
     expect([outcomeOf(await operate("sync")), writesIn(world, /^reboot/)]).toEqual(["waiting", []]);
   });
 

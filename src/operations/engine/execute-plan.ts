@@ -259,7 +259,6 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     verifiedKinds: previous?.verifiedKinds,
     reverts: plan.reverts,
     fixes: plan.fixes,
-    toleratedFailures: plan.toleratedFailures,
     evictedApps: plan.evictedApps,
     owesAfterJobs: plan.owesAfterJobs || undefined,
     hook: (previous ?? found)?.hook,

@@ -42,8 +42,6 @@ export interface Journal {
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
   settle(nodes: readonly string[], knownFailures: readonly string[]): void;
-  /** Notes what has been wrong with the checks ever since a failed change was taken over. */
-  tolerate(failures: readonly string[]): void;
   /** Makes the deferred verification of these nodes due. */
   reopen(nodes: readonly string[]): void;
   /** Changes the apps that the operation waits for. The next `write` or `close` stores them. */
@@ -249,9 +247,6 @@ export function openJournal(
     settle: (names, knownFailures) => {
       for (const name of names) note(name, { phase: { kind: "done" } });
       record = { ...record, knownFailures };
-    },
-    tolerate: (toleratedFailures) => {
-      record = { ...record, toleratedFailures };
     },
     reopen: (names) => {
       for (const { name, deferred } of record.nodes.filter((entry) => names.includes(entry.name)))

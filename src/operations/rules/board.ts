@@ -15,7 +15,6 @@ export type Journaled = Pick<
   | "knownFailures"
   | "reverts"
   | "fixes"
-  | "toleratedFailures"
   | "firstRestartAt"
   | "formerHosts"
   | "evictedApps"

@@ -13,7 +13,7 @@ import { awaitSilent, blameRestart, findRestarted, findUnwell, firstBroken } fro
 import { awaitChecks, findBrokenChecks, findSuspects, findWorseChecks, hashFailures, toWait } from "./judge-checks.ts";
 import { finishDespiteChecks } from "./judge-end.ts";
 import { type Candidate, findNext } from "./order-work.ts";
-import { isReverting, reopenDeferred, tolerateFailures } from "./revert-first.ts";
+import { isReverting, reopenDeferred } from "./revert-first.ts";
 import type { Decision, Rollout, Situation, Wait } from "./rollout.ts";
 import { startNext } from "./start-next.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
@@ -23,7 +23,7 @@ import { windDown } from "./wind-down.ts";
  * Returns the next thing to do. The first rule that has an answer wins.
  * - `windDown`: after a failure, revert what was harmed, and end.
  * - `settle`: note the nodes that the checks have passed with.
- * - `tolerateFailures`, `reopenDeferred`: the harm of a failed change counts again only after its revert.
+ * - `reopenDeferred`: the harm of a failed change counts again only after its revert.
  * - If a damaged node is next, only a person's stop comes before its repair.
  * - `judgeSuspects`: wait for a check that the last change may have broken.
  * - `cancel`: stop if a person has asked for it.
@@ -39,7 +39,7 @@ export function decide(plan: Rollout, journal: Journaled, seen: Situation, now: 
   const [head] = queue.next;
   const goOn = () => (head === undefined ? finish(board, now) : startNext(queue, board, now));
 
-  const first = windDown(board, now) ?? settle(board) ?? tolerateFailures(board) ?? reopenDeferred(board);
+  const first = windDown(board, now) ?? settle(board) ?? reopenDeferred(board);
   if (first !== undefined) return first;
   // The repair always has a way in: what is wrong with other nodes may be what it repairs.
   if (head?.priority === "repair") return cancel(head, board) ?? goOn();

@@ -61,14 +61,6 @@ export function findWorseChecks({ journal: { knownFailures }, seen }: Board): re
     .filter((failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
 }
 
-/** Checks whether a check has been false in this very way ever since a failed change was taken over. */
-export function isTolerated(failed: FailedCheck, { journal: { toleratedFailures = [] } }: Board): boolean {
-  const isFalse = judgesChanges(failed) && obstacleOf(failed.finding) === "check_false";
-  return (
-    isFalse && toleratedFailures !== "unread" && hashesOf(failed).every((hash) => toleratedFailures.includes(hash))
-  );
-}
-
 /** Lists the checks with `onFailure: revert` that passed before the latest change, and no longer do. */
 export function findBrokenChecks(board: Board): readonly FailedCheck[] {
   const { knownFailures = [] } = board.journal;

@@ -13,7 +13,8 @@ export const revertHint = "If a commit has caused this, revert it and run `sync`
 
 /** Adds `revertHint` to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
 export function withRevertHint(hint: string | undefined, record: OperationRecord | undefined): string | undefined {
-  const mayBeCause = Boolean(record?.change?.values.length) && record?.nodes.some(hasUnverifiedChange);
+  const isRevert = record?.rounds ? record.rounds[0]?.reverts : record?.reverts;
+  const mayBeCause = !isRevert && Boolean(record?.change?.values.length) && record?.nodes.some(hasUnverifiedChange);
   return mayBeCause && !/revert/i.test(hint ?? "") ? [hint, revertHint].filter(Boolean).join(" ") : hint;
 }
 

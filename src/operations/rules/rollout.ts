@@ -122,8 +122,7 @@ export type Decision =
 export type JournalUpdate =
   // The checks have passed with the change of these nodes.
   | { readonly kind: "settle"; readonly nodes: readonly string[]; readonly knownFailures: readonly string[] }
-  | { readonly kind: "settle-apps"; readonly settled: readonly AppStatus[] }
-  | { readonly kind: "tolerate"; readonly failures: readonly string[] };
+  | { readonly kind: "settle-apps"; readonly settled: readonly AppStatus[] };
 
 export type RolloutEnd =
   | { readonly kind: "finish"; readonly warning?: GateFinding }

@@ -175,8 +175,6 @@ export const journalSchema = storedObject({
   reverts: z.optional(texts),
   /** The nodes on which this operation replaces an unverified change. That may be the fix, so nothing has to recover first. */
   fixes: z.optional(texts),
-  /** Hashes of what has been wrong with the checks ever since an unverified change was taken over. */
-  toleratedFailures: z.optional(z.union([z.literal("unread"), texts])),
   /** The apps that have yet to be ready again after a drain. An operation that takes over inherits them. */
   evictedApps: z.optional(z.array(evictedAppSchema)),
   /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */

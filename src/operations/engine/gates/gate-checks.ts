@@ -41,17 +41,14 @@ export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFind
 }
 
 function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan): string {
-  const { intent, reverts = [], fixes = [], knownFailures, toleratedFailures } = plan;
+  const { intent, reverts = [], fixes = [], knownFailures } = plan;
   const rebooting = intent.nodes.flatMap(({ node, disrupts }) => (disrupts ? node.name : []));
-  const exempt = [
-    ...new Set([...(intent.repairs ?? []), ...fixes, ...reverts.filter((name) => !rebooting.includes(name))]),
-  ];
+  const unhindered = reverts.filter((name) => !rebooting.includes(name) || check?.onFailure === "revert");
+  const exempt = [...new Set([...(intent.repairs ?? []), ...fixes, ...unhindered])];
   if (check !== undefined && !guardsAll(check)) {
     const exception = exempt.length === 0 ? "" : ` The change of ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if that takes too long.${exception}`;
   }
-  if (toleratedFailures?.length && reverts.some((name) => !exempt.includes(name)))
-    return "The failed change may be the cause. So before the revert reboots a node that has passed this check, it waits for the check's timeout, and then goes on unless the check has got worse.";
   if (exempt.length > 0)
     return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
 

@@ -28,7 +28,8 @@ function noteReverts({ reverts = [] }: ExecutablePlan): readonly GateFinding[] {
   if (reverts.length === 0) return [];
 
   const message = `The failed change comes off ${shortList(reverts, 8)} first, one node at a time`;
-  const hint = "The harm that it has done doesn't hold this up. etcd's quorum and disruption budgets still do.";
+  const hint =
+    "Harmed nodes and missing apps don't hold the revert up. The rules that protect etcd's quorum and your data do.";
   return [{ code: "revert_first", severity: "info", message, evidence: [], hint }];
 }
 

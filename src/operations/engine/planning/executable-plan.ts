@@ -25,8 +25,7 @@ export interface ExecutablePlan {
   readonly nodes: readonly Node[];
   /** The runner's node. */
   readonly runnerNode: string | undefined;
-  /** These four are as in the journal. */
-  readonly toleratedFailures?: OperationRecord["toleratedFailures"];
+  /** These three are as in the journal. */
   readonly reverts?: readonly string[];
   readonly fixes?: readonly string[];
   readonly evictedApps?: OperationRecord["evictedApps"];

@@ -19,8 +19,8 @@ interface Takeover {
 export function withTakeover(plan: ExecutablePlan, spec: OperationSpec, takeover: Takeover): ExecutablePlan {
   const { found } = takeover;
   if (spec.previous !== undefined) {
-    const { reverts, fixes, evictedApps, toleratedFailures } = spec.previous;
-    return { ...plan, reverts, fixes, evictedApps, toleratedFailures };
+    const { reverts, fixes, evictedApps } = spec.previous;
+    return { ...plan, reverts, fixes, evictedApps };
   }
   if (found === undefined) return plan;
 
@@ -31,7 +31,6 @@ export function withTakeover(plan: ExecutablePlan, spec: OperationSpec, takeover
     reverts: unlessEmpty(reverts),
     fixes: unlessEmpty(findFixes(plan, reverts, found)),
     evictedApps: unlessEmpty(inheritApps(reverts, takeover)),
-    toleratedFailures: inheritTolerated(found),
     knownFailures: inheritFailures(found, spec.cluster),
   };
 }
@@ -47,16 +46,6 @@ function inheritApps(reverts: readonly string[], { found, isUnattended }: Takeov
   const isAccepted = !isUnattended && (found?.givenUpBy !== undefined || found?.state === "cancelled");
   const apps = found?.evictedApps?.filter(({ isOverdue }) => !(isOverdue && isAccepted)) ?? [];
   return reverts.length > 0 ? apps.map((app) => ({ ...app, isOverdue: true })) : apps;
-}
-
-/**
- * Says which failing checks may be the harm of the failed change, so that they don't stop its revert.
- *
- * Any other one may guard data: one that has passed with the change on all its nodes, or that the revert has broken.
- */
-function inheritTolerated({ nodes, rounds, reverts, toleratedFailures }: OperationRecord) {
-  const wasReverting = rounds?.some((round) => round.reverts) ?? reverts !== undefined;
-  return nodes.some(unverifiedOf) && !wasReverting ? "unread" : toleratedFailures;
 }
 
 /**

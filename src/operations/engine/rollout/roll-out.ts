@@ -62,7 +62,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     if (next.kind === "finish" && next.warning) waiting.end(true);
     if (isEnding(next)) return { ending: next, seen };
 
-    if (next.kind === "settle" || next.kind === "settle-apps" || next.kind === "tolerate") {
+    if (next.kind === "settle" || next.kind === "settle-apps") {
       seen = takeNote(next, seen, execution);
       continue;
     }
@@ -76,9 +76,10 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 
 /** Notes in the journal what was seen. That needs no new observation. */
 function takeNote(next: JournalUpdate, seen: Situation, { journal }: Execution): Situation {
-  if (next.kind === "settle") journal.settle(next.nodes, next.knownFailures);
-  if (next.kind === "tolerate") journal.tolerate(next.failures);
-  if (next.kind !== "settle-apps") return seen;
+  if (next.kind === "settle") {
+    journal.settle(next.nodes, next.knownFailures);
+    return seen;
+  }
 
   journal.updateApps((apps) => withoutSettled(apps, next.settled));
   return { ...seen, apps: seen.apps?.filter((status) => !next.settled.includes(status)) };
