@@ -26,7 +26,7 @@ export async function followHints(first: OperationProgress, owner: Owner): Promi
 
 /** Returns the first sentence with a command of ours, and the next one if that starts with "Then". */
 function firstAdvice(failure: OperationProgress): readonly string[] {
-  const hint = completeHint(failure.reason?.hint ?? "", failure, inComment);
+  const hint = completeHint(failure.reason?.hint?.replace("the next sync", "`sync`") ?? "", failure, inComment);
   const sentences = hint.split(/(?<=\.) (?=[A-Z])/);
   const index = sentences.findIndex((sentence) => sentence.includes("`/talos ") && !otherCase.test(sentence));
   assert(index >= 0, `no way back after: ${failure.reason?.message}. ${hint}`);

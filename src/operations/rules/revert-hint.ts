@@ -11,11 +11,15 @@ import {
 
 export const revertHint = "If a commit has caused this, revert it and run `sync`.";
 
-/** Adds `revertHint` to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
-export function withRevertHint(hint: string | undefined, record: OperationRecord | undefined): string | undefined {
+/** Adds the advice to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
+export function withRevertHint(
+  hint: string | undefined,
+  record: OperationRecord | undefined,
+  advice = revertHint,
+): string | undefined {
   const isRevert = record?.rounds ? record.rounds[0]?.reverts : record?.reverts;
   const mayBeCause = !isRevert && Boolean(record?.change?.values.length) && record?.nodes.some(hasUnverifiedChange);
-  return mayBeCause && !/revert/i.test(hint ?? "") ? [hint, revertHint].filter(Boolean).join(" ") : hint;
+  return mayBeCause && !/revert/i.test(hint ?? "") ? [hint, advice].filter(Boolean).join(" ") : hint;
 }
 
 function hasUnverifiedChange(entry: NodeRecord): boolean {

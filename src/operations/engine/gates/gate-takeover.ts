@@ -3,7 +3,7 @@
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { describeMissingApps } from "../../../health/apps/describe-missing-apps.ts";
 import { listMissing, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
-import { asWarning, type GateFinding } from "../../../health/gate.ts";
+import { asWarning, errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { shortList } from "../../../shared/plain-text.ts";
@@ -74,5 +74,9 @@ export function withRevertHints(
 ): readonly GateFinding[] {
   const [first, ...others] = findings;
   if (first?.severity !== "error" || obstacleOf(first) === undefined || reverts !== undefined) return findings;
-  return [{ ...first, hint: withRevertHint(first.hint, unfinished) }, ...others];
+
+  // A sync would be refused too while a node doesn't answer.
+  const hasSilentNode = errorsOf(findings).some(({ code }) => code === "node_unreachable");
+  const advice = hasSilentNode ? "If a commit has caused this, revert it before the next sync." : undefined;
+  return [{ ...first, hint: withRevertHint(first.hint, unfinished, advice) }, ...others];
 }

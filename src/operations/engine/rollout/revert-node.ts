@@ -1,12 +1,12 @@
 /** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
 
-import { isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
+import { isLoss, isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { baselineOf, hasRebootedFor } from "../../state/operation-record.ts";
+import { baselineOf, hasRebootedFor, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
 import { effectHint, intendedLossHint, withPodAdvice } from "../../steps/verify-node.ts";
@@ -128,13 +128,16 @@ function describeExtent({ task }: Revert, { journal }: Execution): string {
 function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
+  if (symptom !== undefined && isLoss(symptom) && isChangeGone(name, journal.current())) {
+    const hint = "Fix that, then run `<command>`. If it is only slow after a boot, raise `operations.rebootTimeout`.";
+    const state = `${name} has the problem without the change too, so the change may be good: ${symptom.text}`;
+    return { state, hint: withPodAdvice(symptom, hint) };
+  }
+
   const next = "Revert the commit, then run `sync`.";
   if (symptom !== undefined) {
-    // That doesn't clear the change: other nodes may still have it, and only a reboot ends all that a config has done.
-    const otherwise = hasRebootedFor(entry)
-      ? "If the node is only slow after a boot, raise `operations.rebootTimeout`."
-      : `If the problem stays, run \`reboot ${name}\`.`;
-    const hint = withPodAdvice(symptom, `${next} ${otherwise}`);
+    const otherwise = hasRebootedFor(entry) ? "the change isn't its only cause" : `run \`reboot ${name}\``;
+    const hint = withPodAdvice(symptom, `${next} If the problem stays, ${otherwise}.`);
     return { state: `${name} hasn't recovered after its revert: ${symptom.text}`, hint };
   }
 
@@ -146,4 +149,10 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
 
   const hasOwnHint = ["gate_refused", "waiting"].includes(error.code) && error.hint !== undefined;
   return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
+}
+
+/** Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one. */
+function isChangeGone(name: string, { nodes, change, startedAt }: OperationRecord): boolean {
+  const hasTakenOver = change !== undefined && change.since < startedAt;
+  return !hasTakenOver && nodes.every((entry) => (entry.name === name ? hasRebootedFor(entry) : !entry.verified));
 }
