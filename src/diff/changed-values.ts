@@ -27,14 +27,19 @@ const maxHashes = 1000;
 const hashOf = (side: "old" | "new", id: string, value: string) =>
   sha256(JSON.stringify([side, id, value])).slice(0, 12);
 
-/** Adds the changes of an operation to those of a failed one. A value that has failed is never one to go back to. */
+/**
+ * Adds the changes of an operation to those of a failed one.
+ *
+ * A value of the failed operation is one to go back to only if all changing nodes had it. Otherwise a revert would
+ * spread that value.
+ */
 export function withChanges(failed: ChangedValues, changes: readonly ValueChange[]): ChangedValues {
-  const added = changes
-    .filter((change) => change.from !== change.to && !isRevert(change, failed))
-    .flatMap(({ id, from, to }) => {
-      const old = hasFailedValue({ id, from }, failed) ? [] : [hashOf("old", id, from)];
-      return [...old, hashOf("new", id, to)];
-    });
+  const forward = changes.filter((change) => change.from !== change.to && !isRevert(change, failed));
+  const added = forward.flatMap(({ id, from, to }) => {
+    const wouldSpread =
+      hasFailedValue({ id, from }, failed) && forward.some((one) => one.id === id && one.from !== from);
+    return [...(wouldSpread ? [] : [hashOf("old", id, from)]), hashOf("new", id, to)];
+  });
   return [...new Set([...failed, ...added])].slice(0, maxHashes);
 }
 
@@ -54,10 +59,10 @@ interface System {
   readonly schematicId?: string;
 }
 
-/** Describes an install of Talos. What the target doesn't name stays. */
-export function talosChange(running: System, target: System = {}): ValueChange {
-  const { version = running.version, schematicId = running.schematicId } = target;
-  return { id: "Talos", from: `${running.version} ${running.schematicId}`, to: `${version} ${schematicId}` };
+/** Describes an install of Talos: its version, and then its schematic. What the target doesn't name stays. */
+export function talosChanges(running: System, target: System = {}): readonly [ValueChange, ValueChange] {
+  const changeOf = (id: keyof System) => ({ id, from: running[id] ?? unset, to: target[id] ?? running[id] ?? unset });
+  return [changeOf("version"), changeOf("schematicId")];
 }
 
 /** Describes an upgrade of Kubernetes, once for each version that runs. */

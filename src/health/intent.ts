@@ -2,6 +2,7 @@
 
 import type { Node, WorkerLimit } from "../desired/cluster/cluster.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
+import type { ChangedValues } from "../diff/changed-values.ts";
 import type { ConsentName } from "../shared/consents.ts";
 import { UserError } from "../shared/errors.ts";
 import { readInstallImage } from "../talos/images/image-reference.ts";
@@ -17,6 +18,8 @@ export interface OperationIntent {
   readonly consents: Consents;
   /** The damaged nodes that it changes first. Undefined if it doesn't apply the repository's config. */
   readonly repairs?: readonly string[];
+  /** What a failed operation has changed, if an earlier run has begun to take that back. */
+  readonly unfinishedRevert?: ChangedValues;
   /** The workers that the approved plan leaves out. Their health blocks nothing. */
   readonly absent?: readonly string[];
   /** Default: one worker at a time. */

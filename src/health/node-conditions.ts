@@ -213,7 +213,7 @@ const typesByCode: Partial<Record<GateCode, ConditionType>> = {
   node_keeps_bad_change: "ChangeGood",
   node_unverified: "ChangeVerified",
   probe_failed: "ProbesPassed",
-  revert_needs_reboot: "ChangeVerified",
+  revert_needs_reboot: "ChangeGood",
 };
 
 /** A finding that names no node is about the whole control plane. */

@@ -223,6 +223,7 @@ export interface KubernetesPod {
   /** Kind of the controlling owner, `DaemonSet`. */
   readonly owner?: string;
   readonly ownerName?: string;
+  readonly ownerApiVersion?: string;
   /** When its kubelet accepted it, in Unix milliseconds. */
   readonly startedAt?: number;
   /** When `ready` last changed, in Unix milliseconds. */

@@ -51,11 +51,14 @@ it.each([
   { failures: "ab", next: "bc", expected: false },
   { failures: "ab", next: "ca", expected: false },
   { failures: "ab bc", next: "ca", expected: true },
-  { failures: "ab bc", next: "cb", expected: false },
+  { failures: "ab bc", next: "cb", expected: true },
+  { failures: "ab bc,ac", next: "cb", expected: false },
   { failures: "ab ba", next: "ab", expected: false },
 ])("isRevert() of $next after $failures is $expected", ({ failures, next, expected }) => {
   const changeOf = ([from = "", to = ""]: string) => ({ id: "field", from, to });
-  const failed = failures.split(" ").reduce<readonly string[]>((all, one) => withChanges(all, [changeOf(one)]), []);
+  const failed = failures
+    .split(" ")
+    .reduce<readonly string[]>((all, one) => withChanges(all, one.split(",").map(changeOf)), []);
   expect(isRevert(changeOf(next), failed)).toBe(expected);
 });
 

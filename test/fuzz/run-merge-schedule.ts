@@ -350,7 +350,13 @@ function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: M
   const isBad = ({ merge }: Shown) => scene.configAt(merge?.sha ?? "").includes(badRelease);
   // If no run has seen Git drop a stopped value, its return looks like the same change.
   const mayBeStopped = ({ notice }: Shown) => wasStopped && notice?.kind === "asked" && /aborted/.test(notice.reason);
-  const mustSucceed = merged.find((pull) => pull === approved && !isBad(pull) && !mayBeStopped(pull));
+  // A config that went to a node together with the bad release has failed with it.
+  const hasRolledBack = world.log.some((line) => line.startsWith("rollback "));
+  const sharesFailure = ({ notice }: Shown) =>
+    hasRolledBack && notice?.kind === "asked" && /sysctls.* has failed before/.test(notice.reason);
+  const mustSucceed = merged.find(
+    (pull) => pull === approved && !isBad(pull) && !mayBeStopped(pull) && !sharesFailure(pull),
+  );
   const forgotten = merged.filter(
     (pull) =>
       (pull.outcome === undefined && !hasLostChecks && !wasStopped) || (pull.outcome === "failed" && !isBad(pull)),

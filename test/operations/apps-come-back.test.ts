@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { KubernetesPod } from "../../src/health/observation.ts";
 import { asGivenUp } from "../../src/operations/engine/give-up.ts";
+import { nodesHeadline } from "../../src/report/health/summarize-cluster.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { starting } from "../support/world/app-scheduler.ts";
 import { inspect } from "../support/world/inspect-scene.ts";
@@ -51,16 +52,20 @@ describe("an app that doesn't come back", () => {
     expect(progress?.reason?.message).toMatch(RegExp(`default/web-m2: .*${cause}.* 5 minutes`));
   });
 
-  it("is missing if its controller can't create a pod", async () => {
-    const { world, operate } = await losing([]);
-    world.apps.replace = () => [];
-    world.resources = ({ name }) => (name === "web-m2" ? [{ spec: { replicas: 1 } }] : []);
-    expect((await operate("sync"))?.progress.reason?.message).toContain("(default/web-m2: no new pod");
-  });
+  it.each([{ replicas: 1 }, { instances: 1 }])(
+    "is missing if its controller wants %j, but creates no pod",
+    async (spec) => {
+      const { world, operate } = await losing([]);
+      world.apps.replace = () => [];
+      world.resources = ({ name }) => (name === "web-m2" ? [{ spec }] : []);
+      expect((await operate("sync"))?.progress.reason?.message).toContain("(default/web-m2: no new pod");
+    },
+  );
 
   it.each([
     ["the last node", "sync", "web-m1", {}],
     ["the only node", "sync", "web-m1", { nodes: nodesNamed("m1") }],
+    ["a command without probes", "reboot m2 --allow no-effect", "web-m2", {}],
     ["a reboot", "reboot m2", "web-m2", {}],
   ])("keeps %s from being done, until it is back", async (_, command, name, options) => {
     const names = [name];
@@ -111,6 +116,21 @@ describe("an app that doesn't come back", () => {
     expect(outcomeOf(result)).toBe("waiting");
   });
 
+  it("isn't excused by a replica that was on a switched-off worker before", async () => {
+    const pool = { nodes: nodesNamed("m1", "m2", "m3", "w1"), settings: "    operations: { mayBeOff: [w1] }\n" };
+    const { world, operate } = await losing(["app-m2"], starting, pool);
+    world.work.lacks = ({ node }, skill) => skill === "app" && node.name === "w1";
+    world.goDown(world.at("w1"), "off");
+    await world.time.elapse(60_000);
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("is reported although the maintenance window closes meanwhile", async () => {
+    const windows = '    windows: [{ days: [mon], from: "08:00", to: "08:44", timezone: UTC }]\n';
+    const { world, operate } = await losing(["web-m2"], starting, { settings: settings + windows });
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
   it("stops the batches of a fleet", async () => {
     const nodes = nodesNamed("m1", "w1", "w2", "w3", "w4", "w5", "w6", "w7");
     const pool = { nodes, settings: "    operations: { rebootTimeout: 5m, maxUnavailable: 2 }\n" };
@@ -122,7 +142,9 @@ describe("an app that doesn't come back", () => {
     const names = ["web-m2"];
     const scene = await losing(names);
     await scene.operate("sync");
-    expect(await inspect(scene, command)).toMatchObject({ healthy: false, findings: [{ code: "apps_missing" }] });
+    const report = await inspect(scene, command);
+    expect(report).toMatchObject({ healthy: false, findings: [{ code: "apps_missing" }] });
+    expect(nodesHeadline(report)).toContain("apps are missing");
 
     names.pop();
     expect(await inspect(scene, command)).toMatchObject({ healthy: true });

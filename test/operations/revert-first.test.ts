@@ -69,6 +69,48 @@ describe("the revert of a commit", () => {
     expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["succeeded", []]);
   });
 
+  it("takes a schematic back before it installs a release that has come meanwhile", async () => {
+    const badSchematic = "b".repeat(64);
+    const desired = upgrade.config.replace("a".repeat(64), badSchematic);
+    const { world, operate, commit } = await lacking({ ...upgrade, desired, settings: limits() });
+    breakVolumes(world, ({ runs }) => runs.schematicId === badSchematic);
+    expect(outcomeOf(await operate("sync"))).toBe("waiting");
+
+    commit({ talos: "v1.13.9" });
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["succeeded", ["m1", "m2", "m3"]]);
+  });
+
+  it("starts where a replica is stuck, and lets that replica start before it stops another", async () => {
+    const { world, operate, commit } = await lacking({ ...upgrade, settings: limits() });
+    world.work.pinApps();
+    world.apps.startMs = 100_000;
+    world.apps.stateOf = (_, host) => (hasChange(host) && host.node.name === "m3" ? { ready: false } : undefined);
+    await operate("sync");
+
+    commit();
+    const counts = new Set<number>();
+    const pods = () => world.nodes.flatMap((one) => world.work.podsOn(one));
+    const onOperation = () => counts.add(pods().filter(({ ownerName, ready }) => ownerName === "app" && ready).length);
+    expect([outcomeOf(await operate("sync", { onOperation })), Math.min(...counts)]).toEqual(["succeeded", 2]);
+  });
+
+  it.each([
+    ["meta m2", upgrade],
+    ["apply-try m2", sysctl],
+  ])("is finished by the next sync after a kill at %s", async (write, change) => {
+    const { world, operate, commit } = await withVictim(change);
+    const process = world.process("runner");
+    process.afterWrite = (what) => {
+      process.dead ||= what === write;
+    };
+    commit(otherSysctl);
+    await operate("sync", { process });
+    await world.time.elapse(70_000);
+
+    expect((await operate("sync"))?.progress.findings.map(({ code }) => code)).toContain("revert_first");
+    expect([changedIn(world), having(world, "swappiness")]).toEqual([[], ["m1", "m2", "m3"]]);
+  });
+
   it("takes a Kubernetes patch back while a check fails", async () => {
     const options = { ...syncing({}, { kubernetes: "v1.34.2" }), settings: limits() + check() };
     const { world, operate, commit } = await lacking({ ...options, nodes: nodesNamed("m1", "m2", "m3", "w1", "w2") });
@@ -192,12 +234,17 @@ describe("the revert of an MTU", () => {
   });
 
   it("gets in from Git before that reboot, and asks for it again", async () => {
-    const { operate, commit, jumbo } = await failedMtu();
+    const scene = await failedMtu();
+    const { operate, commit, jumbo } = scene;
     commit();
     const { progress } = (await operate("sync")) ?? {};
 
     expect([progress?.state, jumbo()]).toEqual(["succeeded", ["m3"]]);
     expect(progress?.findings).toContainEqual(expect.objectContaining({ code: "revert_needs_reboot", node: "m3" }));
+    expect((await inspect(scene)).findings).toMatchObject([{ code: "revert_needs_reboot" }]);
+
+    await operate("reboot m3");
+    expect((await inspect(scene)).healthy).toBe(true);
   });
 });
 

@@ -218,7 +218,7 @@ async function pauseForMissingApp(scene: MachinesScene, command: string): Promis
   expect(paused).toMatch(/default\/licensed: .*talos-m03/);
   expect(paused.match(/: cordon done/g)).toHaveLength(1);
   expect(await listReady()).toEqual(["False", "True"]);
-  const [, advice = ""] = /`kubectl\s+([^`]*licensed-[^`]*)`/.exec(paused) ?? [];
+  const [, advice = ""] = /`kubectl\s+([^`]*licensed)`/.exec(paused) ?? [];
   expect(await kubectl(advice.replace(/\s+/g, " ")).exits()).toContain('secret "license" not found');
 
   await edit(files.settings, timeout[1], timeout[0]);

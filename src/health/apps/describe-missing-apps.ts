@@ -1,5 +1,4 @@
 import { shortList } from "../../shared/plain-text.ts";
-import { adviseOnPod } from "../daemon-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { appTitle } from "./evicted-apps.ts";
 import type { AppStatus } from "./read-app-statuses.ts";
@@ -30,6 +29,8 @@ function describeCause({ state, pod }: AppStatus): string {
   return `the pod doesn't start on ${pod.node}${pod.claims?.length ? ", and may be waiting for its volume" : ""}`;
 }
 
+/** `kubectl describe` takes the start of a name, so the command still works after the pod was replaced. */
 function advise({ app, pod }: AppStatus): string {
-  return pod ? adviseOnPod(pod) : `To see why, run \`kubectl -n ${app.namespace} get events\`.`;
+  const query = pod?.name.startsWith(app.name) ? `describe pod ${app.name}` : "get events";
+  return `To see why, run \`kubectl -n ${app.namespace} ${query}\`.`;
 }

@@ -3,7 +3,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
 import { isApp, isSteady } from "../abilities/pods.ts";
-import type { KubernetesPod } from "../observation.ts";
+import type { KubernetesPod, KubernetesReading } from "../observation.ts";
 import type { evictedAppSchema } from "./evicted-app-schema.ts";
 
 export type EvictedApp = Stored<typeof evictedAppSchema>;
@@ -18,6 +18,7 @@ type AppName = Pick<EvictedApp, "kind" | "namespace" | "name">;
 export function listReadyApps(
   node: { readonly name: string; readonly kubernetesName: string },
   pods: readonly KubernetesPod[],
+  kubernetes: KubernetesReading,
   steadySince: number,
 ): readonly EvictedApp[] {
   return [...groupByApp(pods).values()].flatMap((all) => {
@@ -25,17 +26,33 @@ export function listReadyApps(
     const own = ready.find((pod) => pod.node === node.kubernetesName);
     if (own === undefined) return [];
 
-    return { ...appOf(own), ready: ready.length, revisions: [...new Set(all.map(revisionOf))], nodes: [node.name] };
+    return {
+      ...appOf(own),
+      apiVersion: own.ownerApiVersion,
+      ready: ready.length,
+      homeless: all.filter((pod) => !ready.includes(pod) && isHomeless(pod, kubernetes)).length || undefined,
+      revisions: [...new Set(all.map(revisionOf))],
+      nodes: [node.name],
+    };
   });
+}
+
+/** Checks whether a pod finds no node, or waits on one that is down. Only a StatefulSet keeps such a pod for good. */
+export function isHomeless(pod: KubernetesPod, kubernetes: KubernetesReading): boolean {
+  if (pod.trouble === "no-node") return true;
+
+  const nodes = kubernetes.kind === "read" ? kubernetes.facts.nodes : [];
+  const isHostDown = nodes.some(({ name, ready }) => name === pod.node && !ready);
+  return isHostDown && (isApp(pod) || pod.owner === "StatefulSet");
 }
 
 /** Adds the apps of another drain. An app that still lacks pods from an earlier drain has to get those back too. */
 export function withEvicted(earlier: readonly EvictedApp[], added: readonly EvictedApp[]): readonly EvictedApp[] {
   const apps = new Map(earlier.map((app) => [keyOfApp(app), app]));
   for (const app of added) {
-    const { ready, nodes, isOverdue } = apps.get(keyOfApp(app)) ?? app;
-    const merged = { ready: Math.max(ready, app.ready), nodes: [...new Set([...nodes, ...app.nodes])], isOverdue };
-    apps.set(keyOfApp(app), { ...app, ...merged });
+    const known = apps.get(keyOfApp(app)) ?? app;
+    const fuller = known.ready > app.ready ? known : app;
+    apps.set(keyOfApp(app), { ...known, ...fuller, nodes: [...new Set([...known.nodes, ...app.nodes])] });
   }
   return [...apps.values()];
 }

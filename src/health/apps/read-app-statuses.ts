@@ -8,7 +8,7 @@ import { causesFirst } from "../daemon-pods.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesPod } from "../observation.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
-import { type EvictedApp, groupByApp, keyOfApp, revisionOf } from "./evicted-apps.ts";
+import { type EvictedApp, groupByApp, isHomeless, keyOfApp, revisionOf } from "./evicted-apps.ts";
 
 export interface AppStatus {
   readonly app: EvictedApp;
@@ -69,7 +69,7 @@ async function readStatus(
 
   const stranded = pods.filter((pod) => !ready.includes(pod) && isStranded(pod, app, source.observation));
   const accounted = ready.length + stranded.length;
-  if (accounted >= app.ready) return { state: "excused" };
+  if (accounted >= app.ready + (app.homeless ?? 0)) return { state: "excused" };
 
   const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
   if (pod !== undefined) return { state: "missing", pod };
@@ -86,11 +86,7 @@ async function readStatus(
  * w01 cordoned. And Kubernetes doesn't replace the pod of a StatefulSet on a worker that was switched off.
  */
 function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: ClusterObservation): boolean {
-  if (pod.trouble !== "no-node") {
-    const host = kubernetes.kind === "read" && kubernetes.facts.nodes.find(({ name }) => name === pod.node);
-    const isReplaced = !isApp(pod) && app.kind !== "StatefulSet";
-    return Boolean(host && !host.ready) && !isReplaced;
-  }
+  if (pod.trouble !== "no-node") return isHomeless(pod, kubernetes);
 
   return app.nodes.some((name) => {
     const observed = nodes.find(({ node }) => node.name === name);
@@ -99,13 +95,17 @@ function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: 
   });
 }
 
-const scalableKinds = ["Deployment", "ReplicaSet", "StatefulSet"];
-const scalableSchema = z.object({ spec: z.object({ replicas: z.number() }) });
+/** CloudNativePG calls its replicas `instances`. */
+const ownerSchema = z.object({
+  spec: z.object({ replicas: z.optional(z.number()), instances: z.optional(z.number()) }),
+});
 
-/** Reads how many pods the app should have. A deleted app wants none, and an operator creates those that it wants. */
-async function readReplicas({ kind, namespace, name }: EvictedApp, { kubernetes, signal }: AppSource): Promise<number> {
-  if (!scalableKinds.includes(kind)) return 0;
+/** Reads how many pods the app should have. It needs none if it was deleted, or has no replicas, as a CI runner's object. */
+async function readReplicas(app: EvictedApp, { kubernetes, signal }: AppSource): Promise<number> {
+  const { apiVersion = "apps/v1", kind, namespace, name } = app;
+  if (kind === "Pod") return 0;
 
-  const [found] = await kubernetes.resources({ apiVersion: "apps/v1", kind, namespace, name }, { signal });
-  return scalableSchema.safeParse(found).data?.spec.replicas ?? 0;
+  const [found] = await kubernetes.resources({ apiVersion, kind, namespace, name }, { signal });
+  const { replicas, instances } = ownerSchema.safeParse(found).data?.spec ?? {};
+  return replicas ?? instances ?? 0;
 }

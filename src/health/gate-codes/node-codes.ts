@@ -80,7 +80,7 @@ export const nodeCodes = {
     fix: "Read that pod's log. If a change broke the agent, revert the commit and run `sync`.",
   },
   apps_missing: {
-    areas: ["nodes"],
+    areas: ["Kubernetes"],
     text: "apps aren't ready again since a drain",
     severity: "error in `health`, warning in a plan",
     when: "an unfinished operation has drained a node, and apps that were ready there aren't ready on any node",

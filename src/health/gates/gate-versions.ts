@@ -1,3 +1,4 @@
+import { isRevert, talosChanges } from "../../diff/changed-values.ts";
 import { pendingInstall, revertsUpgrade } from "../../diff/install-record.ts";
 import { atLeast, minorDistance, parseTalosVersion, releaseOf } from "../../talos/images/talos-version.ts";
 import { kubernetesRange } from "../../talos/releases.ts";
@@ -62,9 +63,11 @@ export function gateTalosPath(
     const wentWrong =
       install?.state === "started" || nodes.some((observed) => hasFailedUpgrade(observed, version, running, intent));
     const undoesUpgrade = revertsUpgrade(facts, version) || (wentWrong && isRelease(install?.previous, version));
-    // That install has passed this gate, and has replaced the record of the upgrade.
+    // That install or revert has passed this gate, and may have replaced the record of the upgrade.
     const isInstalled = isRelease(pendingInstall(facts), version);
-    if (isInstalled) return { ...finding, severity: "warning" };
+    const [versionChange] = talosChanges(facts, { version });
+    if (isInstalled || isRevert(versionChange, intent.unfinishedRevert ?? []))
+      return { ...finding, severity: "warning" };
     if (undoesUpgrade) return { ...finding, severity: "warning", hint: revertHint };
 
     const advice =

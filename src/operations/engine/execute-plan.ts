@@ -300,7 +300,8 @@ async function executeAndClose(context: OperationContext, execution: Execution):
 }
 
 function withWayBack(reason: Reason, { state }: ExecutionResult, { journal }: Execution): Reason {
-  const isStuck = (state === "failed" && !isFinal(reason)) || reason.code === waitingCode;
+  const hasTriedRevert = isFinal(reason) || reason.code === "canary_not_reverted";
+  const isStuck = (state === "failed" && !hasTriedRevert) || reason.code === waitingCode;
   return isStuck ? { ...reason, hint: withRevertHint(reason.hint, journal.current()) } : reason;
 }
 

@@ -23,6 +23,7 @@ import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { type Attendance, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
 import { withBatches } from "./planning/plan-batches.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
+import { findFailedValues } from "./planning/plan-revert.ts";
 import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
@@ -102,6 +103,7 @@ async function readInputs(
   const found = "record" in lock ? lock.record : undefined;
   return {
     found,
+    failedValues: findFailedValues(spec, found),
     traits,
     revision,
     nodes,

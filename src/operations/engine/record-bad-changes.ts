@@ -1,11 +1,13 @@
 /** Tells the cluster which nodes keep a bad change. The journal can't, because it ends with its operation. */
 
 import pMap from "p-map";
+import { sha256 } from "../../diff/digest-plan.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { type BadChange, type Carrier, hashState, listCarriers, withoutNodes } from "../state/bad-changes.ts";
 import type { NodeState } from "../state/operation.ts";
+import { baselineOf } from "../state/operation-record.ts";
 
 const concurrency = 8;
 
@@ -32,15 +34,23 @@ export async function recordBadChanges(
 
 /** It isn't worth a wait: a node that the sync has changed is no longer named in any case. */
 async function forgetSynced(lock: ClusterLock, execution: Execution): Promise<void> {
-  const synced = [...namesIn("done", execution), ...namesIn("unchanged", execution)];
   const { badChanges = [] } = await lock.read(execution);
+  // Such a node matches Git, so the sync has neither accepted its change nor ended it.
+  const awaitReboot = badChanges.flatMap(({ nodes }) =>
+    nodes.flatMap(({ name, untilReboot }) => (untilReboot ? name : [])),
+  );
+  const untouched = namesIn("unchanged", execution).filter((name) => !awaitReboot.includes(name));
+  const synced = [...namesIn("done", execution), ...untouched];
   if (!listCarriers(badChanges).some((name) => synced.includes(name))) return;
 
   await lock.saveBadChanges(withoutNodes(badChanges, synced), execution);
 }
 
 async function addCarriers(lock: ClusterLock, execution: Execution): Promise<void> {
-  const names = namesIn("keeps-bad-change", execution);
+  const reverted = execution.journal
+    .nodes()
+    .filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
+  const names = [...namesIn("keeps-bad-change", execution), ...reverted.map(({ name }) => name)];
   if (names.length === 0) return;
 
   const [failedOn = "another node"] = namesIn("failed", execution);
@@ -55,12 +65,18 @@ function namesIn(state: NodeState, { progress }: Execution): readonly string[] {
   return progress.current().nodes.flatMap((node) => (node.state === state ? [node.name] : []));
 }
 
-function readCarriers(names: readonly string[], { nodes, ports, signal }: Execution): Promise<readonly Carrier[]> {
+function readCarriers(
+  names: readonly string[],
+  { nodes, journal, ports, signal }: Execution,
+): Promise<readonly Carrier[]> {
   return pMap(
     nodes.filter(({ name }) => names.includes(name)),
     async (node) => {
       const reading = await ports.liveNodes.read(node, { signal });
-      return { name: node.name, state: reading.kind === "read" ? hashState(reading.live) : undefined };
+      const live = reading.kind === "read" ? reading.live : undefined;
+      const kept = baselineOf(journal.entry(node.name))?.keptUntilReboot;
+      const isReverted = live === undefined || sha256(live.config) === kept?.config;
+      return { name: node.name, state: live && hashState(live), untilReboot: isReverted ? kept : undefined };
     },
     { concurrency },
   );

@@ -57,7 +57,7 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
 
 /** These findings quote the cluster, and of the pull request only the name of their node. */
 const aboutLiveNames =
-  /^(budget_|drain_|etcd_foreign_member|node_(degraded|identity|not_ready)|pod_network_|upgrader_)/;
+  /^(apps_|budget_|drain_|etcd_foreign_member|node_(degraded|identity|not_ready)|pod_network_|upgrader_)/;
 
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {

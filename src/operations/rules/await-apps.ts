@@ -50,8 +50,11 @@ export function givesUpOnApps(next: Decision, journal: Journaled): boolean {
 
 /** Marks the missing apps as waited for in vain. */
 export function withOverdue(apps: readonly EvictedApp[], statuses: readonly AppStatus[] = []): readonly EvictedApp[] {
-  const missing = new Set(statuses.flatMap(({ app, state }) => (state === "missing" ? keyOfApp(app) : [])));
-  return apps.map((app) => (missing.has(keyOfApp(app)) ? { ...app, isOverdue: true } : app));
+  const missing = new Map(statuses.filter(({ state }) => state === "missing").map((one) => [keyOfApp(one.app), one]));
+  return apps.map((app) => {
+    const status = missing.get(keyOfApp(app));
+    return status ? { ...app, isOverdue: true, stuckOn: status.pod?.node } : app;
+  });
 }
 
 export const missingAppsHint = `${revertHint} To go on without these apps, run \`abort\` and then \`<command>\`.`;

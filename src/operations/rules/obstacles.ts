@@ -95,7 +95,6 @@ const table = {
     seen: "An app that was ready before a drain isn't ready again on any node",
     meaning: "not-yet",
     limit: "rebootTimeout",
-    consent: "no-effect",
     codes: ["apps_missing"],
   },
   drain_blocked: {

@@ -3,6 +3,7 @@
 import type { WorkerLimit } from "../../desired/cluster/cluster.ts";
 import { isLeader } from "../../health/etcd-members.ts";
 import { countEvictions, type Evictions, type NodeEvictions } from "../../health/gates/gate-budgets.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
@@ -14,13 +15,24 @@ import type { Work } from "./work.ts";
  * - `repair`: it is damaged, and its change may be the fix.
  * - `drained`: an earlier run has left it drained.
  * - `fix`: its work replaces a change that it has failed with, or wasn't verified with.
+ * - `rescue`: its work takes back a change, and an app is stuck on it. Until then, a budget may protect the other nodes.
  * - `revert`: its work takes back a change that has failed elsewhere.
  * - `unverified`: it has its change already, but wasn't verified.
  * - `interrupted`: its change has begun, and some of it is left.
  * - `planned`: there is no reason, so the order of the plan counts.
  * - `leader`: it leads etcd, so it is defragmented last.
  */
-const priorities = ["repair", "drained", "fix", "revert", "unverified", "interrupted", "planned", "leader"] as const;
+const priorities = [
+  "repair",
+  "drained",
+  "fix",
+  "rescue",
+  "revert",
+  "unverified",
+  "interrupted",
+  "planned",
+  "leader",
+] as const;
 
 export interface Candidate extends Member, Work {
   readonly priority: (typeof priorities)[number];
@@ -84,11 +96,19 @@ function priorityOf({ name, entry, work, observed, isDrained }: Member, board: B
   if (work?.takesRunnerDown) return "planned";
   if (isDrained) return "drained";
   if (isFixOf(name, board.journal)) return "fix";
-  if (isRevertOf(name, board.journal)) return "revert";
+  if (isRevertOf(name, board.journal)) return holdsMissingApp(observed, board) ? "rescue" : "revert";
   if (work?.intent.pausesEtcd && isLeader(observed)) return "leader";
   if (openChangeOf(entry) === undefined) return "planned";
   // If its change has harmed it, the gates of all other nodes would wait for it.
   return work?.unchanged ? "unverified" : "interrupted";
+}
+
+/** A pod that has found no node, or that nobody has looked for yet, most likely needs the node that it came from. */
+function holdsMissingApp(observed: Member["observed"], { journal, seen }: Board<Glance>): boolean {
+  const known = findKubernetesNode(observed, seen.cluster.kubernetes);
+  return (journal.evictedApps ?? []).some(({ stuckOn, nodes }) =>
+    stuckOn === undefined ? nodes.includes(observed.node.name) : stuckOn === known?.name,
+  );
 }
 
 /** Checks whether the node's work has to wait for a maintenance window. A node that has recovered is no longer repaired. */

@@ -18,7 +18,7 @@ import { awaitChecks, findWorseChecks } from "./judge-checks.ts";
 import { judgeGates, type Verdict } from "./judge-gates.ts";
 import { obstacleOf } from "./obstacles.ts";
 import { type Candidate, fitsBeside, type Queue } from "./order-work.ts";
-import { awaitBeforeRevert } from "./revert-first.ts";
+import { awaitBeforeRevert, isReverting } from "./revert-first.ts";
 import type { ChangeAction, Decision, Wait } from "./rollout.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
@@ -72,13 +72,19 @@ function judgeCandidate(candidate: Candidate, beside: readonly Candidate[], boar
 
   // A drained node is finished first, because a pause would only throw its drain away.
   const { hold } = board.seen;
-  if (hold && !candidate.unchanged && !candidate.isDrained) return { kind: "hold", reason: hold };
+  if (hold && !candidate.unchanged && !candidate.isDrained) return holdOrAwaitApps(hold, board);
   if (progress.kind !== "go") return progress;
 
   const verdict = judgeStart(candidate, beside, board, now);
   if (verdict.kind !== "go") return verdict;
   if (candidate.takesRunnerDown) return { kind: "hand-over" };
   return needsBeforeJobs(candidate, board) ? { kind: "run-before-jobs" } : progress;
+}
+
+/** A pause for the maintenance window calls nobody. So the apps of the last drain have to be back, or reported, first. */
+function holdOrAwaitApps(reason: Reason, board: Board): Readiness {
+  const waits = reason.code === "outside_window" && !isReverting(board) ? awaitApps(board.seen.apps) : [];
+  return waits.length > 0 ? { kind: "wait", waits } : { kind: "hold", reason };
 }
 
 function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: Board, now: number): Verdict {

@@ -1,12 +1,15 @@
 /** A bad change as it is stored in the cluster. */
 import * as z from "zod/mini";
 import { storedObject } from "../../shared/stored-schema.ts";
+import { baselineSchema } from "./journal-schema.ts";
 
 /** A node that has the change. */
 export const carrierSchema = storedObject({
   name: z.string(),
   /** The node's `hashState` with the change. Undefined if it couldn't be read. */
   state: z.optional(z.string()),
+  /** Set if it has its previous config again, and keeps the change only until it reboots. */
+  untilReboot: baselineSchema.shape.keptUntilReboot,
 });
 
 export const badChangeSchema = storedObject({

@@ -3,10 +3,13 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import type { Problem } from "../../shared/errors.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
 import type { badChangeSchema, carrierSchema } from "./bad-change-schema.ts";
 import { shortHash } from "./operation-record.ts";
+import { describePendingReboot, pendingReboot } from "./pending-reboot.ts";
 
 export type BadChange = Stored<typeof badChangeSchema>;
 export type Carrier = Stored<typeof carrierSchema>;
@@ -36,6 +39,7 @@ export function withoutNodes(changes: readonly BadChange[], names: readonly stri
 export function describeBadChanges(
   changes: readonly BadChange[],
   nodes: ReadonlyMap<string, LiveNode | undefined>,
+  observation: ClusterObservation,
 ): readonly GateFinding[] {
   const stillHas = ({ name, state }: Carrier) => {
     const live = nodes.get(name);
@@ -43,15 +47,13 @@ export function describeBadChanges(
   };
 
   return changes.flatMap(({ operation, failedOn, nodes: carriers }) =>
-    carriers.filter(stillHas).map(
-      ({ name }): GateFinding => ({
-        code: "node_keeps_bad_change",
-        severity: "error",
-        node: name,
-        evidence: [`operation ${operation}`],
-        ...describeCarrier(name, failedOn),
-      }),
-    ),
+    carriers.filter(stillHas).flatMap(({ name, untilReboot }): readonly GateFinding[] => {
+      const finding = { severity: "error", node: name, evidence: [`operation ${operation}`] } as const;
+      if (!untilReboot) return [{ ...finding, code: "node_keeps_bad_change", ...describeCarrier(name, failedOn) }];
+
+      const pending = pendingReboot({ keptUntilReboot: untilReboot }, factsIn(observation, name));
+      return pending ? [{ ...finding, code: "revert_needs_reboot", ...describePendingReboot(name, pending) }] : [];
+    }),
   );
 }
 

@@ -13,7 +13,7 @@ export type PendingReboot = NonNullable<Baseline["keptUntilReboot"]>;
  * @param facts undefined if the node doesn't answer
  */
 export function pendingReboot(
-  before: Baseline | undefined,
+  before: Pick<Baseline, "keptUntilReboot"> | undefined,
   facts: { readonly bootId?: string } | undefined,
 ): PendingReboot | undefined {
   const kept = before?.keptUntilReboot;

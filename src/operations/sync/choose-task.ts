@@ -45,7 +45,8 @@ function discardWith(gap: NodeGap, change: ConfigChange): NodeTask {
   return { ...task, intent: { ...task.intent, target: running } };
 }
 
-function atVersion(target: UpgradeTarget, version: string): UpgradeTarget {
+/** Returns the same installer and schematic with another Talos version. */
+export function atVersion(target: UpgradeTarget, version: string): UpgradeTarget {
   return { ...target, version, image: `${parseImageReference(target.image)?.repository}:${version}` };
 }
 

@@ -175,7 +175,7 @@ async function predictGap(round: Round, gap: NodeGap): Promise<NodeGap> {
 
 async function predictRevert(round: Round, gap: NodeGap): Promise<NodeGap> {
   const { current, facts, target } = await predictGap({ ...round, reverts: false }, gapIn(round, gap));
-  const hasTarget = round.kind === "nodes" && target !== undefined;
+  const hasTarget = round.kind === "nodes" && target === gap.target;
   const documents = compareConfigs(gap.config, current);
   return { ...gap, current, facts, documents, target: hasTarget ? undefined : gap.target };
 }

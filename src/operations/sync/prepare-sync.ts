@@ -39,7 +39,6 @@ import type { OperationSpec, PreparePorts } from "../engine/planning/operation-s
 import { orderNodes } from "../engine/planning/order-nodes.ts";
 import { batchParts } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
-import { failedValuesOn } from "../engine/planning/plan-revert.ts";
 import type { TaskKind } from "../state/estimate-time.ts";
 import type { Round } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
@@ -95,7 +94,8 @@ export async function prepareSync(
       ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
       taskKinds: forecasts.flatMap(kindOf),
       objects: listed.objects,
-      pullsFirst: upgradesKubernetes || forecasts.some(({ gap, task }) => task?.pulls && !gap.isDamaged),
+      pullsFirst:
+        upgradesKubernetes || forecasts.some(({ round, gap, task }) => task?.pulls && !gap.isDamaged && !round.reverts),
     },
     intent,
     nodes,
@@ -211,12 +211,11 @@ function toSyncPlan(
  * A node that doesn't answer still has a goal, because a resumed sync waits for it.
  */
 async function findGaps(
-  spec: SyncSpec,
+  { command, cluster }: SyncSpec,
   nodes: readonly Node[],
-  { bound, observation, repairable = [], found }: PlanInputs,
+  { bound, observation, repairable = [], failedValues }: PlanInputs,
   lookUp: SchematicLookup,
 ) {
-  const { command, cluster } = spec;
   const goals: NodeGoal[] = [];
   const gaps: NodeGap[] = [];
   const blocked: ChosenTask[] = [];
@@ -233,7 +232,7 @@ async function findGaps(
         rebootMode: chooseRebootMode(command, node, cluster),
         skipsDrain: chooseDrain(command, cluster)?.skip,
         isDamaged: repairable.includes(node.name),
-        failedValues: failedValuesOn(node.name, spec, found),
+        failedValues,
       };
       goals.push(goal);
 

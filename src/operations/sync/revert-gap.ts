@@ -1,11 +1,13 @@
 /** Splits the revert of a failed change from the rest of a commit, so that it can have the first rounds of a sync. */
 
-import { isRevert, revertedConfig, talosChange } from "../../diff/changed-values.ts";
+import { configChanges, isRevert, revertedConfig, talosChanges } from "../../diff/changed-values.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { minorsBetween } from "../../health/gates/gate-versions.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import type { Round } from "../state/operation-record.ts";
+import { atVersion } from "./choose-task.ts";
 import type { NodeGap } from "./node-goal.ts";
 
 /**
@@ -14,28 +16,44 @@ import type { NodeGap } from "./node-goal.ts";
  * For example, a sysctl has failed. Alice reverts its commit, and Renovate has raised Talos in the meantime. The
  * result lacks only the previous sysctl, and has no target.
  */
-export function revertGap(gap: NodeGap): NodeGap {
-  const { current, facts, target, failedValues = [] } = gap;
-  const nothing = { ...gap, config: current, documents: [], target: undefined };
-
+function revertGap(gap: NodeGap): NodeGap {
+  const { current, facts, failedValues = [] } = gap;
   const reverted = revertedConfig(current, gap.config, failedValues);
+  const previous = previousTarget(gap);
   // An older minor version may not read the config that stays.
-  const canGoBack = reverted !== undefined || minorsBetween(facts.version, target?.version ?? "") === 0;
-  const keepsTarget =
-    target && (runsTarget(facts, target) || (canGoBack && isRevert(talosChange(facts, target), failedValues)));
-  // A reboot for the config would start that install.
-  if (!keepsTarget && pendingInstall(facts)) return nothing;
+  const target = reverted || minorsBetween(facts.version, previous?.version ?? "") === 0 ? previous : undefined;
 
-  const config = reverted ?? current;
-  return { ...gap, config, documents: compareConfigs(config, current), target: keepsTarget ? target : undefined };
+  // A reboot for the config would start that install.
+  const hasOtherInstall = target === undefined && pendingInstall(facts) !== undefined;
+  const config = hasOtherInstall ? current : (reverted ?? current);
+  return { ...gap, config, documents: compareConfigs(config, current), target };
+}
+
+/** Returns the gap's target, as far as it brings no version or schematic that is new to the node. */
+function previousTarget({ facts, target, failedValues = [] }: NodeGap): NodeGap["target"] {
+  if (target === undefined || runsTarget(facts, target)) return target;
+
+  const [version, schematic] = talosChanges(facts, target);
+  const revertsVersion = isRevert(version, failedValues);
+  if (!isRevert(schematic, failedValues)) return revertsVersion && schematic.from === schematic.to ? target : undefined;
+  return revertsVersion || version.from === version.to ? target : atVersion(target, facts.version);
 }
 
 /** Lists the `revertGap` of each node that gets a previous value back. */
 export function listRevertGaps(gaps: readonly NodeGap[]): readonly NodeGap[] {
+  const hasWork = (gap: NodeGap) =>
+    gap.documents.length > 0 || (gap.target && !runsTarget(gap.facts, gap.target)) || hasUnsavedRevert(gap);
   return gaps
     .filter(({ failedValues }) => failedValues !== undefined)
     .map(revertGap)
-    .filter(({ documents, facts, target }) => documents.length > 0 || (target && !runsTarget(facts, target)));
+    .filter(hasWork);
+}
+
+/** A killed revert can leave the previous config in try mode, so that Talos would bring the failed one back. */
+function hasUnsavedRevert({ desired, live, current, failedValues = [] }: NodeGap): boolean {
+  const { persistent } = parseLiveConfig(desired.node, live);
+  const changes = persistent ? configChanges(persistent, current).filter(({ from, to }) => from !== to) : [];
+  return changes.length > 0 && changes.every((change) => isRevert(change, failedValues));
 }
 
 /** Returns the part of a gap that a round works on. */

@@ -96,6 +96,7 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
     traits: sync.traits,
     consents: execution.intent.consents,
     absent: execution.intent.absent,
+    unfinishedRevert: execution.intent.unfinishedRevert,
     repairs: sync.repairs,
     nodes: tasks.map(({ intent }) => intent),
   };

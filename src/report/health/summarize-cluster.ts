@@ -12,11 +12,13 @@ import type { Tone } from "./health-tables.ts";
 type Report = Safe<ClusterReport>;
 
 /** Summarizes the health of the nodes: `3 nodes are healthy`. */
-export function nodesHeadline({ nodes }: Report): string {
+export function nodesHeadline({ nodes, findings }: Report): string {
   const count = nodes.filter(({ healthy }) => !healthy).length;
   if (nodes.length === 0) return "no nodes selected";
   if (count > 0) return `${count} of ${plural(nodes.length, "node")} ${count === 1 ? "is" : "are"} unhealthy`;
-  return `${nodes.length === 1 ? "1 node is" : `${nodes.length} nodes are`} healthy${caveatOf(nodes)}`;
+
+  const apps = findings.some(({ code }) => code === "apps_missing") ? ", but apps are missing" : "";
+  return `${nodes.length === 1 ? "1 node is" : `${nodes.length} nodes are`} healthy${caveatOf(nodes)}${apps}`;
 }
 
 /** Only a silent Kubernetes leaves a condition unknown. */

@@ -25,14 +25,13 @@ import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { factsIn, observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { missingAppsHint } from "../../operations/rules/await-apps.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { hasRebootedFor, hasStarted, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
-import { describePendingReboot, pendingReboot } from "../../operations/state/pending-reboot.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
@@ -109,12 +108,12 @@ export async function inspectCluster(
     });
 
     const lock = stored && describeLock(stored, cluster, now);
-    const kept = await findBadChanges(stored, nodes, access, signal);
+    const kept = await findBadChanges(stored, observation, access, signal);
     const absent = findAbsent(cluster, identified, observation, lock);
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...kept,
-      ...findUnverified(stored, observation),
+      ...findUnverified(stored),
       ...(await findMissingApps(stored, { kubernetes: access.kubernetes, observation, signal })),
       ...findDueJobs(stored),
       ...losses,
@@ -177,7 +176,7 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
 }
 
 /** A read-only command starts no test pod, so only the journal shows a node that looks well and has failed one. */
-function findUnverified(stored: LockReading | undefined, observation: ClusterObservation): readonly GateFinding[] {
+function findUnverified(stored: LockReading | undefined): readonly GateFinding[] {
   if (stored?.kind !== "free" || stored.record === undefined || stored.record.givenUpBy !== undefined) return [];
 
   const { nodes, command } = stored.record;
@@ -186,13 +185,9 @@ function findUnverified(stored: LockReading | undefined, observation: ClusterObs
   const hint = "Run `continue` to check the node again. If you have undone the change by hand, run `abort`.";
   return nodes
     .filter((entry) => entry.deferred ?? (openChangeOf(entry)?.before !== undefined && hasChange(entry)))
-    .map(({ name, phase }) => {
-      const pending = phase.kind === "reverting" && pendingReboot(phase.before, factsIn(observation, name));
-      const finding = { severity: "error", evidence: [], node: name } as const;
-      if (pending) return { ...finding, code: "revert_needs_reboot", ...describePendingReboot(name, pending) };
-
+    .map(({ name }) => {
       const message = `${name} hasn't passed its verification since "${command}" changed it`;
-      return { ...finding, code: "node_unverified", message, hint };
+      return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
     });
 }
 
@@ -226,7 +221,7 @@ function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
 /** Reports the nodes that still have a change that has failed on another node. It reads only their configs. */
 async function findBadChanges(
   stored: LockReading | undefined,
-  nodes: readonly Node[],
+  observation: ClusterObservation,
   { liveNodes }: InspectAccess,
   signal: AbortSignal,
 ) {
@@ -237,8 +232,8 @@ async function findBadChanges(
     const reading = await liveNodes.read(node, { signal });
     return [node.name, reading.kind === "read" ? reading.live : undefined] as const;
   };
-  const carriers = nodes.filter(({ name }) => names.includes(name));
-  return describeBadChanges(stored.badChanges, new Map(await pMap(carriers, read, { concurrency })));
+  const carriers = observation.nodes.map(({ node }) => node).filter(({ name }) => names.includes(name));
+  return describeBadChanges(stored.badChanges, new Map(await pMap(carriers, read, { concurrency })), observation);
 }
 
 /** Renders the Talos that each node should run. Needs no secret store. A node that can't be rendered has no target. */

@@ -14,7 +14,7 @@ import { judgeLosses } from "../../../src/operations/rules/whose-fault.ts";
 import { toWork } from "../../../src/operations/rules/work.ts";
 import { intent, nodeIntent, observedCluster } from "../../support/observed-cluster.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
-import { needsNoReboot, needsReboot, syncing } from "../../support/world/sync-configs.ts";
+import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
 import type { World, WorldNode } from "../../support/world/world.ts";
 
 /** A node fails with this symptom after its change. */
@@ -147,7 +147,7 @@ describe("the consent of an obstacle", () => {
 
   const cases: Record<
     string,
-    { settings?: string; machine?: string; consent: string; bend: (world: World) => Partial<World> | undefined }
+    { settings?: string; consent: string; bend: (world: World) => Partial<World> | undefined }
   > = {
     controller_failed: {
       consent: "no-effect",
@@ -158,11 +158,6 @@ describe("the consent of an obstacle", () => {
       bend: () => ({ talosResources: (one, type) => (hasChange(one) ? parameter(type) : []) }),
     },
     ability_lost: { consent: "no-effect", bend: ({ work }) => void Object.assign(work, { lacks: hasChange }) },
-    apps_missing: {
-      consent: "no-effect",
-      machine: needsReboot,
-      bend: ({ apps }) => void Object.assign(apps, { stateOf: () => ({ ready: false }) }),
-    },
     check_broken: { consent: "failing-checks", settings: check("onFailure: revert"), bend: breaksCheck },
     check_false: { consent: "failing-checks", settings: check(), bend: breaksCheck },
     check_unreadable: { consent: "failing-checks", settings: check(), bend: () => ({ resources: () => [{}] }) },
@@ -177,17 +172,14 @@ describe("the consent of an obstacle", () => {
     expect(withConsent.sort()).toEqual(Object.keys(cases).sort());
   });
 
-  it.each(Object.entries(cases))(
-    "lets a sync go on despite %s",
-    async (name, { settings, machine = needsNoReboot, consent, bend }) => {
-      const run = async () => {
-        const { world, operate } = await operateScene({ ...syncing({}, { machine }), settings });
-        Object.assign(world, bend(world));
-        return (await operate(`sync --allow ${consent}`))?.progress.state;
-      };
+  it.each(Object.entries(cases))("lets a sync go on despite %s", async (name, { settings, consent, bend }) => {
+    const run = async () => {
+      const { world, operate } = await operateScene({ ...syncing({}, { machine: needsNoReboot }), settings });
+      Object.assign(world, bend(world));
+      return (await operate(`sync --allow ${consent}`))?.progress.state;
+    };
 
-      expect(await run()).toBe("succeeded");
-      expect(await withCells(name, { consent: undefined }, run)).not.toBe("succeeded");
-    },
-  );
+    expect(await run()).toBe("succeeded");
+    expect(await withCells(name, { consent: undefined }, run)).not.toBe("succeeded");
+  });
 });

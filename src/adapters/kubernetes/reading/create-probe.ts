@@ -208,6 +208,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     labels: metadata.labels ?? {},
     owner: owner?.kind,
     ownerName: owner?.name,
+    ownerApiVersion: owner?.apiVersion,
     manifestVersion: readManifestVersion(metadata.annotations ?? {}),
     mirror: metadata.annotations?.[mirrorAnnotation] !== undefined,
     restarts: status?.containerStatuses?.reduce((sum, { restartCount }) => sum + restartCount, 0),

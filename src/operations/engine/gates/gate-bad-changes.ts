@@ -13,5 +13,7 @@ export function gateBadChanges({ prepared }: ExecutablePlan, lock: LockReading):
 
   const idle = new Set(prepared.nodes.filter(({ unchanged }) => unchanged).map(({ node }) => node.name));
   const nodes = new Map(prepared.configs.filter(({ name }) => idle.has(name)).map(({ name, live }) => [name, live]));
-  return describeBadChanges(lock.badChanges, nodes).map((finding) => ({ ...asWarning(finding), hint }));
+  return describeBadChanges(lock.badChanges, nodes, prepared.observation)
+    .map(asWarning)
+    .map((finding) => (finding.code === "node_keeps_bad_change" ? { ...finding, hint } : finding));
 }

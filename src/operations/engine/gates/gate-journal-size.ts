@@ -68,7 +68,7 @@ function listEvicted({ prepared: { observation, batches }, intent }: JournalPlan
   const apps = drained.flatMap(({ node: { name } }) => {
     const kubernetesName = factsIn(observation, name)?.kubernetesName ?? name;
     const pods = podsOn(kubernetesName, observation.kubernetes);
-    return listReadyApps({ name, kubernetesName }, pods, Number.POSITIVE_INFINITY);
+    return listReadyApps({ name, kubernetesName }, pods, observation.kubernetes, Number.POSITIVE_INFINITY);
   });
   return withEvicted([], apps);
 }

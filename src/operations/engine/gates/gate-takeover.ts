@@ -8,7 +8,7 @@ import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { missingAppsHint } from "../../rules/await-apps.ts";
-import { acceptsAll, obstacleOf } from "../../rules/obstacles.ts";
+import { obstacleOf } from "../../rules/obstacles.ts";
 import { withRevertHint } from "../../rules/revert-hint.ts";
 import { type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
@@ -59,8 +59,8 @@ async function gateApps(
   return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint: describeEffect(plan) }];
 }
 
-function describeEffect({ evictedApps = [], reverts = [], intent }: ExecutablePlan): string {
-  const waits = evictedApps.some(({ isOverdue }) => isOverdue) && !acceptsAll(["apps_missing"], intent.consents);
+function describeEffect({ evictedApps = [], reverts = [] }: ExecutablePlan): string {
+  const waits = evictedApps.some(({ isOverdue }) => isOverdue);
   if (!waits) return "The operation goes on without these apps.";
   if (reverts.length > 0) return "The operation waits for these apps after the revert.";
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;

@@ -17,11 +17,14 @@ interface Leftover {
 
 /** Reports the journal that comes with the lock. It never blocks the repair of a damaged node. */
 export function gateUnfinished(
-  { prepared, intent }: ExecutablePlan,
+  { prepared, intent, reverts }: ExecutablePlan,
   found: OperationRecord | undefined,
 ): readonly GateFinding[] {
   if (found === undefined || found.nodes.length === 0) return [];
-  return [gateLeftovers(found, prepared.observation, intent)];
+
+  const finding = gateLeftovers(found, prepared.observation, intent);
+  // After a revert, nobody wants the rest of the failed operation.
+  return [reverts && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
 }
 
 /**

@@ -4,6 +4,7 @@ import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../../desired/config/parse-job.ts";
 import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";
+import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { Absence } from "../../../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
 import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../health/intent.ts";
@@ -70,6 +71,8 @@ export interface PlanInputs {
   readonly repairable: readonly string[] | undefined;
   /** The journal of the unfinished operation that a new one takes over. */
   readonly found?: OperationRecord;
+  /** What a failed operation has changed, if this one may take that back. */
+  readonly failedValues?: ChangedValues;
   readonly bound: BoundPlan;
   readonly observation: ClusterObservation;
   readonly place: RunnerNode;
@@ -83,13 +86,15 @@ export function isNode(node: IdentifiedNode): node is Node {
 /** Collects what the gates need to know: the operation's traits, the work on each node, and the consents. */
 export function intentOf(
   command: OperationCommand,
-  { traits, absences }: Pick<PlanInputs, "traits" | "absences">,
+  { traits, absences, found, failedValues }: Pick<PlanInputs, "traits" | "absences" | "found" | "failedValues">,
   tasks: readonly PlannedTask[],
   drain?: DrainPolicy,
 ): OperationIntent {
   const { acceptDowntime, allow = [], withoutLock } = command;
+  const isFirstAttempt = found !== undefined && found.reverts === undefined;
   return {
     traits,
+    unfinishedRevert: isFirstAttempt ? undefined : failedValues,
     absent: absences.map(({ name }) => name),
     nodes: tasks.map(({ intent }) => intent),
     consents: { acceptDowntime, allow, withoutLock, drain },

@@ -77,12 +77,16 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
 }
 
 function boardOf(pass: Pass, plan: ExecutablePlan, settings: OperationSettings, record: OperationRecord | undefined) {
-  const { intent, runnerNode, prepared, reverts, fixes } = plan;
+  const { intent, runnerNode, prepared, reverts, fixes, evictedApps } = plan;
   const rounds = plan.rounds?.slice(plan.passes?.indexOf(pass));
   const work = pass.tasks.filter(({ unchanged }) => !unchanged).map((task) => toWork(task, intent, runnerNode));
   const nodes = record?.nodes ?? work.map(({ name }) => ({ name, phase: { kind: "pending" as const } }));
   const seen = { cluster: prepared.observation, running: new Set<string>() };
-  return toBoard({ work, intent, settings, owned: ownedBy(intent) }, { nodes, rounds, reverts, fixes }, seen);
+  return toBoard(
+    { work, intent, settings, owned: ownedBy(intent) },
+    { nodes, rounds, reverts, fixes, evictedApps },
+    seen,
+  );
 }
 
 function chooseBatch(pending: readonly Candidate[], capacity: Capacity): readonly Candidate[] {

@@ -6,7 +6,7 @@ import {
   hasFailedValue,
   isRevert,
   kubernetesChanges,
-  talosChange,
+  talosChanges,
   type ValueChange,
   withChanges,
 } from "../../../diff/changed-values.ts";
@@ -20,17 +20,17 @@ import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /** Returns what an unfinished operation has changed, unless all was well when it stopped, as at the end of a window. */
-export function failedChangeOf(found: OperationRecord | undefined): OperationRecord["change"] {
+function failedChangeOf(found: OperationRecord | undefined): OperationRecord["change"] {
   if (found === undefined) return undefined;
 
   const hasHarm = found.nodes.some(unverifiedOf) || found.evictedApps !== undefined || found.reverts !== undefined;
   return hasHarm || found.state === "failed" || isWaiting(found) ? found.change : undefined;
 }
 
-/** Returns the values that a plan may take off a node. A resumed operation keeps to the nodes that were approved. */
-export function failedValuesOn(name: string, { previous }: OperationSpec, found: OperationRecord | undefined) {
+/** Returns the values that a plan may take back. A resumed operation has none, unless it was approved as a revert. */
+export function findFailedValues({ previous }: OperationSpec, found: OperationRecord | undefined) {
   if (previous === undefined) return failedChangeOf(found)?.values;
-  return previous.reverts?.includes(name) ? previous.change?.values : undefined;
+  return previous.reverts && previous.change?.values;
 }
 
 /** Names the nodes that get previous values back. Only a sync can split those from the other changes of a commit. */
@@ -49,7 +49,7 @@ function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: Operation
   const { name } = planned.node;
   const facts = factsIn(plan.prepared.observation, name);
   if (facts === undefined || !planned.disrupts || planned.staysAway || planned.leavesEtcd) return false;
-  if (plan.intent.traits.choosesBootEntry) return hasFailedValue(talosChange(facts), failed);
+  if (plan.intent.traits.choosesBootEntry) return talosChanges(facts).some((part) => hasFailedValue(part, failed));
 
   const entry = found.nodes.find((node) => node.name === name);
   return pendingReboot(unverifiedOf(entry), facts) !== undefined;
@@ -75,7 +75,7 @@ function listNodeChanges({ node, target }: NodeIntent, { intent, prepared }: Exe
   const { live, desired } = prepared.configs.find(({ name }) => name === node.name) ?? {};
   const config = intent.traits.appliesConfig ? desired?.config : undefined;
 
-  const talos = facts && target?.image ? [talosChange(facts, target)] : [];
+  const talos = facts && target?.image ? talosChanges(facts, target) : [];
   const fields = live && config ? configChanges(parseLiveConfig(node, live).config, config) : [];
   return [...talos, ...fields].filter(({ from, to }) => from !== to);
 }

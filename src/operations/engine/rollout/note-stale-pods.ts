@@ -16,7 +16,7 @@ const maxPods = 20;
  */
 export function noteStalePods(context: NodeContext, since: number | undefined, { progress, cluster }: Execution): void {
   const { node, task, kubernetesName = node.name, observation } = context;
-  if (since === undefined || task.intent.disrupts) return;
+  if (since === undefined || task.intent.disrupts || task.isInert) return;
 
   // Kubernetes rounds its times down to seconds.
   const isStale = ({ startedAt = 0, phase, mirror, deleting }: KubernetesPod) =>
@@ -27,6 +27,6 @@ export function noteStalePods(context: NodeContext, since: number | undefined, {
 
   const names = shortList(stale.map(podTitle).sort(), maxPods);
   progress.note(
-    `These pods started on ${node.name} under the reverted config, and keep its DNS and network settings until you restart them: ${names}.`,
+    `These pods started on ${node.name} under the reverted config, and may keep its settings, such as a nameserver, until you restart them: ${names}.`,
   );
 }

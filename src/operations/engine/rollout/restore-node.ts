@@ -151,11 +151,11 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  *
  * @returns a sentence about the node's state
  */
-export async function verifyRevert(task: NodeTask, execution: Execution, { runsProbes = true } = {}): Promise<string> {
+export async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
   const reverted = withoutEffects(await openNodeContext(task, execution));
   noteStalePods(reverted, reverted.before?.abilities?.at, execution);
 
-  const findAll = watchAbilities(reverted.node, reverted.before, execution, { isWanted: () => runsProbes });
+  const findAll = watchAbilities(reverted.node, reverted.before, execution);
   // Other nodes may still have the change, so only what is wrong with this node alone counts.
   const findLosses: FindLosses = async (facts) => (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
   await verifyNode(reverted, { findLosses });

@@ -100,8 +100,8 @@ export async function needsReboot(revert: Revert, execution: Execution): Promise
   const pending = pendingReboot(before, reading.kind === "read" ? reading.facts : undefined);
   if (pending === undefined) return undefined;
 
-  // The rest of the config may have taken the Kubernetes API away, and the journal needs it back.
-  await verifyRevert(revert.task, execution, { runsProbes: false }).catch(ignoreUserError);
+  // The node needs its reboot in any case, but what the rest of the config has broken can recover now.
+  await verifyRevert(revert.task, execution).catch(ignoreUserError);
   const { message, hint } = describePendingReboot(node.name, pending);
   return new UserError(`${revert.failure}. ${message}. ${describeExtent(revert, execution)}`, {
     code: "canary_not_reverted",

@@ -1,22 +1,24 @@
 /** Connects the rule for evicted apps, in `rules/await-apps.ts`, to Kubernetes and the journal. */
 
 import { isApp } from "../../../health/abilities/pods.ts";
-import { listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
+import { type EvictedApp, listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
 import { type AppStatus, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext } from "../../execution/node-task.ts";
 import { retryKubernetes } from "../../execution/poll.ts";
 import { listDueApps } from "../../rules/await-apps.ts";
 import type { Board, Glance } from "../../rules/board.ts";
-import { acceptsAll } from "../../rules/obstacles.ts";
 
 /**
  * Notes the apps that are ready on a node. The journal stores them with the node's cordon.
  * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
  */
-export async function noteReadyApps({ node, kubernetesName }: NodeContext, execution: Execution): Promise<void> {
+export async function noteReadyApps(
+  { node, kubernetesName, observation }: NodeContext,
+  execution: Execution,
+): Promise<void> {
   const { ports, journal, signal } = execution;
-  if (kubernetesName === undefined || !awaitsApps(execution)) return;
+  if (kubernetesName === undefined || endsKubernetes(execution)) return;
 
   const pods = await retryKubernetes(async () => {
     const own = await ports.kubernetesControl.podsOn(kubernetesName, { signal });
@@ -24,8 +26,16 @@ export async function noteReadyApps({ node, kubernetesName }: NodeContext, execu
     return ports.probes.kubernetes.podsIn(namespaces, { signal });
   }, execution);
 
-  const ready = listReadyApps({ name: node.name, kubernetesName }, pods, steadySince(execution));
-  journal.updateApps((apps) => withEvicted(apps, ready));
+  const ready = listReadyApps(
+    { name: node.name, kubernetesName },
+    pods,
+    observation.kubernetes,
+    steadySince(execution),
+  );
+  // A missing app gets new time when its stuck pod is evicted, because that may be the cure.
+  const withNewTime = (app: EvictedApp) =>
+    app.stuckOn === kubernetesName ? { ...app, isOverdue: undefined, stuckOn: undefined } : app;
+  journal.updateApps((apps) => withEvicted(apps.map(withNewTime), ready));
 }
 
 /** Reads the apps that should be back by now. */
@@ -33,18 +43,17 @@ export async function readDueApps(board: Board<Glance>, execution: Execution): P
   const { ports, intent, signal } = execution;
   const observation = board.seen.cluster;
   const doesWithoutKubernetes = intent.consents.withoutLock && observation.kubernetes.kind !== "read";
-  if (doesWithoutKubernetes || !awaitsApps(execution)) return [];
+  if (doesWithoutKubernetes || endsKubernetes(execution)) return [];
 
   const source = { kubernetes: ports.probes.kubernetes, observation, steadySince: steadySince(execution), signal };
   return readAppStatuses(listDueApps(board), source);
 }
 
 /** An operation that takes the whole control plane away leaves nothing that could start a pod, or report on one. */
-function awaitsApps({ nodes, intent }: Execution): boolean {
+function endsKubernetes({ nodes, intent }: Execution): boolean {
   const leaving = intent.nodes.flatMap(({ node, staysAway }) => (staysAway ? node.name : []));
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
-  const endsKubernetes = controlPlane.length > 0 && controlPlane.every(({ name }) => leaving.includes(name));
-  return !endsKubernetes && !acceptsAll(["apps_missing"], intent.consents);
+  return controlPlane.length > 0 && controlPlane.every(({ name }) => leaving.includes(name));
 }
 
 function steadySince({ clock, cluster }: Execution): number {

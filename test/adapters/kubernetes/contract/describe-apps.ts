@@ -80,14 +80,15 @@ async function startApp(openServer: OpenServer, kind: string) {
   const app = workload(scene, kind, "web", { replicas: 1 });
   const pods = await runPods(scene, 1, [app]);
   const other = await addNode(scene, "b");
-  const noted = listReadyApps({ name: node, kubernetesName: node }, await probe.podsIn([namespace], abortable), 0);
+  const observation = observedCluster([node, other]);
+  const running = await probe.podsIn([namespace], abortable);
+  const noted = listReadyApps({ name: node, kubernetesName: node }, running, observation.kubernetes, 0);
 
   const drain = async () => {
     await scene.patch(nodeObject(node), { spec: { unschedulable: true } });
     for (const { path } of pods) await scene.succeed("DELETE", path, { gracePeriodSeconds: 0 });
   };
   const readStatus = async () => {
-    const observation = observedCluster([node, other]);
     const [status] = await readAppStatuses(noted, { kubernetes: probe, observation, ...abortable });
     return status;
   };
