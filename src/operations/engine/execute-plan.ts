@@ -13,7 +13,6 @@ import { type Journal, openJournal, releaseUnused } from "../execution/journal.t
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/board.ts";
-import { withRevertHint } from "../rules/revert-hint.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   hasStarted,
@@ -25,6 +24,7 @@ import {
   waitingCode,
   wasCordoned,
 } from "../state/operation-record.ts";
+import { withRevertHint } from "../state/revert-hint.ts";
 import { workedMs } from "../state/worked-time.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";

@@ -4,8 +4,8 @@ import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts"
 import { type EvictedApp, keyOfApp } from "../../health/apps/evicted-apps.ts";
 import { type AppStatus, listMissing } from "../../health/apps/read-app-statuses.ts";
 import { waitingCode } from "../state/operation-record.ts";
+import { missingAppsHint } from "../state/revert-hint.ts";
 import { type Board, type Glance, isRevertOf, type Journaled } from "./board.ts";
-import { revertHint } from "./revert-hint.ts";
 import type { Decision, Wait } from "./rollout.ts";
 
 /** Lists the apps that should be back by now. An app may need its node, so it isn't due while that node is drained. */
@@ -56,8 +56,6 @@ export function withOverdue(apps: readonly EvictedApp[], statuses: readonly AppS
     return status ? { ...app, isOverdue: true, stuckOn: status.pod?.node } : app;
   });
 }
-
-export const missingAppsHint = `${revertHint} To go on without these apps, run \`abort\` and then \`<command>\`.`;
 
 /** Returns one wait for all missing apps, or none. */
 export function awaitApps(statuses: readonly AppStatus[] | undefined): readonly Wait[] {

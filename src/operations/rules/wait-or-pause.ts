@@ -3,6 +3,7 @@
 import type { ErrorCode } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import { mayBeCordoned, waitingCode, wasCordoned } from "../state/operation-record.ts";
+import { revertHint } from "../state/revert-hint.ts";
 import { answers, type Board, type Member } from "./board.ts";
 import { findSuspects } from "./judge-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";
@@ -34,7 +35,7 @@ function blameLatest(wait: Wait, board: Board): Decision {
   if (nodes.length === 0) return { kind: "stop", reason, failed: new Map() };
 
   const message = `${reason.message} since the change of ${nodes.join(", ")}`;
-  const hint = "If a commit has caused this, revert it and run `sync`. Otherwise run `continue` when the check passes.";
+  const hint = `${revertHint} Otherwise run \`continue\` when the check passes.`;
   return { kind: "blame", nodes, failure: { ...reason, message, hint, symptoms: [{ kind: "check", text: message }] } };
 }
 

@@ -2,12 +2,12 @@
 
 import { isFinal, type Reason } from "../state/operation.ts";
 import { openChangeOf } from "../state/operation-record.ts";
+import { revertHint } from "../state/revert-hint.ts";
 import { answers, type Board, idleMembers, type Member } from "./board.ts";
 import { describeCarriers, nextToUndo, sumUpCarriers } from "./carriers.ts";
 import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
 import { findBrokenChecks, toWait } from "./judge-checks.ts";
 import { canRevert, isExcused } from "./judge-failure.ts";
-import { revertHint } from "./revert-hint.ts";
 import type { Action, Decision, Failure } from "./rollout.ts";
 import { findOverdue, pause, tooLong, waitForActions } from "./wait-or-pause.ts";
 

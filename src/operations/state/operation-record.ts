@@ -54,6 +54,11 @@ export function hasRebootedFor(record: Pick<NodeRecord, "steps"> | undefined): b
   return hasStarted(record, "reboot", "rollback", "upgrade");
 }
 
+/** Checks whether the node may have got a new config or a new boot in this round. */
+export function hasActivated(record: NodeRecord): boolean {
+  return hasRebootedFor(record) || hasStarted(record, "apply", "kubelet", "static-pods");
+}
+
 /** Returns what the journal has of a node's change, unless that is verified or hasn't begun. */
 export function openChangeOf(record: NodeRecord | undefined): OpenChange | undefined {
   const phase = record?.phase;

@@ -27,8 +27,8 @@ import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { keyOf } from "../rules/judge-failure.ts";
-import { revertHint } from "../rules/revert-hint.ts";
 import type { Baseline } from "../state/operation-record.ts";
+import { revertHint } from "../state/revert-hint.ts";
 import type { FindLosses } from "./verify-abilities.ts";
 import { sampleEffects } from "./verify-effects.ts";
 

@@ -29,9 +29,9 @@ import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
-import { missingAppsHint } from "../../operations/rules/await-apps.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
-import { hasRebootedFor, hasStarted, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
+import { hasActivated, openChangeOf } from "../../operations/state/operation-record.ts";
+import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
@@ -180,11 +180,9 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
   if (stored?.kind !== "free" || stored.record === undefined || stored.record.givenUpBy !== undefined) return [];
 
   const { nodes, command } = stored.record;
-  const hasChange = (entry: NodeRecord) =>
-    hasRebootedFor(entry) || hasStarted(entry, "apply", "kubelet", "static-pods");
   const hint = "Run `continue` to check the node again. If you have undone the change by hand, run `abort`.";
   return nodes
-    .filter((entry) => entry.deferred ?? (openChangeOf(entry)?.before !== undefined && hasChange(entry)))
+    .filter((entry) => entry.deferred ?? (openChangeOf(entry)?.before !== undefined && hasActivated(entry)))
     .map(({ name }) => {
       const message = `${name} hasn't passed its verification since "${command}" changed it`;
       return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };

@@ -7,7 +7,7 @@ import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { LockState } from "../../ports/cluster-lock.ts";
-import { revertHint } from "../../rules/revert-hint.ts";
+import { revertHint } from "../../state/revert-hint.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { ReadAccess } from "../planning/operation-spec.ts";
 import { repairsApi } from "../planning/plan-repair.ts";

@@ -7,11 +7,10 @@ import { asWarning, errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { shortList } from "../../../shared/plain-text.ts";
-import { missingAppsHint } from "../../rules/await-apps.ts";
 import { obstacleOf } from "../../rules/obstacles.ts";
-import { withRevertHint } from "../../rules/revert-hint.ts";
 import { type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
+import { missingAppsHint, withRevertHint } from "../../state/revert-hint.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Reports the revert of the failed change, the nodes whose revert needs a reboot, and the missing apps. */

@@ -1,15 +1,10 @@
 /** Whatever an operation stops at, an unverified change may be the cause. So its hint always has the way back. */
 
-import {
-  hasRebootedFor,
-  hasStarted,
-  type NodeRecord,
-  type OperationRecord,
-  openChangeOf,
-  unverifiedOf,
-} from "../state/operation-record.ts";
+import { hasActivated, type NodeRecord, type OperationRecord, openChangeOf, unverifiedOf } from "./operation-record.ts";
 
 export const revertHint = "If a commit has caused this, revert it and run `sync`.";
+
+export const missingAppsHint = `${revertHint} To go on without these apps, run \`abort\` and then \`<command>\`.`;
 
 /** Adds the advice to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
 export function withRevertHint(
@@ -24,9 +19,6 @@ export function withRevertHint(
 
 function hasUnverifiedChange(entry: NodeRecord): boolean {
   // Only a change that this operation has begun has a key, and that one may not have got past its drain.
-  const isBeforeWrite =
-    openChangeOf(entry)?.change !== undefined &&
-    !hasRebootedFor(entry) &&
-    !hasStarted(entry, "apply", "kubelet", "static-pods");
+  const isBeforeWrite = openChangeOf(entry)?.change !== undefined && !hasActivated(entry);
   return unverifiedOf(entry) !== undefined && !isBeforeWrite;
 }
