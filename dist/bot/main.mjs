@@ -53020,7 +53020,7 @@ var etcdCodes = {
     text: "a node is a member of another etcd cluster",
     severity: "error",
     when: "a node has another cluster's data, or was removed from this one",
-    fix: "Check that the other members have your data. Wipe `EPHEMERAL` on that node."
+    fix: "Check that the other members have your data. Save that node's local volumes, then wipe its `EPHEMERAL` (or `ETCD`) partition with `talosctl reset --system-labels-to-wipe EPHEMERAL --graceful=false --reboot`."
   },
   etcd_members_differ: {
     areas: ["etcd"],
@@ -53185,7 +53185,7 @@ var imageCodes = {
     text: "a node has no free META key",
     severity: "error",
     when: "other tools use the META keys `0x0c` to `0x0e`, so an install can't be recorded",
-    fix: "Free one with `talosctl meta delete`."
+    fix: "List them with `talosctl get meta`, and delete one that no tool needs."
   },
   fallback_lost: {
     areas: [],
@@ -53231,17 +53231,17 @@ var kubernetesCodes = {
     text: "a PodDisruptionBudget blocks the drain",
     severity: "warning",
     when: "a PodDisruptionBudget allows no eviction, and no known operator will lift it",
-    fix: "Add a replica, allow one disruption, or [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
+    fix: "Add a replica, or allow one disruption. If the budget guards no replicated data, you can [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
     otherCases: [
       {
         severity: "error",
         when: "a pod has several budgets, so it can never be evicted",
-        fix: "Keep one budget, or add `--drain-delete`."
+        fix: "Keep one budget."
       },
       {
         severity: "error",
         when: "a budget blocks the drain of the only node",
-        fix: "Add `--drain-delete`, or [skip the drain](../internals/operations.md#get-past-a-budget)."
+        fix: "Turn the budget off, or [get past it](../internals/operations.md#get-past-a-budget)."
       }
     ]
   },
@@ -53271,7 +53271,7 @@ var kubernetesCodes = {
     text: "no other node can take a node's pods",
     severity: "error; an operation [waits](obstacles.md)",
     when: "the other nodes that would take the node's pods are unhealthy or cordoned, or this operation has tainted them",
-    fix: "Fix those nodes, or add `--no-drain`."
+    fix: "Fix those nodes. If no budget guards data, you can add `--no-drain`."
   },
   drain_skipped: {
     areas: [],
@@ -53470,6 +53470,27 @@ var nodeCodes = {
     when: "the pod of the node's network agent, such as Cilium, Flannel or kube-proxy, is not ready, so new pods can't work on the node",
     fix: "Read that pod's log. If a change broke the agent, revert the commit and run `sync`."
   },
+  apps_missing: {
+    areas: ["Kubernetes"],
+    text: "apps aren't ready again since a drain",
+    severity: "error in `health`, warning in a plan",
+    when: "an unfinished operation has drained a node, and apps that were ready there aren't ready on any node",
+    fix: "Fix the apps, or revert the commit and run `sync`. To go on without them, run `abort` and then the command."
+  },
+  revert_first: {
+    areas: ["nodes"],
+    text: "a failed change is taken back first",
+    severity: "info",
+    when: "the plan gives nodes the values back that a failed operation has replaced",
+    fix: "Nothing. Other changes of the commit follow after the revert."
+  },
+  revert_needs_reboot: {
+    areas: ["nodes"],
+    text: "a revert isn't in effect until the node reboots",
+    severity: "error in `health`, warning in a plan",
+    when: "the node has its previous config again, but Talos keeps a setting of the failed one, such as an MTU",
+    fix: "Run `reboot` for the node."
+  },
   node_unverified: {
     areas: ["nodes"],
     text: "a node hasn't been verified since an operation stopped on it",
@@ -53483,6 +53504,13 @@ var nodeCodes = {
     severity: "error or warning in `health`",
     when: "a node runs, but fails a [probe](probes.md)",
     fix: "Repair what the message names, or revert the change that broke it."
+  },
+  probe_not_run: {
+    areas: ["nodes"],
+    text: "a probe can't run",
+    severity: "warning in `health`",
+    when: "a [probe](probes.md#if-a-probe-cant-run) can't run, such as without a route to a node's port 6443",
+    fix: "Give the runner the access that the message names."
   },
   pod_status_unreadable: {
     areas: ["nodes"],
