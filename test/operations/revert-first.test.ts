@@ -195,6 +195,19 @@ describe("anything else in the commit of a revert", () => {
     expect([outcomeOf(await operate("sync")), changedIn(world), reached.size]).toEqual(["canary_failed", [], 1]);
   });
 
+  it("doesn't reach another node if it is the bad part of the failed change", async () => {
+    const options = { ...syncing({}, { talos: "v1.13.9", ...otherSysctl }), settings: limits() };
+    const { world, operate, commit } = await lacking(options, ["memory"]);
+    await operate("sync");
+
+    commit({ talos: "v1.13.9" });
+    expect([outcomeOf(await operate("sync")), changedIn(world), having(world, "swappiness")]).toEqual([
+      "waiting",
+      ["m2"],
+      [],
+    ]);
+  });
+
   it("waits for a check that the revert hasn't cured", async () => {
     const { world, operate, commit } = await withVictim({ ...sysctl, settings: limits("autoRevert: false") + check() });
     world.resources = () => [{ status: { ok: false } }];

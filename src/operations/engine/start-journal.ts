@@ -9,6 +9,7 @@
 import { apps, resources } from "../../health/abilities/pods.ts";
 import { parseAbilities } from "../../health/abilities/probe-node.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
+import { isRevertOf } from "../rules/board.ts";
 import {
   type Baseline,
   hasRebootedFor,
@@ -80,10 +81,11 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
  *
  * For example, m02 has lost its pod network, and gets it back only when m01 has its previous MTU too.
  */
-function inheritNode(name: string, before: Baseline, { reverts = [], rounds = [] }: ExecutablePlan): NodeRecord {
+function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): NodeRecord {
+  const { reverts = [], rounds = [] } = plan;
   const steps = rounds.filter((round) => round.reverts);
   const isOnlyStep = reverts.every((one) => one === name) && steps.length <= 1 && steps[0]?.kind !== "kubernetes";
-  if (isOnlyStep) return { name, phase: { kind: "changing", before } };
+  if (reverts.length === 0 || (isOnlyStep && onlyReverts(plan))) return { name, phase: { kind: "changing", before } };
 
   const meanwhile = { ...before, abilities: undefined, mustLead: undefined };
   return { name, phase: { kind: "changing", before: meanwhile }, deferred: { ...before, mustLead: undefined } };
@@ -93,8 +95,8 @@ function inheritNode(name: string, before: Baseline, { reverts = [], rounds = []
  * Says which probes an unverified node still has to pass. For example, a Talos release has left m02 short of memory:
  * - The next push only sets a sysctl, so m02 keeps the release. m02 has to pass all its probes, or the sysctl would
  *   clear the bad release for m03.
- * - The push reverts the release. m02 no longer owes the probes `apps` and `resources`, because an app that has broken
- *   by itself must not hold up the revert.
+ * - The push only reverts the release. m02 no longer owes the probes `apps` and `resources`, because an app that has
+ *   broken by itself must not hold up the revert.
  * - The push brings another Kubernetes release, one component after another. m02 owes no old probe, because it would
  *   fail after the first component and never get the one that fixes it.
  */
@@ -106,9 +108,19 @@ function inheritProbes(entry: NodeRecord, { abilities }: Baseline, plan: Executa
     const isReplaced = hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found);
     return isReplaced ? { abilities: undefined, mustLead: undefined } : { abilities: kept };
   }
+  if (!onlyReverts(plan)) return { abilities: kept };
 
   const owed = parseAbilities(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
   return { abilities: { ...kept, keys: owed.map(({ key }) => key) } };
+}
+
+/** Any other work may bring a part of the failed change to more nodes. */
+function onlyReverts({ passes = [], rounds, reverts }: ExecutablePlan): boolean {
+  return passes.every(({ tasks }, index) =>
+    tasks.every(
+      ({ intent, unchanged }) => unchanged || isRevertOf(intent.node.name, { reverts, rounds: rounds?.slice(index) }),
+    ),
+  );
 }
 
 function hasWork(name: string, { passes = [] }: ExecutablePlan): boolean {

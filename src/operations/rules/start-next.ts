@@ -120,10 +120,14 @@ function awaitRecovery(candidate: Candidate, board: Board, now: number): readonl
   return [...forApps, ...awaitChecks(board, candidate)];
 }
 
-/** The Jobs go before the first new change. A cure goes without them, because no pod may be able to run. */
+/**
+ * The Jobs go before the first new change. A cure goes without them, because no pod may be able to run. But they may
+ * protect data, so the reboot of a revert waits for them as long as the checks pass.
+ */
 function needsBeforeJobs(candidate: Candidate, board: Board): boolean {
   const { seen } = board;
-  const mayLackPods = mayBeCure(candidate, board) || seen.cluster.kubernetes.kind !== "read";
+  const isCalmReboot = candidate.priority !== "repair" && candidate.intent.disrupts && seen.checks?.length === 0;
+  const mayLackPods = (mayBeCure(candidate, board) && !isCalmReboot) || seen.cluster.kubernetes.kind !== "read";
   return seen.awaitsBeforeJobs === true && !mayLackPods;
 }
 

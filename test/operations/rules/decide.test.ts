@@ -142,6 +142,12 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       expected: "change c-w2",
     },
     {
+      name: "that passes leaves the Jobs before in front of a revert's reboot",
+      journal: { fixes: ["c-w2"], reverts: ["c-w2"] },
+      seen: { checks: [], awaitsBeforeJobs: true },
+      expected: "run-before-jobs",
+    },
+    {
       name: "doesn't hold a drained node",
       cluster: { kubernetesNodes: { "c-w3": drained } },
       seen: { checks: undefined },

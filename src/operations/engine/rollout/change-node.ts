@@ -64,7 +64,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   progress.node(name, "running");
   const endWork = progress.startWork(name);
   const endPreparation = watchPreparation(change, execution);
-  const isWatched = needsWatch(task, isFirst, execution.journal.entry(name));
+  const isWatched = needsWatch(task, isFirst, journal.entry(name));
   let hasWorked = status !== "done" || view.started !== undefined;
 
   try {
