@@ -5,7 +5,7 @@ import { seedsUpTo } from "./seeds-up-to.ts";
 
 const seeds = seedsUpTo(20);
 
-const pastFailures = [33, 121, 5083, 7116, 586328466];
+const pastFailures = [33, 121, 5083, 7116, 80073, 586328466];
 
 it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no law of batches", async (seed) => {
   expect((await runBatchSchedule(seed)).failure).toBeUndefined();

@@ -2,6 +2,7 @@
 
 import { podStart, searchList } from "../../../health/abilities/new-pod.ts";
 import { openSource, type ProbeSubject } from "../../../health/abilities/open-source.ts";
+import { apps } from "../../../health/abilities/pods.ts";
 import {
   type Ability,
   listAbilities,
@@ -14,7 +15,7 @@ import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { baselineOf } from "../../state/operation-record.ts";
+import { baselineOf, hasRebootedFor, type NodeRecord } from "../../state/operation-record.ts";
 import { noteLeftOut } from "../../steps/note-untested.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
 import { awaitVerified } from "./await-verified.ts";
@@ -36,7 +37,7 @@ const downNote =
 export async function readAbilities(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
   const { node, reading, observation } = view;
   const at = execution.clock.now();
-  const owed = baselineOf(execution.journal.entry(node.name))?.abilities?.keys ?? [];
+  const owed = listOwed(execution.journal.entry(node.name));
   const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
   const canRunPods = canDrain(observation, node.name);
   const isSecondTry = execution.journal.current().doubts?.some((doubt) => doubt.node === node.name);
@@ -63,6 +64,13 @@ export async function readAbilities(task: NodeTask, view: NodeView, servesApi: b
   if (runTestPod && !canRunPods && owed.length === 0) execution.progress.note(downNote);
   const lacksRoom = withoutRoom.some(isNew) || undefined;
   return { keys: [...new Set([...owed, ...keys])], at, hasOlderLoss: unchecked.length < lacking.length, lacksRoom };
+}
+
+/** The apps that a drain has moved away are no longer the node's. The rollout waits for them. */
+function listOwed(entry: NodeRecord | undefined): readonly string[] {
+  const { keys = [], hasRebooted } = baselineOf(entry)?.abilities ?? {};
+  if (!hasRebooted && !hasRebootedFor(entry)) return keys;
+  return parseAbilities(keys).flatMap(({ key, probe }) => (probe === apps ? [] : key));
 }
 
 /** Adds the test pod's probes to the baseline of a node that was full until its drain. Call it before the reboot. */
