@@ -157,6 +157,11 @@ function end(action: Action, state: State): void {
     const { symptoms } = process.failures[name] ?? {};
     process.failures[name] = { code: "canary_failed", message: "reverted", action: "revert", symptoms };
   }
+  // As `watchNode` does, a watch closes an open change, and removes the cordon that an earlier run has left.
+  if (action.kind === "watch" && openChangeOf(entry)?.before) {
+    state.machines[name] = { ...state.machines[name], isCordoned: undefined };
+    note(state, name, { phase: { kind: "pending" }, verified: true, step: "uncordon" });
+  }
   if (action.kind !== "change") return;
 
   if (action.status === "pending") process.reversible = [...process.reversible, name].sort();
