@@ -83,3 +83,8 @@ export function nameToConfirm(command: Command, cluster: string): string {
   const node = "node" in command ? command.node : undefined;
   return node?.slice(node.indexOf("/") + 1) ?? cluster;
 }
+
+/** Checks whether a command is a sync of every node of its cluster. */
+export function syncsAll(command: Command): boolean {
+  return command.name === "sync" && !command.exclude?.length && command.nodes.every((one) => /(^|\/)all$/.test(one));
+}

@@ -63,6 +63,16 @@ export function compareFields(
 /** Checks whether a sync would change the field. */
 export const isChange = ({ wanted, live }: ComparedField): boolean => live.some((value) => value !== wanted);
 
+const schematicName = "the schematic";
+
+/** Checks whether the field is the schematic that the node has booted. */
+export const isSchematic = ({ name }: ComparedField): boolean => name === schematicName;
+
+/** Checks whether the field describes the booted system, and isn't a part of the config. */
+export const isOfSystem = (field: ComparedField): boolean => isSchematic(field) || field.name === versionName("Talos");
+
+const versionName = (of: "Talos" | Component) => `the version of ${of}`;
+
 /** Describes a version that a command names, as the change that it would be if Git named it. */
 export function versionChange(of: "Talos" | Component, version: string, hash: KeyedHash): ComparedField {
   return createFieldHasher(hash)(versionField(of, version, [unset]));
@@ -101,7 +111,7 @@ function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolea
 }
 
 function versionField(of: "Talos" | Component, wanted: string, live: readonly string[]): ComparedField {
-  const name = `the version of ${of}`;
+  const name = versionName(of);
   return { id: name, name, part: of === "Talos" ? "talos" : "kubernetes", wanted, written: wanted, live };
 }
 
@@ -113,7 +123,7 @@ function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedFi
   const staged = install && !isInstallOf(install, desired) ? [install.version] : [];
 
   const version = versionField("Talos", desiredVersion, [live.version, ...staged]);
-  const name = "the schematic";
+  const name = schematicName;
   const wanted = upgrade.endsWith("schematic") ? desiredSchematic : liveSchematic;
   return [
     upgrade.startsWith("version") ? version : { ...version, wanted: live.version },

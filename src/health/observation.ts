@@ -46,7 +46,7 @@ export type MachineStage =
   | "unknown"
   | "upgrading";
 
-/** The role os:reader can read all of this except `stagedConfig`. */
+/** The role os:reader can read all of this except `stagedConfig` and `lastSave`. */
 export interface NodeFacts extends BootFacts {
   readonly hostname: string;
   /** Undefined until the node has loaded its config. */
@@ -82,6 +82,8 @@ export interface NodeFacts extends BootFacts {
   readonly reachesApi?: boolean;
   /** The config on disk isn't the active one: a config is staged, or a try is running. */
   readonly stagedConfig: boolean;
+  /** Changes each time the node saves a config, which try mode doesn't. Undefined if it hasn't in this boot. */
+  readonly lastSave?: string;
   /** The cluster's virtual IPs that this node holds. */
   readonly virtualAddresses: readonly string[];
   /** The link to Omni. Undefined if neither the config nor a kernel argument sets one up. */

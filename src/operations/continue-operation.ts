@@ -59,6 +59,8 @@ export interface ContinueRequest {
   readonly requester: string;
   /** Resume only the operation with this id. Without `approval`, it must not have stopped. */
   readonly id?: string;
+  /** As `OperationSpec.isReviewed`. */
+  readonly isReviewed?: boolean;
   /** From `prepareResume`. Undefined only if the operation's last approval still counts. */
   readonly approval?: ApprovedPlan;
 }
@@ -226,6 +228,7 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
     commandText: record.command,
     requester: request.requester,
     previous: record,
+    isReviewed: request.isReviewed || request.approval !== undefined,
   };
 
   await waitForBoots(record, spec, ports, options);

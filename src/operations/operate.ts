@@ -41,7 +41,14 @@ export async function prepareOperation(
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
-  const { prepared } = await prepare(definitionOf(spec.command), spec, { ...ports, access }, { signal });
+  const command: Command = spec.command;
+  const isReviewed = spec.isReviewed || command.planId !== undefined;
+  const { prepared } = await prepare(
+    definitionOf(spec.command),
+    { ...spec, isReviewed },
+    { ...ports, access },
+    { signal },
+  );
   const plan = await withWayOn(prepared, spec, { ...ports, access }, { signal });
   return withId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
 }
@@ -71,11 +78,13 @@ function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
  * @param approval undefined if none is required
  */
 export async function operate(
-  spec: OperationSpec,
+  given: OperationSpec,
   ports: OperatePorts,
   approval: ApprovedPlan | undefined,
   options: OperateOptions,
 ): Promise<OperationResult> {
+  // The digest covers the live configs, so the plan with that digest has dealt with every change by hand.
+  const spec = { ...given, isReviewed: approval !== undefined };
   let { lock, plan } = await lockAndPlan(spec, ports, options);
   if (lock.kind === "unreachable" && repairsApi(plan)) {
     await awaitLock(spec, plan.prepared.observation, ports, options);

@@ -91,7 +91,7 @@ export function completeCommand(text: string, subject: HintSubject, reader: Read
 
   const options = reader.kind === "terminal" ? reader.options : [];
   // The CLI uses the working tree, and takes no `@<commit>`.
-  const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !text.startsWith("@"));
+  const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !/^@(?!plan-)/.test(text));
   return shellLine([...words.map(({ text }) => text), ...options]);
 }
 

@@ -2,12 +2,14 @@
 
 import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
+import { isLostAgain } from "../operations/rules/lost-runs.ts";
 import { expiryOf } from "../operations/state/approval.ts";
 import {
   awaitsNextRun,
   isScheduled,
   type NodePhase,
   type OperationRecord,
+  wasCordoned,
 } from "../operations/state/operation-record.ts";
 import { shortList } from "../shared/plain-text.ts";
 
@@ -40,7 +42,7 @@ export function describeJournal(record: OperationRecord, context: JournalContext
   const openNodes = onNodes(record, "changing", "failed", "reverting");
   if (record.state === "failed") return { kind: "stopped", text: `failed${openNodes}` };
   if (record.state === "cancelled") return { kind: "stopped", text: `stopped${openNodes}` };
-  if (record.state === "running") return { kind: "stopped", text: `interrupted${openNodes}` };
+  if (record.state === "running") return describeLoss(`interrupted${openNodes}`, record, context);
   if (record.state === "handed-over") return { kind: "stopped", text: "waits for another runner" };
   if (awaitsNextRun(record, context.now)) return { kind: "waiting", text: "approved, continues in the next run" };
   return describePause(record, context);
@@ -51,12 +53,23 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
   return names.length === 0 ? "" : ` on ${shortList(names, 4)}`;
 }
 
+/** A node that a lost runner has left drained can't wait for the next scheduled run. */
+function describeLoss(text: string, record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
+  const goesOn = resumesByItself(record, cluster, now) && !isLostAgain(record) && !record.nodes.some(wasCordoned);
+  return goesOn
+    ? { kind: "waiting", text: `${text}, continues with the next scheduled run` }
+    : { kind: "stopped", text };
+}
+
+function resumesByItself(record: OperationRecord, cluster: JournalContext["cluster"], at: number): boolean {
+  const isApproved = record.approval !== undefined && at <= expiryOf(record.approval);
+  return isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
+}
+
 function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
-  const { pausedFor = "", approval, nodes } = record;
+  const { pausedFor = "", nodes } = record;
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
-  const isApproved = approval !== undefined && (window?.opensAt ?? now) <= expiryOf(approval);
-  const resumesByItself = isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
-  if (!resumesByItself) {
+  if (!resumesByItself(record, cluster, window?.opensAt ?? now)) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
   }
 

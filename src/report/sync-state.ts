@@ -1,6 +1,7 @@
 /** What is on its way from Git to the nodes, and what is stuck. The dashboard and the drift check both read this. */
 
 import type { LockState } from "../operations/ports/cluster-lock.ts";
+import type { LastApplied, Trial } from "../operations/state/merge-schema.ts";
 import { isWaiting, type OperationRecord, statesIn } from "../operations/state/operation-record.ts";
 import { describeJournal, type JournalContext } from "./describe-journal.ts";
 
@@ -9,6 +10,9 @@ export interface SyncState {
   readonly lock?: LockState;
   /** The latest push or merge, unless its sync is over. */
   readonly push?: PendingPush;
+  /** A person has stopped the nodes on their way to Git, and nothing has resumed that. */
+  readonly isAborted?: boolean;
+  readonly applied?: LastApplied;
 }
 
 export interface PendingPush {
@@ -19,6 +23,11 @@ export interface PendingPush {
   /** `waits`: its sync starts by itself. In the other states, a person has been called. */
   readonly state: "waits" | "asks" | "blocked" | "failed";
 }
+
+/** Why a node differs from Git. `isNews`: nobody has been told, and no sync removes the difference by itself. */
+export type Difference =
+  | { readonly node: string; readonly status: "trial" | "abandoned"; readonly trial: Trial }
+  | { readonly node: string; readonly status: "drifted" | "behind"; readonly isNews: boolean };
 
 export interface PendingOperation {
   readonly record: OperationRecord;
@@ -45,6 +54,13 @@ export function pendingOperation(
   return { record, text, state: record.state === "cancelled" ? "ended" : "stuck" };
 }
 
+/** Checks whether a push that has called a person is settled once the nodes match Git. */
+export function endsWithMatch({ push, lock }: SyncState): boolean {
+  // An operation can fail after its last node has got the change.
+  const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.givenUpBy !== undefined);
+  return isIdle && (push?.state === "asks" || push?.state === "failed");
+}
+
 /** Returns the journal, whoever holds the lock. */
 export const journalOf = (lock: LockState) => (lock.kind === "person" ? lock.suspended : lock.record);
 
@@ -58,4 +74,12 @@ export function isStuck(record: OperationRecord): boolean {
 /** Names the nodes that an operation has begun to change, and hasn't finished. */
 export function listUnsettled(record: OperationRecord): readonly string[] {
   return statesIn(record, []).flatMap(({ name, state }) => (state === "failed" || state === "running" ? name : []));
+}
+
+/** Groups the nodes that differ for the same reason. */
+export function groupDifferences(differences: readonly Difference[]) {
+  const groups = Map.groupBy(differences, (one) => ("trial" in one ? one.trial.pullRequest : one.status));
+  return [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => ({ first, nodes: [...new Set(group.map(({ node }) => node))] })),
+  );
 }

@@ -1,9 +1,10 @@
-/** Random merges, pushes, kills and window edges. The invariants are the five rules of docs/guides/on-merge.md. */
+/** Random merges, pushes, kills and window edges. The invariants are the five rules of docs/guides/on-merge.md, and a true dashboard. */
 import fc from "fast-check";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
 import { cancelOpenPush } from "../../src/operations/on-merge/on-merge.ts";
 import { type MergeScene, mergeScene, type Shown, type Values } from "../support/world/merge-scene.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
+import { readDashboard } from "../support/world/read-dashboard.ts";
 import { firstVersions } from "../support/world/sync-configs.ts";
 import type { Process, WorldNode } from "../support/world/world.ts";
 
@@ -33,12 +34,23 @@ const allEvents = {
     "checks expire",
     "weeks pass",
   ],
-  flaws: [...basicEvents.flaws, "none", "none", "none", "no reviewer", "settings"],
+  flaws: [...basicEvents.flaws, "none", "none", "none", "no reviewer", "none"],
 };
 
 /** Without a reviewer, it doesn't matter who pushes. */
 const soloEvents = {
-  kinds: [...allEvents.kinds, "push", "push", "push", "push", "force push", "force push", "bad release", "trial"],
+  kinds: [
+    ...allEvents.kinds,
+    "push",
+    "push",
+    "push",
+    "push",
+    "force push",
+    "force push",
+    "bad release",
+    "trial",
+    "good trial",
+  ],
   flaws: [...basicEvents.flaws.filter((flaw) => flaw === "none"), "no permission"],
 };
 
@@ -73,8 +85,12 @@ interface Model {
   readonly cordoned: Set<string>;
   readonly running: Set<Process>;
   readonly failures: string[];
-  /** The values that have failed or were aborted, until the default branch has dropped them. */
+  /** The values that have failed, until the default branch has dropped them. */
   readonly stopped: Set<string>;
+  /** An abort has left something behind, and Git has differed from the nodes ever since. */
+  isSuspended?: boolean;
+  /** A node runs an open pull request. */
+  hasTrial?: boolean;
   hasDrifted?: boolean;
   hasLostChecks?: boolean;
   /** By an abort or an expiry. What a killed run has left then waits for a person. */
@@ -106,7 +122,9 @@ export async function runMergeSchedule(seed: number, events = allEvents, options
     await applyEvent(next, model);
     for (let run = 0; run < next.runs; run++) startRun(model, run === 0 ? next.kill : null);
   }
+  const early = await readAfterRun(model);
   await runUntilQuiet(model);
+  model.failures.push(...checkDashboards(early, await readDashboard(model.scene), model));
   const [problem] = [...model.failures, ...world.violations.map(({ rule }) => rule), ...checkEnd(model)];
   const log = [
     ...world.log,
@@ -170,9 +188,14 @@ async function interfere(kind: string, model: Model): Promise<void> {
     return;
   }
 
+  if (kind === "good trial") {
+    if (isInOrder(model)) model.hasTrial = (await scene.comment("apply w1", { sysctl: 4 })) === "succeeded";
+    return;
+  }
+
   model.approved.clear();
   if (kind !== "weeks pass") {
-    for (const value of listComing(scene.configAt(scene.head), scene)) model.stopped.add(value);
+    model.isSuspended = findBehind(scene.configAt(scene.head), scene).length > 0;
     await scene.abort();
   }
   if (kind === "abort on GitHub") await cancelOpenPush("bob", scene.contextOf(scene.process()));
@@ -202,7 +225,11 @@ function isInOrder(model: Model): boolean {
   return (isIdle(model) && isSynced) || (isSolo(scene) && mustSucceed !== undefined);
 }
 
-function noteCommit(before: string, { scene, stopped }: Model): void {
+function noteCommit(before: string, model: Model): void {
+  const { scene, stopped } = model;
+  if ([before, scene.configAt(scene.head)].some((config) => findBehind(config, scene).length === 0))
+    model.isSuspended = false;
+
   const wanted = valuesOf(scene.configAt(scene.head));
   for (const value of valuesOf(before)) if (!wanted.includes(value)) stopped.delete(value);
 }
@@ -216,7 +243,6 @@ async function mergeNext({ change, flaw }: Schedule["events"][number], model: Mo
   const isComplete = pull.plans.length > 0;
   if (flaw === "no plan") pull.plans = [];
   if (flaw === "edited") pull.plans = pull.plans.map((text) => text.replace(/receipt \d/, "receipt 0"));
-  if (flaw === "settings") Object.assign(pull, { change: { ...pull.change, settings: `#${pull.number}` } });
   scene.merge(pull, { "no permission": "mallory", "no reviewer": "dave" }[flaw] ?? "alice");
 
   model.mustSucceed = undefined;
@@ -314,7 +340,7 @@ function checkRules(verb: string, node: WorldNode, config: string, model: Model)
   const broken = {
     "rule 2: no single merge approves it": !isSolo(scene) && !isApproved,
     "rule 3: it undoes a manual edit": hasDrifted && !hasDrift(scene),
-    "rule 4: it has failed or was aborted": coming.some((value) => stopped.has(value)),
+    "rule 4: it has failed or was aborted": model.isSuspended || coming.some((value) => stopped.has(value)),
     "rule 5: it is a downgrade, and no revert":
       verb === "install" && isOlder && patchOf(config) !== upgradedFrom.get(node),
   };
@@ -326,6 +352,35 @@ function listComing(config: string, scene: MergeScene): readonly string[] {
 }
 
 const patchOf = (text: string) => Number(/v1\.13\.(\d+)/.exec(text)?.[1]);
+
+type Dashboard = Awaited<ReturnType<typeof readDashboard>>;
+
+/** Reads the dashboard after a run between two windows, when a sync may still be waiting. */
+async function readAfterRun(model: Model): Promise<Dashboard> {
+  const { time } = model.scene.world;
+  await time.elapse(hourMs - (time.now() % hourMs) + hourMs / 6);
+  startRun(model, null);
+  await time.elapse(hourMs / 3);
+  return readDashboard(model.scene);
+}
+
+/** "Needs you" is true exactly if the nodes don't get to Git by themselves, or aren't healthy. A decision is only shown. */
+function checkDashboards(early: Dashboard, last: Dashboard, model: Model): readonly string[] {
+  const { scene, isSuspended, hasTrial } = model;
+  const head = scene.configAt(scene.head);
+  const behind = findBehind(head, scene);
+  const withoutTrial = (node: WorldNode) => findBehind(head.replace(/count: \S+/, "count: 4"), scene).includes(node);
+  const isStuck = !isSuspended && behind.some((node) => !hasTrial || withoutTrial(node));
+  const isUnhealthy = scene.world.nodes.some(({ cordon }) => cordon);
+  const isNeeded = isStuck || isUnhealthy || (hasDrift(scene) && hasConfigs(scene.cluster));
+
+  // Nobody knows that a release is bad before it has failed.
+  const judged = head.includes(badRelease) ? [last] : [early, last];
+  const wrong = judged.filter(({ needsYou }) => needsYou !== isNeeded);
+  return wrong.map(
+    ({ reason }) => `a person is ${isNeeded ? "" : "not "}needed, but the dashboard says: ${reason?.text}`,
+  );
+}
 
 /** One scheduled run in each window, until one has nothing to do. */
 async function runUntilQuiet(model: Model): Promise<void> {
@@ -348,15 +403,11 @@ function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: M
   const { pulls, pushes, world } = scene;
   const merged = [...pulls, ...pushes].filter((pull) => pull.merge && !awaitsConsent(pull, scene));
   const isBad = ({ merge }: Shown) => scene.configAt(merge?.sha ?? "").includes(badRelease);
-  // If no run has seen Git drop a stopped value, its return looks like the same change.
-  const mayBeStopped = ({ notice }: Shown) => wasStopped && notice?.kind === "asked" && /aborted/.test(notice.reason);
   // A config that went to a node together with the bad release has failed with it.
   const hasRolledBack = world.log.some((line) => line.startsWith("rollback "));
   const sharesFailure = ({ notice }: Shown) =>
     hasRolledBack && notice?.kind === "asked" && /sysctls.* has failed before/.test(notice.reason);
-  const mustSucceed = merged.find(
-    (pull) => pull === approved && !isBad(pull) && !mayBeStopped(pull) && !sharesFailure(pull),
-  );
+  const mustSucceed = merged.find((pull) => pull === approved && !isBad(pull) && !sharesFailure(pull));
   const forgotten = merged.filter(
     (pull) =>
       (pull.outcome === undefined && !hasLostChecks && !wasStopped) || (pull.outcome === "failed" && !isBad(pull)),

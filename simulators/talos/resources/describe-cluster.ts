@@ -22,7 +22,9 @@ export const clusterDescribers = {
       version: machine.configVersion,
       ...machine.configTimes,
     })),
-    ...(machine.storedConfigSinceBoot ? describeConfig(machine, "persistent", machine.persistentConfig) : []),
+    ...describeConfig(machine, "persistent", machine.persistentConfig)
+      .map((one) => ({ ...one, version: machine.savesSinceBoot }))
+      .filter(({ version }) => version > 0),
   ]),
   "MachineTypes.config.talos.dev": configured(({ role }) => [
     describeValue("MachineTypes.config.talos.dev", "machine-type", role),

@@ -177,7 +177,7 @@ export class Machine {
   etcd: Etcd;
   etcdProcess: EtcdProcess = {};
   /** Talos has a `persistent` MachineConfig only after a config was stored in this boot. */
-  storedConfigSinceBoot = false;
+  savesSinceBoot = 0;
   /** Version of the active MachineConfig. It counts changes that nobody has read, too. */
   configVersion = 1;
   /** Set if it has joined Omni. The simulator has no such server. */
@@ -421,14 +421,14 @@ export class Machine {
   /** Stores and activates. */
   setConfig(config: Uint8Array): void {
     this.disk.config = config;
-    this.storedConfigSinceBoot = true;
+    this.savesSinceBoot++;
     this.activate(config);
   }
 
   /** Stores for the next boot. */
   stageConfig(config: Uint8Array): void {
     this.disk.config = config;
-    this.storedConfigSinceBoot = true;
+    this.savesSinceBoot++;
     this.changed();
   }
 
@@ -499,7 +499,7 @@ export class Machine {
     this.bootId = randomUUID();
     this.bootTime = this.clock.now();
     this.rebootPending = false;
-    this.storedConfigSinceBoot = false;
+    this.savesSinceBoot = 0;
     this.#active = undefined;
     this.imageStore.forget(["inmem"]);
     this.events.clear();

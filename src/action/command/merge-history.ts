@@ -21,9 +21,10 @@ import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { CurrentRun, JobRepository } from "../job/repository.ts";
+import { openApprovalHistory } from "./approval-history.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
-import { isOutcome, showOutcome, syncCheckOf } from "./sync-check.ts";
+import { isOutcome, readShownState, showOutcome, syncCheckOf } from "./sync-check.ts";
 import { verifyRun } from "./verify-command.ts";
 
 /**
@@ -61,6 +62,7 @@ export function openMergeHistory(
   const listFrom = memoize((sha) => replayable(readPushes(sha, cluster, repository, publisher)));
 
   return {
+    ...openApprovalHistory(cluster, repository),
     filesAt,
     list: (sha) => listFrom(sha)(),
     async showOutcome(push, state) {
@@ -76,6 +78,7 @@ export function openMergeHistory(
       const found = await listCheckRuns(github, { name: syncCheck, sha }, { signal });
       return found.flatMap(({ externalId, at }) => (isOutcome(externalId) ? [{ outcome: externalId, at }] : []));
     },
+    readShown: (push) => readShownState(github, cluster, push, { signal }),
     async listPlans({ headSha: sha }) {
       const found = await listCheckRuns(github, { name: `talos plan / ${cluster.name}`, sha }, { signal });
       return found.map(({ summary }) => summary);
@@ -90,7 +93,6 @@ export function openMergeHistory(
       return pushers.map((pusher) => (pusher && pusher.login !== actionsLogin ? pusher : undefined));
     },
     readReviewers: () => readReviewers(cluster, repository, publisher),
-    readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {
       const pull = number === undefined ? undefined : await readThread(github, number, { signal });
       if (pull && !pull.defaultSince) return pull.open && !pull.fork ? pull.headSha : undefined;

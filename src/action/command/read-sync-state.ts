@@ -1,21 +1,24 @@
 /** Reads what is on its way to the nodes, with no more than the talosconfig. */
 
-import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { syncsAll } from "../../chatops/command-table.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
+import { recordedCommand } from "../../operations/continue-operation.ts";
 import { isFor, nameOf, readPushes } from "../../operations/on-merge/find-push.ts";
-import { checkedSha, type StoredBranch } from "../../operations/on-merge/merge-ports.ts";
+import { checkedSha, type Pushes, type StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { suspendedSince } from "../../operations/rules/suspension.ts";
 import { expiryOf, isAborted } from "../../operations/state/approval.ts";
+import { isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { definitionOf } from "../../operations/table.ts";
 import type { PendingPush, SyncState } from "../../report/sync-state.ts";
 import { journalOf } from "../../report/sync-state.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { openMergeHistory } from "./merge-history.ts";
-import { readShownState } from "./sync-check.ts";
 
 /** Reads the lock and the latest push. What can't be read is left out, so it explains no drift. */
 export async function readSyncState(cluster: Cluster, sha: string, job: Job): Promise<SyncState> {
@@ -26,34 +29,58 @@ export async function readSyncState(cluster: Cluster, sha: string, job: Job): Pr
 
   const access = await openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
   try {
-    const lock = await access.lock.read({ signal }).catch(ignoreUserError);
-    if (lock === undefined || cluster.onMerge === "plan") return { lock };
-
     const history = openMergeHistory(cluster, repository, publisher);
-    const branch = { cluster, sha, history, lock: access.lock, signal };
-    return { lock, push: await readPush(branch, lock, repository.github).catch(ignoreUserError) };
+    return await readBranchState({ cluster, sha, history, lock: access.lock, signal }, Date.now());
   } finally {
     access.close();
   }
 }
 
-async function readPush(branch: StoredBranch, lock: LockState, github: GitHub): Promise<PendingPush | undefined> {
-  const { cluster } = branch;
-  const { open, recent } = await readPushes(branch);
-  const [push] = recent;
+/** As `readSyncState`, for a cluster that is open. `now` is in Unix milliseconds. */
+export async function readBranchState(branch: StoredBranch, now: number): Promise<SyncState> {
+  const lock = await branch.lock.read(branch).catch(ignoreUserError);
+  const pushes = lock && (await readPushes(branch).catch(ignoreUserError));
+  if (lock === undefined || pushes?.stored === undefined) return { lock };
+
+  const { applied } = pushes.stored;
+  if (hasAbort(branch, lock, pushes)) return { lock, applied, isAborted: true };
+  return { lock, applied, push: await readPush(branch, { ...pushes, lock, now }).catch(ignoreUserError) };
+}
+
+/** Without `onMerge: sync`, an abort is about one commit, and the next one needs a person anyway. */
+function hasAbort({ cluster, sha }: StoredBranch, lock: LockState, { stored, recent: [push] }: Pushes): boolean {
+  if (cluster.onMerge === "sync") return suspendedSince(stored?.applied, lock.abortedAt) !== undefined;
+
+  const record = journalOf(lock);
+  if (record === undefined)
+    return push !== undefined && isAborted(push.at, lock.abortedAt) && stored?.handled?.refusedAt === push.at;
+
+  const appliesHead = record.revision === sha && definitionOf(recordedCommand(record)).traits.setsParts !== undefined;
+  return appliesHead && isStopped(record) && isAborted(record.startedAt, lock.abortedAt);
+}
+
+async function readPush(
+  { cluster, history }: StoredBranch,
+  { open, recent: [push], lock, now }: Pushes & { readonly lock: LockState; readonly now: number },
+): Promise<PendingPush | undefined> {
   if (push === undefined || isAborted(push.at, lock.abortedAt)) return undefined;
 
   const subject = { name: nameOf(push), sha: checkedSha(push) };
-  const shown = await readShownState(github, cluster, push, branch);
-  if (shown === "asked") return { ...subject, state: "asks" };
-  if (shown === "failed") return { ...subject, state: "failed" };
+  const shown = await history.readShown(push);
+  const record = journalOf(lock);
+  if (shown && record && isAnswer(record, shown.at)) return undefined;
+  if (shown?.state === "asked") return { ...subject, state: "asks" };
+  if (shown?.state === "failed") return { ...subject, state: "failed" };
 
   // Once its operation has begun, the journal knows better.
-  const hasBegun = isFor(journalOf(lock)?.approval, push);
-  if (open === undefined || hasBegun) return undefined;
-  if (shown === "blocked") return { ...subject, state: "blocked" };
+  if (open === undefined || isFor(record?.approval, push)) return undefined;
+  if (shown?.state === "blocked") return { ...subject, state: "blocked" };
 
   const expiresAt = expiryOf({ kind: isBranchApproval(cluster) ? "branch" : "merge", at: push.at });
-  const mayStart = cluster.onMerge === "sync" && Date.now() <= expiresAt;
-  return mayStart ? { ...subject, state: "waits" } : undefined;
+  return cluster.onMerge === "sync" && now <= expiresAt ? { ...subject, state: "waits" } : undefined;
+}
+
+/** Checks whether a sync of all nodes was approved after a push's check, as `continue` is after a failed night. */
+function isAnswer(record: OperationRecord, shownAt: number): boolean {
+  return (record.approval?.at ?? 0) > shownAt && syncsAll(recordedCommand(record));
 }

@@ -3,7 +3,6 @@
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
 import { isScheduled, isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { approvalText, commandTitle, openStates, replaceStatus } from "../../report/operation/command-status.ts";
-import { operationStates } from "../../report/operation/render-progress.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { footerLine } from "../../report/text/markdown.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
@@ -49,12 +48,16 @@ export async function showApproval(subject: StatusSubject, publisher: Publisher)
 }
 
 /**
- * Shows a waiting operation as cancelled on its pull request.
+ * Shows on its pull request that a waiting operation was aborted or replaced.
  *
  * The comment of an operation that was waiting must stop saying that it will be resumed.
- * @param text Markdown
+ * `state` and `text` are Markdown.
  */
-export async function showDiscarded(record: OperationRecord, text: string, publisher: Publisher): Promise<void> {
+export async function showDiscarded(
+  record: OperationRecord,
+  { state, text }: Readonly<Record<"state" | "text", string>>,
+  publisher: Publisher,
+): Promise<void> {
   const { links, redactor } = publisher;
   const { id, command, cluster, approval } = record;
   const wasWaiting = record.state === "paused" || (isScheduled(record) && !isStopped(record));
@@ -62,7 +65,7 @@ export async function showDiscarded(record: OperationRecord, text: string, publi
 
   const title = commandTitle(redactor.data({ command, cluster }));
   const footer = footerLine([`Operation ${codeSpan(redactor.text(id))}`], links);
-  const status = `## ${title}: ${operationStates.cancelled}\n\n${text} To see what is left, comment \`/talos diff\`.\n\n${footer}`;
+  const status = `## ${title}: ${state}\n\n${text} To see what is left, comment \`/talos diff\`.\n\n${footer}`;
   await writeStatus({ number: approval.pullRequest, key: `operation ${id}` }, status, publisher);
 }
 

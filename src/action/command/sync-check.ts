@@ -3,6 +3,7 @@
 import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
+import { syncsAll } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { checkedSha, type MergeOutcome } from "../../operations/on-merge/merge-ports.ts";
@@ -13,8 +14,7 @@ export const syncCheckOf = ({ name }: Pick<Cluster, "name">): string => `talos s
 
 /** Names the check of an operation without a comment. The success of some nodes must not hide a failed sync of all. */
 export function operationCheckOf(command: OperationCommand, cluster: string): string {
-  const isPartial =
-    command.name === "sync" && (command.exclude?.length || command.nodes.some((one) => !/(^|\/)all$/.test(one)));
+  const isPartial = command.name === "sync" && !syncsAll(command);
   return `talos ${isPartial ? "sync of some nodes" : command.name} / ${cluster}`;
 }
 
@@ -24,6 +24,7 @@ const outcomes = {
   partial: { conclusion: "neutral", title: "Some workers were left out" },
   waiting: { conclusion: "neutral", title: "Waiting for workers that are off" },
   asked: { conclusion: "neutral", title: "The sync needs approval" },
+  suspended: { conclusion: "neutral", title: "The sync waits for a command, because of an earlier abort" },
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
   superseded: { conclusion: "neutral", title: "Part of a later sync" },
@@ -72,5 +73,6 @@ export async function showRemark(github: GitHub, check: SyncCheck<keyof typeof r
 /** Reads the state that a push's check shows. Any writer can add a check, so use it only for what people are told. */
 export async function readShownState(github: GitHub, cluster: Cluster, push: Push, abortable: Abortable) {
   const checks = await listCheckRuns(github, { name: syncCheckOf(cluster), sha: checkedSha(push) }, abortable);
-  return checks.find(({ at, externalId }) => at >= push.at && externalId !== "outage")?.externalId;
+  const shown = checks.find(({ at, externalId }) => at >= push.at && externalId !== "outage");
+  return shown && { state: shown.externalId, at: shown.at };
 }

@@ -1,13 +1,12 @@
 /** Notes what only some jobs know, for the dashboard's update at the job's end. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import {
   composeGit,
   composeSnapshot,
   composeUnread,
-  type Drift,
+  type GitComparison,
   type SectionContext,
 } from "../../report/dashboard/compose-sections.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
@@ -18,8 +17,8 @@ import { describeError } from "../job/outputs.ts";
 type Noting = Pick<Job, "publisher">;
 
 /** Notes a live diff of all nodes with the default branch. */
-export function noteDiff(cluster: Cluster, plan: SafePlan, drift: Drift, job: Noting): void {
-  note(cluster, { git: composeGit(plan, drift, sectionContext(cluster, job)) }, job);
+export function noteDiff(cluster: Cluster, comparison: GitComparison, job: Noting): void {
+  note(cluster, { git: composeGit(comparison, sectionContext(cluster, job)) }, job);
 }
 
 /** Notes why there is no such diff. */
@@ -28,7 +27,7 @@ export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): v
   const reason = redactor.text(describeError(error, redactor).message);
   note(
     cluster,
-    { git: composeUnread("⚪ The last comparison with Git has failed.", reason, sectionContext(cluster, job)) },
+    { git: composeUnread("unknown", "The last comparison with Git has failed.", reason, sectionContext(cluster, job)) },
     job,
   );
 }

@@ -5,9 +5,9 @@ import { openInspectAccess, readClientCertificate } from "../../open-cluster.ts"
 import { composeNodes } from "../../report/dashboard/compose-nodes.ts";
 import { composeAccess, composeOperations, composeUnread } from "../../report/dashboard/compose-sections.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
-import { signs } from "../../report/dashboard/render-dashboard.ts";
 import { inspectCluster } from "../../report/inspect/inspect-cluster.ts";
 import { readHistory } from "../../report/inspect/read-history.ts";
+import type { Status } from "../../report/status.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
 import { readSyncState } from "../command/read-sync-state.ts";
@@ -36,15 +36,15 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
     return composeAccess({ ...certificate, isDue: isDueForRenewal(certificate) }, context.now);
   };
 
-  const explain = (lead: string) => (error: unknown) => {
+  const explain = (status: Status, lead: string) => (error: unknown) => {
     if (!(error instanceof UserError)) throw error;
     publisher.log.info(`For the dashboard: ${error.message}`);
-    return composeUnread(lead, redactor.text(error.message), context);
+    return composeUnread(status, lead, redactor.text(error.message), context);
   };
   const [nodes, operations, talosconfig] = await Promise.all([
-    readNodes().catch(explain(`${signs.needsPerson} The nodes can't be read.`)),
-    readOperations().catch(explain("⚪ The history can't be read.")),
-    readAccess().catch(explain("⚪ The talosconfig can't be read.")),
+    readNodes().catch(explain("unhealthy", "The nodes can't be read.")),
+    readOperations().catch(explain("unknown", "The history can't be read.")),
+    readAccess().catch(explain("unknown", "The talosconfig can't be read.")),
   ]);
   return { nodes, operations, talosconfig };
 }

@@ -8,8 +8,8 @@ import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import { needsPerson } from "../../report/notice/describe-ending.ts";
 import { renderNotice } from "../../report/notice/render-notice.ts";
+import { needsPerson } from "../../report/status.ts";
 import { UserError } from "../../shared/errors.ts";
 import { writeSummary } from "./outputs.ts";
 import { postProblem } from "./post-problem.ts";
@@ -36,7 +36,7 @@ export interface Message {
 
 /**
  * Posts a notice on GitHub if it needs a person, and sends it to the targets in the settings.
- * A success resolves the earlier notice of its topic instead.
+ * A success or a scheduled sync resolves the earlier notice of its topic instead.
  *
  * @returns false if GitHub lacks a notice that it should have
  */
@@ -53,7 +53,8 @@ export async function tell(message: Message, publisher: Publisher): Promise<bool
 
   const threadUrl = posted?.url ?? threadOf(message.audience, publisher);
   await publisher.notify({ ...notice, threadUrl, isRepeat: isNew === false }, message.clusters);
-  if (notice.event === "succeeded" || notice.event === "resolved") await resolve({ ...message, notice }, publisher);
+  if (!needsPerson(notice))
+    await resolve(problemOf(notice, message.clusters), renderNotice(notice, { people: [] }), publisher);
   return isNew !== undefined;
 }
 
@@ -91,10 +92,14 @@ async function postNotice(
   return { isNew: action !== "untouched", url };
 }
 
+/** Ends the call about a cluster's last operation, because a person or a commit has answered it. */
+export function endOperationProblem(cluster: Cluster, farewell: string, publisher: Publisher): Promise<void> {
+  return resolve(problemOf({ topic: "operation", cluster: cluster.name, title: "" }, [cluster]), farewell, publisher);
+}
+
 /** A job that has done its work doesn't fail for a notice that stays open. */
-async function resolve({ notice, clusters }: Message, publisher: Publisher): Promise<void> {
-  const farewell = renderNotice(notice, { people: [] });
-  const post = postProblem({ ...problemOf(notice, clusters), body: undefined, farewell }, publisher);
+async function resolve(problem: ReturnType<typeof problemOf>, farewell: string, publisher: Publisher): Promise<void> {
+  const post = postProblem({ ...problem, body: undefined, farewell }, publisher);
   const close = (github: GitHub, abortable: Abortable) =>
     post(github, abortable).catch((error: unknown) => {
       if (!(error instanceof UserError)) throw error;

@@ -1,6 +1,6 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
-import { selectorsOf } from "../../chatops/command-table.ts";
+import { syncsAll } from "../../chatops/command-table.ts";
 import type { SecretScope } from "../../diff/redaction/secret-scope.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
 import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
@@ -13,6 +13,7 @@ import { rulesOf } from "../../operations/state/approval.ts";
 import {
   isBetweenJobs,
   isScheduled,
+  isStopped,
   type JournalApproval,
   type OperationRecord,
 } from "../../operations/state/operation-record.ts";
@@ -22,6 +23,7 @@ import { inComment } from "../../report/complete-hint.ts";
 import type { Aftermath } from "../../report/notice/describe-ending.ts";
 import { readAftermath } from "../../report/notice/read-aftermath.ts";
 import { openStates } from "../../report/operation/command-status.ts";
+import { supersededState } from "../../report/operation/render-merge-notice.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { audienceOfCommand } from "../command/audience.ts";
@@ -91,7 +93,7 @@ export async function runOperatePhase(
   let verified: VerifiedOperation | undefined;
 
   try {
-    verified = await verifyOperation(operation, open);
+    verified = await verifyOperation(operation, open, job.connector);
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, job, { signal: cancel.signal, stop: cancel.stop });
@@ -135,9 +137,7 @@ export async function executeCommand(
   const { cluster, command, context, operation } = verified;
   const { connector, publisher } = job;
   const { settingsSha, isMerged, pullRequest } = await context.target();
-  const isAll = (selector: string) => selector === "all" || selector === `${cluster.name}/all`;
-  const syncsAll = command.name === "sync" && selectorsOf(command).every(isAll);
-  if ((isMerged || pullRequest === undefined) && (syncsAll || command.name === "continue")) {
+  if ((isMerged || pullRequest === undefined) && (syncsAll(command) || command.name === "continue")) {
     await removeMergeNotice(pullRequest, cluster, publisher);
   }
 
@@ -174,7 +174,6 @@ async function executeOperation(
   const { record, continued, tookOverNode } = describeResumed(lockState, verified);
   const approved = withEarlierApproval(verified, continued);
   const display = showProgress(approved, holder, publisher);
-  const place = context.event.pullRequest === undefined ? "" : ` on #${context.event.pullRequest}`;
   let shown: Promise<void> | undefined;
   const ports: OperatePorts = {
     ...opened,
@@ -183,7 +182,7 @@ async function executeOperation(
       display.update(progress);
       if (hasSteps(progress)) shown ??= updateDashboards(job);
     },
-    onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
+    onReplace: (record) => showReplaced(record, verified, publisher),
     ...(await nextRunPorts(approved, {
       timeLimitSeconds: opened.timeLimitSeconds,
       tookOverNode,
@@ -222,6 +221,28 @@ async function executeOperation(
     ended.abort();
     await Promise.all([relaying, shown]);
   }
+}
+
+/** Leaves one comment on the pull request of a replaced operation. A sync of all nodes does the rest of its work too. */
+async function showReplaced(
+  record: OperationRecord,
+  { cluster, command, context }: VerifiedOperation,
+  publisher: Publisher,
+) {
+  const { pullRequest } = context.event;
+  const place = pullRequest === undefined ? "" : ` on #${pullRequest}`;
+  const { approval } = record;
+  if (approval?.push === undefined || !syncsAll(command))
+    return showDiscarded(
+      record,
+      { state: "⏭️ replaced", text: `A newer operation${place} has replaced this one.` },
+      publisher,
+    );
+
+  const text = `A later sync${place} brings the nodes to the default branch, which includes this merge unless it was reverted.`;
+  await showDiscarded(record, { state: supersededState, text }, publisher);
+  if (approval.pullRequest !== undefined && !isStopped(record))
+    await removeMergeNotice(approval.pullRequest, cluster, publisher);
 }
 
 function announcerOf(

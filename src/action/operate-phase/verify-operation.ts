@@ -5,10 +5,12 @@ import type { Command, Risk } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { headMoved } from "../../chatops/refusals.ts";
 import { requireOwnComment } from "../../chatops/require-own-comment.ts";
+import { requiredMode } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { withHeldApprovals } from "../command/approval-history.ts";
 import { type ApprovalPolicy, choosePolicy, environmentOf } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
@@ -24,6 +26,7 @@ import {
   verifyCommand,
   verifyRun,
 } from "../command/verify-command.ts";
+import type { Connector } from "../job/connector.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;
@@ -50,6 +53,7 @@ export interface VerifiedOperation {
 export async function verifyOperation(
   operation: PlannedOperation,
   open: () => CommandContext,
+  connector: Connector,
 ): Promise<VerifiedOperation> {
   const opened = open();
   const { event, repository } = opened;
@@ -60,10 +64,11 @@ export async function verifyOperation(
 
   const context = opened.forCommand(command);
   const target = await context.target();
-  const cluster = await context.clusterOf(command);
-  await requirePermission(command, cluster, context);
+  const named = await context.clusterOf(command);
+  await requirePermission(command, named, context);
   requireNamedCommit(command, requested);
 
+  const cluster = await withHeldApprovals(named, { sha: target.settingsSha, records: true }, { connector, repository });
   const risk = command.name === "continue" ? assumedRisk(operation, cluster) : riskOf(command);
   const policy = requireSamePolicy({ operation, command, context }, cluster, risk);
   if (appliesHead(command)) {
@@ -74,7 +79,7 @@ export async function verifyOperation(
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
   const verifyAgain = async () => {
-    await verifyOperation(operation, open);
+    await verifyOperation(operation, open, connector);
   };
   return { operation, context, command, cluster, approvedBy, verifyAgain };
 }
@@ -122,7 +127,8 @@ export function keepsApproval({ operation, command, context }: Subject): boolean
 /** Infers the risk of `continue` from its environment. `verifyResume` checks the real one in the journal. */
 function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk {
   // `choosePolicy` would throw if nobody can approve a change, even when this isn't one.
-  const changeEnvironment = cluster.approvals.change === "environment" ? cluster.environment : "";
+  const mode = requiredMode(cluster, "change");
+  const changeEnvironment = mode.kind === "environment" ? mode.environment : "";
   return environment === changeEnvironment ? "change" : "destroy";
 }
 

@@ -8,7 +8,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 
 /** Adds a receipt to a diff's check run, so that a merge can approve it, if it shows the changes of every node. */
 export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly string[] = []): ClusterDiff {
-  const { pullRequest, sha: headSha, settingsSha: base } = target;
+  const { pullRequest, sha: headSha } = target;
   if (diff.kind !== "planned" || pullRequest === undefined) return diff;
 
   const { safe, configs } = diff.result;
@@ -17,11 +17,7 @@ export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly
   if (!signer) return diff;
 
   const subject = { cluster: safe.cluster, pullRequest, headSha };
-  const receipt = formatReceipt(
-    { at: Date.now(), base, ids: [...listShown(configs, signer), ...writeIds] },
-    subject,
-    signer,
-  );
+  const receipt = formatReceipt({ at: Date.now(), ids: [...listShown(configs, signer), ...writeIds] }, subject, signer);
   return { ...diff, check: { ...diff.check, summary: `${diff.check.summary}\n${receipt}` } };
 }
 

@@ -1,6 +1,7 @@
 /** Plans the sync of a pull request's diff, to tell reviewers what it would do. Read-only. */
 
 import { formatCommand } from "../../chatops/format-command.ts";
+import { isSameMode, modeOf } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
@@ -9,6 +10,8 @@ import { compareStates } from "../../operations/on-merge/compare-states.ts";
 import { describeConflicts } from "../../operations/on-merge/merge-notice.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { suspendedSince } from "../../operations/rules/suspension.ts";
+import type { MergeState } from "../../operations/state/merge-schema.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
@@ -31,7 +34,7 @@ const timeoutMs = 30_000;
 /** Predicts what a sync of the diff would do, and what would block or delay it. It gives up after 30 seconds. */
 export async function forecastSync(
   diff: PlanResult,
-  { cluster, files, selectors, hasOthers, target, changedPaths }: ForecastRequest,
+  { cluster, files, selectors, hasOthers, target }: ForecastRequest,
   job: Job,
 ): Promise<Safe<SyncForecast>> {
   const command = recordedCommand({ command: "sync" });
@@ -41,8 +44,7 @@ export async function forecastSync(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
   // Only a reviewer approves a plan.
-  const isIncomplete = blockers.length > 0 || changedPaths.includes(job.repository.settingsPath);
-  const mustAsk = isIncomplete && cluster.approvals.change !== "none";
+  const mustAsk = blockers.length > 0 && cluster.approvals.change !== "none";
   let onMerge = cluster.onMerge === "sync" && mustAsk ? "ask" : cluster.onMerge;
   if (target.otherBase !== undefined) onMerge = "plan";
   const known = {
@@ -65,6 +67,7 @@ export async function forecastSync(
     command,
     commandText,
     requester: "",
+    isReviewed: true,
     diff: canReuseDiff ? diff : undefined,
   };
   const planned = await planSync(spec, job);
@@ -91,8 +94,7 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
       // Without Kubernetes, the lock can't be read. The gates report that.
       const state = plan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
       const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
-      const conflicts = stored ? compareStates(plan, stored.applied).conflicts : [];
-      const asksBecause = conflicts.length === 0 ? undefined : describeConflicts(conflicts, plan);
+      const asksBecause = stored && whyAsks(plan, stored, { cluster: spec.cluster, abortedAt: state?.abortedAt });
       return { command, asksBecause, ...describePlan(plan, state) };
     });
   } catch (error) {
@@ -101,6 +103,17 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
     if (error instanceof UserError) return { unknown: error.message };
     throw error;
   }
+}
+
+function whyAsks(
+  plan: OperationPlan,
+  { applied, approvals }: MergeState,
+  { cluster, abortedAt }: { readonly cluster: Cluster; readonly abortedAt: number | undefined },
+): string | undefined {
+  if (suspendedSince(applied, abortedAt) !== undefined) return "No sync starts by itself since the last abort";
+  if (approvals && !isSameMode(modeOf(cluster, "change"), approvals.change))
+    return "The settings for approvals have changed";
+  return describeConflicts(compareStates(plan, applied).conflicts, plan) || undefined;
 }
 
 function describePlan(

@@ -1,50 +1,87 @@
 /**
- * Decides what the nightly comparison has to report. One incident is one alarm, so it leaves out what a reported
- * failure or a sync that starts by itself explains, and nothing else.
+ * Says why nodes differ from Git, and what the nightly comparison has to report. One incident is one alarm, so it leaves
+ * out what a person has decided or was told, and what a sync removes by itself.
  *
  * Say that an upgrade has lost talos-m01, and its owner was told. That explains why talos-m01 is silent, and why the
  * other nodes have the old version. It explains neither a sysctl that someone has set on talos-m02, nor a silent talos-m03.
  */
 
+import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
+import { type Comparison, compareStates } from "../../operations/on-merge/compare-states.ts";
+import { findDeliveries } from "../../operations/rules/interrupted-change.ts";
 import type { Conflict } from "../../operations/rules/last-applied.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { definitionOf } from "../../operations/table.ts";
-import { listUnsettled, type PendingOperation, type PendingPush } from "../../report/sync-state.ts";
+import type { JournalContext } from "../../report/describe-journal.ts";
+import {
+  type Difference,
+  listUnsettled,
+  type PendingOperation,
+  pendingOperation,
+  type SyncState,
+} from "../../report/sync-state.ts";
 
-/** Nodes, by name. */
-export interface Deviations {
-  /** They don't run what Git says. */
-  readonly differing: readonly string[];
-  /** They don't answer, and the settings don't excuse that. */
-  readonly silent: readonly string[];
-}
-
-export interface Explanations {
-  readonly push?: PendingPush;
+export interface Explanations extends Pick<SyncState, "push" | "isAborted">, Pick<Comparison, "conflicts" | "changes"> {
   readonly operation?: PendingOperation;
-  /** The differences that no sync removes by itself. */
-  readonly conflicts: readonly Conflict[];
+  /** The unmerged pull requests of the trials, by number. */
+  readonly pulls: ReadonlyMap<number, "trial" | "abandoned">;
 }
 
-/** Returns the deviations that are news. */
-export function findUnexplained(
-  { differing, silent }: Deviations,
-  { push, operation, conflicts }: Explanations,
-): Deviations {
-  const record = operation?.state === "ended" ? undefined : operation?.record;
-  const unsettled = record ? listUnsettled(record) : [];
-  const appliesGit = record && definitionOf(recordedCommand(record)).traits.setsParts;
-  const planned = appliesGit ? record.nodes.map(({ name }) => name) : [];
+/** Compares the configs of a diff with what the cluster remembers. */
+export function compareWithRecord(
+  configs: readonly NodeConfigs[],
+  state: SyncState,
+  context: Omit<JournalContext, "isRunning">,
+): Omit<Explanations, "pulls"> {
+  const operation = pendingOperation(state, context);
+  // Without `onMerge: sync`, only the trials are kept up to date.
+  const isStale = context.cluster.onMerge !== "sync";
+  const applied = state.applied && isStale ? { ...state.applied, nodes: {} } : state.applied;
+  const { conflicts, changes } = compareStates(
+    { configs, deliveries: findDeliveries(operation?.record, configs) },
+    applied,
+  );
+  return { ...state, operation, conflicts, changes };
+}
 
-  const isExplained = (name: string) => {
-    const causes = conflicts.flatMap(({ node, cause }) => (node === name ? cause : []));
-    if (causes.includes("by_hand")) return false;
-    // A command on a pull request applies values that the default branch doesn't have.
-    if (causes.includes("not_from_git")) return planned.includes(name) && record?.approval?.kind === "command";
-    return planned.includes(name) || push?.state === "failed" || (push?.state === "waits" && causes.length === 0);
-  };
-  return {
-    differing: differing.filter((name) => !isExplained(name)),
-    silent: silent.filter((name) => !unsettled.includes(name)),
-  };
+/** Lists the reasons for which these nodes differ. A node can have several. */
+export function explainDifferences(nodes: readonly string[], known: Explanations): readonly Difference[] {
+  return nodes.flatMap((node) => {
+    const conflicts = known.conflicts.filter((conflict) => conflict.node === node);
+    const trials = conflicts.flatMap(({ trial }): readonly Difference[] => {
+      const status = trial && known.pulls.get(trial.pullRequest);
+      return status ? [{ node, status, trial }] : [];
+    });
+
+    const isOnlyTrial = trials.length > 0 && trials.length === known.changes.get(node);
+    return isOnlyTrial ? trials : [...trials, explainRest(node, conflicts, known)];
+  });
+}
+
+function explainRest(node: string, conflicts: readonly Conflict[], known: Explanations): Difference {
+  const { push, isAborted } = known;
+  const record = unfinishedOf(known);
+  const appliesGit = record && definitionOf(recordedCommand(record)).traits.setsParts;
+  const isPlanned = appliesGit !== undefined && record?.nodes.some(({ name }) => name === node);
+
+  // A command applies whatever its plan has shown, also a new secret, or a value over a change by hand.
+  const isCommanded = isPlanned && ["command", "review"].includes(record?.approval?.kind ?? "");
+  const isForeign = ({ cause, id }: Conflict) =>
+    cause === "by_hand" ? !record?.undoes?.includes(id) : cause === "not_from_git" && !isCommanded;
+  if (conflicts.some(isForeign)) return { node, status: "drifted", isNews: true };
+
+  const startsByItself = push?.state === "waits" && conflicts.length === 0;
+  return { node, status: "behind", isNews: !(isPlanned || isAborted || push?.state === "failed" || startsByItself) };
+}
+
+/** Keeps the silent nodes that no unfinished operation has taken down. */
+export function findUnexplainedSilence(nodes: readonly string[], known: Pick<Explanations, "operation">) {
+  const record = unfinishedOf(known);
+  const unsettled = record ? listUnsettled(record) : [];
+  return nodes.filter((name) => !unsettled.includes(name));
+}
+
+function unfinishedOf({ operation }: Pick<Explanations, "operation">): OperationRecord | undefined {
+  return operation?.state === "ended" ? undefined : operation?.record;
 }

@@ -3,13 +3,17 @@
 import type { Command, LockCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
-import { abortOperation, watchLock } from "../../operations/engine/watch-lock.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { abortOperation, type WatchOptions, watchLock } from "../../operations/engine/watch-lock.ts";
 import type { StoredBranch } from "../../operations/on-merge/merge-ports.ts";
-import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
+import { suspensionText } from "../../operations/state/approval.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { commentApprovalText, openStates, planMarker, reviewText } from "../../report/operation/command-status.ts";
+import { operationStates } from "../../report/operation/render-progress.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
+import { withHeldApprovals } from "../command/approval-history.ts";
 import { type ApprovalPolicy, choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
@@ -20,6 +24,7 @@ import { composeStatusReply, showDiscarded } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
+import { endOperationProblem } from "../job/tell.ts";
 import type { CommandResult } from "./command-result.ts";
 import { awaitingComment, scheduled } from "./command-result.ts";
 import type { LockSubject } from "./propose-resume.ts";
@@ -44,14 +49,7 @@ export async function answerLockCommand(
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
   return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
     const watching = { clock: ports.clock, signal, say: log.info };
-    if (command.name === "abort") {
-      const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);
-      const [abort] = await Promise.allSettled([abortOperation(lock, login, { ...watching, onCancel })]);
-      const cancelled = cluster.onMerge !== "plan" && (await cancelMerge({ cluster, lock }, context, publisher));
-      if (abort.status === "fulfilled") return answer(`${abort.value}.`);
-      if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
-      return answer(`The sync for ${cancelled} won't start.`);
-    }
+    if (command.name === "abort") return answer(await abort({ cluster, lock }, watching, context, publisher));
 
     if (command.name === "lock") {
       await lock.lockFor({ name: login, identity: `github-${id}`, url: links.runUrl }, command.reason, { signal });
@@ -59,15 +57,43 @@ export async function answerLockCommand(
     }
 
     await refuseLaterPush(context, cluster);
+    const held = await withHeldApprovals(
+      cluster,
+      { sha: target.settingsSha, records: false },
+      { ...context, connector },
+    );
     const state = await watchLock(lock, watching);
     const line = { number, command: formatCommand(command), cluster: cluster.name, runner: cluster.runner };
     if (command.name === "continue") {
       const { proposeResume } = await import("./propose-resume.ts");
-      return proposeResume({ line, cluster, state, lock }, ports, context, publisher);
+      return proposeResume({ line, cluster: held, state, lock }, ports, context, publisher);
     }
 
-    return proposeUnlock(command, { line, cluster, state }, context, publisher);
+    return proposeUnlock(command, { line, cluster: held, state }, context, publisher);
   });
+}
+
+/** Stops the operation and the push that waits, and returns the reply. */
+async function abort(
+  { cluster, lock }: { readonly cluster: Cluster; readonly lock: ClusterLock },
+  watching: WatchOptions,
+  context: CommandContext,
+  publisher: Publisher,
+): Promise<string> {
+  const { login } = context.event.author;
+  const suspends = cluster.onMerge === "sync";
+  const status = { state: operationStates.cancelled, text: "It was aborted while it waited." };
+  const onCancel = (record: OperationRecord) => showDiscarded(record, status, publisher);
+  const [result] = await Promise.allSettled([abortOperation(lock, login, { ...watching, suspends, onCancel })]);
+  const cancelled = cluster.onMerge !== "plan" && (await cancelMerge({ cluster, lock }, context, publisher));
+  if (result.status === "rejected" && result.reason?.code !== "nothing_to_continue") throw result.reason;
+
+  await endOperationProblem(cluster, "The operation was aborted.", publisher);
+  if (result.status === "fulfilled") return `${result.value}.`;
+  if (suspends)
+    return `${cancelled ? `The sync for ${cancelled} won't start` : "No operation is running"}. ${suspensionText}.`;
+  if (!cancelled) throw result.reason;
+  return `The sync for ${cancelled} won't start.`;
 }
 
 async function proposeUnlock(

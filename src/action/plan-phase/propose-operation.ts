@@ -8,6 +8,7 @@ import type { OperationPlan } from "../../operations/engine/planning/operation-s
 import { prepareOperation } from "../../operations/operate.ts";
 import type { NextStep } from "../../report/operation/operation-plan.ts";
 import { describePreparation, hasWork } from "../../report/operation/operation-plan.ts";
+import { withHeldApprovals } from "../command/approval-history.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import { audienceOfCommand } from "../command/audience.ts";
@@ -37,8 +38,8 @@ export async function proposeOperation(
   publisher: Publisher,
 ): Promise<CommandResult> {
   const { signal } = context.repository;
-  const { cluster, policy, sha } = await admit(command, context);
-  const spec = await specOf(command, cluster, context);
+  const { cluster, policy, sha } = await admit(command, context, connector);
+  const spec = { ...(await specOf(command, cluster, context)), isReviewed: policy.kind !== "none" };
   const { files } = spec;
   const operation = { number, command: formatCommand(command), cluster: cluster.name, runner: cluster.runner, sha };
   const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster }, context));
@@ -108,7 +109,7 @@ export async function proposePlan(
 }
 
 /** Checks that the command may be planned, and returns its cluster, approval policy and commit. */
-async function admit(command: OperationCommand, context: CommandContext) {
+async function admit(command: OperationCommand, context: CommandContext, connector: Connector) {
   const { event, repository } = context;
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
@@ -116,14 +117,17 @@ async function admit(command: OperationCommand, context: CommandContext) {
   const target = await context.target();
   refuseFork(target);
 
-  const policy: ApprovalPolicy = command.dryRun ? { kind: "none" } : choosePolicy(cluster, riskOf(command), event);
   if (!command.dryRun) {
     verifyRun(repository.run, target.defaultBranch);
     await refuseLaterPush(context, cluster);
   }
 
   await refuseOutdated(target, cluster, repository);
-  return { cluster, policy, sha: target.sha };
+  const { sha, settingsSha } = target;
+  if (command.dryRun) return { cluster, policy: { kind: "none" } as const, sha };
+
+  const held = await withHeldApprovals(cluster, { sha: settingsSha, records: false }, { connector, repository });
+  return { cluster: held, policy: choosePolicy(held, riskOf(command), event), sha };
 }
 
 async function chooseNextStep(

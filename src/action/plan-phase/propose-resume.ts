@@ -39,7 +39,8 @@ export async function proposeResume(
   const resumed = await authorizeResume(record, cluster, context);
   const operation = { ...line, sha: record.revision };
   const propose = async (proposal: ProposedOperation) => {
-    const plan = await prepareResume(record, await resumeRequest(cluster, context), ports, repository);
+    const request = { ...(await resumeRequest(cluster, context)), isReviewed: proposal.policy.kind !== "none" };
+    const plan = await prepareResume(record, request, ports, repository);
     return proposePlan(plan, proposal, context, publisher);
   };
 

@@ -2,17 +2,17 @@
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readDashboard } from "../../adapters/github/dashboard-issue.ts";
+import { readThread } from "../../adapters/github/thread.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { Service } from "../../health/judge-service.ts";
-import { compareStates } from "../../operations/on-merge/compare-states.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { isTold } from "../../report/dashboard/render-dashboard.ts";
 import { describeSilence, renderDrift } from "../../report/notice/describe-drift.ts";
 import { beforeChanges } from "../../report/notice/read-aftermath.ts";
 import { hasDrifted, isMatch, isMissing, isSettled } from "../../report/plan/plan-facts.ts";
-import { pendingOperation } from "../../report/sync-state.ts";
+import { type Difference, endsWithMatch, groupDifferences } from "../../report/sync-state.ts";
 import { link } from "../../report/text/markdown.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -25,7 +25,7 @@ import type { Job } from "../job/open-job.ts";
 import { postProblem } from "../job/post-problem.ts";
 import { tell } from "../job/tell.ts";
 import { diffCluster } from "./diff-cluster.ts";
-import { type Deviations, findUnexplained } from "./judge-drift.ts";
+import { compareWithRecord, type Explanations, explainDifferences, findUnexplainedSilence } from "./judge-drift.ts";
 import { type ClusterDiff, presentDiff } from "./present-diff.ts";
 
 interface Comparison {
@@ -46,23 +46,31 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
 
   const { safe } = diff.result;
   if (safe.mode === "offline") return;
-  if (diff.showsDetails) noteDiff(cluster, safe, diff.drift, job);
+
+  const differing = namesOf(safe.nodes.filter(hasDrifted));
+  const silent = namesOf(safe.nodes.filter(isMissing));
+  const needsReasons = differing.length > 0 || (callsPerson && silent.length > 0);
+  const known =
+    (needsReasons && (await readExplanations(diff, comparison, job).catch(ignoreUserError))) || nothingKnown;
+  const differences = explainDifferences(differing, known);
+  if (diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
   // Not every job that compares may write issues and checks.
   await endProblems(safe.nodes, comparison, job).catch(ignoreUserError);
 
-  const silent = namesOf(safe.nodes.filter(isMissing));
   const told = await listTold(namesOf(safe.nodes.filter(mayBeSilent)), cluster, job);
-  const found = {
-    differing: namesOf(safe.nodes.filter(hasDrifted)),
-    silent: silent.filter((name) => !told.includes(name)),
-  };
-  if (callsPerson && found.differing.length + found.silent.length > 0) await reportNews(found, diff, comparison, job);
+  const untold = silent.filter((name) => !told.includes(name));
+  if (callsPerson) {
+    await reportSilence(findUnexplainedSilence(untold, known), comparison, job);
+    await reportNews(differences, { ...diff, push: known.push }, cluster, job);
+  }
 
   // The notice of a failed or blocked sync tells of the silent nodes too.
   const hasCalled = publisher.called.has(cluster.name) && publisher.problems.length === 0;
-  noteTold(cluster, hasCalled ? [...told, ...found.silent] : told, job);
+  noteTold(cluster, hasCalled ? [...told, ...untold] : told, job);
 }
+
+const nothingKnown: Explanations = { conflicts: [], changes: new Map(), pulls: new Map() };
 
 const namesOf = (nodes: readonly SafeNodeDiff[]) => nodes.map(({ name }) => name);
 
@@ -107,47 +115,68 @@ async function settlePush({ cluster, sha }: Comparison, job: Job): Promise<void>
   const { publisher, repository } = job;
   if (cluster.onMerge === "plan") return;
 
-  const { push, lock } = await readSyncState(cluster, sha, job);
-  // An operation can fail after its last node has got the change.
-  const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.givenUpBy !== undefined);
-  if (!isIdle || (push?.state !== "asks" && push?.state !== "failed")) return;
+  const state = await readSyncState(cluster, sha, job);
+  const { push } = state;
+  if (!push || !endsWithMatch(state)) return;
 
   const summary = `See ${link("the comparison", publisher.links.runUrl)}.`;
   await showRemark(repository.github, { cluster, sha: push.sha, state: "resolved", summary }, repository);
 }
 
-async function reportNews(found: Deviations, diff: PlannedDiff, comparison: Comparison, job: Job): Promise<void> {
-  const { cluster } = comparison;
-  const { publisher } = job;
-  const known = await readExplanations(comparison, job).catch(ignoreUserError);
-  const { differing, silent } = known ? findUnexplained(found, known) : found;
+async function reportNews(
+  differences: readonly Difference[],
+  { issue, push }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push">,
+  cluster: Cluster,
+  { publisher }: Job,
+): Promise<void> {
+  if (differences.length === 0) return;
 
-  if (silent.length > 0) await tellOfSilence(silent, cluster, known?.service, job);
+  const news = differences.filter((one) => ("trial" in one ? one.status === "abandoned" : one.isNews));
+  const differing = [...new Set(news.map(({ node }) => node))];
   if (differing.length === 0)
-    return publisher.log.info("A sync or a reported failure explains any difference from Git");
+    return publisher.log.info("A sync, a person's decision or a reported failure explains any difference from Git");
 
-  const stuckPush = known?.push?.state === "asks" || known?.push?.state === "blocked" ? known.push.name : undefined;
-  const people = stuckPush ? [] : await publisher.whomToCall();
-  const report = { nodes: differing, people, stuckPush, diff: publisher.isPublished ? undefined : diff.issue };
+  const stuckPush = push?.state === "asks" || push?.state === "blocked" ? push.name : undefined;
+  const abandoned = groupDifferences(news).flatMap(({ first, nodes }) =>
+    "trial" in first ? { ...first.trial, nodes } : [],
+  );
+  const requesters = abandoned.map(({ requester }) => requester);
+  const people = stuckPush && requesters.length === 0 ? [] : await publisher.whomToCall(requesters);
+  const report = { nodes: differing, abandoned, people, stuckPush, diff: publisher.isPublished ? undefined : issue };
+  const incident = abandoned.map(({ pullRequest }) => pullRequest).join() || undefined;
   const body = renderDrift(report, { ...aboutCluster(cluster), ...publisher.links });
-  const posted = await publisher.post(postProblem({ ...driftProblem(cluster), nodes: differing, body }, publisher));
+  const posted = await publisher.post(
+    postProblem({ ...driftProblem(cluster), nodes: differing, body, incident }, publisher),
+  );
   if (posted?.url) publisher.log.info(`Drift: ${posted.url}`);
 }
 
-/** Plans the sync, to tell a change by hand from one in Git as the sync itself does. */
-async function readExplanations({ cluster, sha }: Comparison, job: Job) {
+/** Tells a change by hand from one in Git as the sync itself does, and looks up the pull requests of the trials. */
+async function readExplanations(
+  { result }: PlannedDiff,
+  { cluster, sha }: Comparison,
+  job: Job,
+): Promise<Explanations> {
+  const { repository } = job;
+  const known = compareWithRecord(result.configs, await readSyncState(cluster, sha, job), { cluster, now: Date.now() });
+
+  const pulls = new Map<number, "trial" | "abandoned">();
+  for (const number of new Set(known.conflicts.flatMap(({ trial }) => trial?.pullRequest ?? []))) {
+    const { open, defaultSince } = await readThread(repository.github, number, repository);
+    if (!defaultSince) pulls.set(number, open ? "trial" : "abandoned");
+  }
+  return { ...known, pulls };
+}
+
+/** Plans the sync, because only its observation says whether the cluster serves without these nodes. */
+async function reportSilence(nodes: readonly string[], { cluster, sha }: Comparison, job: Job): Promise<void> {
   const { connector, publisher, repository } = job;
-  const state = await readSyncState(cluster, sha, job);
-  const operation = pendingOperation(state, { cluster, now: Date.now() });
+  if (nodes.length === 0) return;
 
   const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: givenReports(), signal: repository.signal };
-  return withMergeContext(branch, connector, async (context) => {
-    const plan = await planSync(context);
-    const stored = state.lock && cluster.onMerge === "sync" ? await context.lock.readMerges(context) : undefined;
-    const { conflicts } = compareStates(plan, stored?.applied);
-    return { push: state.push, operation, conflicts, service: beforeChanges(plan, cluster).service };
-  });
+  const plan = await withMergeContext(branch, connector, planSync).catch(ignoreUserError);
+  await tellOfSilence(nodes, cluster, plan && beforeChanges(plan, cluster).service, job);
 }
 
 async function tellOfSilence(

@@ -35,7 +35,9 @@ export async function updateDashboard(github: GitHub, wanted: Dashboard, options
   const { rest, repo, onceFound } = await openApi(github, options);
   const { number, body: earlier } = await openDashboard(github, wanted, options);
   const comments = await listComments(github, number, options);
-  const problems = comments.filter(({ body }) => markedKey(body)?.startsWith("problem "));
+  // The comment on drift has the cluster's name as its key. The section on Git knows better whether it still needs a person.
+  const isProblem = (key = "") => key.startsWith("problem ") && key !== `problem ${wanted.cluster}`;
+  const problems = comments.filter(({ body }) => isProblem(markedKey(body)));
   const body = `${issueMarker(keyOf(wanted))}\n${wanted.render(earlier, problems)}`;
   if (body === earlier) return;
 

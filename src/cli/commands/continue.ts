@@ -24,7 +24,13 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
     const record = await findRecord(call, session);
     const { output } = call;
     const openFiles = (revision: string) => filesAt(repository, revision);
-    const spec = { cluster, openFiles, requester: requesterOf(call), id: record.id };
+    const spec = {
+      cluster,
+      openFiles,
+      requester: requesterOf(call),
+      id: record.id,
+      isReviewed: !call.options.flag("yes"),
+    };
 
     const prepared = await prepareResume(record, spec, ports, call);
     const plan = describeOperation(prepared, spec.requester, output.reader);

@@ -57,7 +57,8 @@ async function withLock(
 ): Promise<ExitCode> {
   const { output, signal } = call;
   return withCluster(call, readCommand(call, name), async ({ cluster, ports }) => {
-    const { text, data } = await work(ports.write.lock, { clock: ports.clock, signal, say: output.say });
+    const options = { clock: ports.clock, signal, say: output.say, suspends: cluster.onMerge === "sync" };
+    const { text, data } = await work(ports.write.lock, options);
     if (output.json) output.writeJson({ version: 1, kind: name, cluster: cluster.name, ...data });
     else output.write(`${cluster.name}: ${text}.\n`);
     return 0;

@@ -37,7 +37,15 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   const command = given.command as OperationCommand; // runOperation() only accepts operation names
   const ports = { ...session.ports, ...(await kubeconfigPort(call, command, session)) };
   const requester = requesterOf(call);
-  const spec = { cluster, files: repository.files, command, commandText: formatCommand(command), requester };
+  const commandText = formatCommand({ ...given.command, planId: undefined });
+  const spec = {
+    cluster,
+    files: repository.files,
+    command,
+    commandText,
+    requester,
+    isReviewed: !call.options.flag("yes"),
+  };
   if (isChanged && definitionOf(command).traits.deploysRepository) {
     output.say("note: the plan includes changes that are not committed");
   }

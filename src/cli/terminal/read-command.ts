@@ -25,7 +25,8 @@ export function readCommand(call: CommandCall, name: Command["name"]): GivenComm
 /** Writes the call as a comment would have it, without the options that only the CLI has. */
 export function commandLine(name: string, { args, options }: Pick<CommandCall, "args" | "options">): string {
   const flags = [...(findCommand(name)?.flags ?? []), clusterFlag].flatMap((flag) => flagWords(flag, options));
-  return [name, ...args.map(quoteWord), ...flags].join(" ");
+  const words = args.map((word) => (word.startsWith("@plan-") ? word : quoteWord(word)));
+  return [name, ...words, ...flags].join(" ");
 }
 
 /** Underlines the wrong word on stderr and returns the error to throw. */

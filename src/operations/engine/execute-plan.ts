@@ -6,13 +6,14 @@ import { leaderIndex } from "../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { createObserver } from "../execution/create-observer.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, type NextWork } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/board.ts";
+import { isLostAgain, listLosses } from "../rules/lost-runs.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   hasStarted,
@@ -28,6 +29,7 @@ import { withRevertHint } from "../state/revert-hint.ts";
 import { workedMs } from "../state/worked-time.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
+import { releaseApproval } from "./held-approval.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -248,7 +250,8 @@ function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
  */
 function recordOf(context: OperationContext, found: OperationRecord | undefined): OperationRecord {
   const { plan, previous } = context;
-  const { digest } = plan.prepared;
+  const { digest, handChanges = [] } = plan.prepared;
+  const undoes = [...new Set([...(previous?.undoes ?? []), ...handChanges.map(({ id }) => id)])];
 
   return {
     version: 1,
@@ -259,6 +262,8 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     verifiedKinds: previous?.verifiedKinds,
     reverts: plan.reverts,
     fixes: plan.fixes,
+    undoes: undoes.length > 0 ? undoes : undefined,
+    losses: previous && listLosses(previous),
     evictedApps: plan.evictedApps,
     owesAfterJobs: plan.owesAfterJobs || undefined,
     hook: (previous ?? found)?.hook,
@@ -324,15 +329,30 @@ async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan
   );
 }
 
-async function changeNodes({ plan, ports }: OperationContext, execution: Execution): Promise<ExecutionResult> {
+async function changeNodes(
+  { plan, ports, previous, spec }: OperationContext,
+  execution: Execution,
+): Promise<ExecutionResult> {
   try {
     await execution.journal.open(execution);
+    if (ports.isUnattended && previous && isLostAgain(previous)) throw lostAgain(previous);
+    // If this fails, the next operation asks once more.
+    await releaseApproval(spec, ports.write.lock, execution).catch(ignoreUserError);
     if (ports.isUnattended) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
     return fail(error, execution);
   }
+}
+
+function lostAgain({ nodes }: OperationRecord): UserError {
+  const current = nodes.find(({ phase, step }) => phase.kind === "changing" && step);
+  const step = current ? `the step ${current.step} on ${current.name}` : "the same step";
+  return new UserError(`The runner was lost twice at ${step}, so the change itself may be the cause`, {
+    code: "node_failed",
+    hint: "Check the runner, and the cluster with `status`. To try again, run `continue`.",
+  });
 }
 
 /** Adds what has become of each cordon. Uses the journal and the steps, because Kubernetes may be what failed. */

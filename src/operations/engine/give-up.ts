@@ -9,7 +9,7 @@ import type { Abortable } from "../../health/probes.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { releaseUnused } from "../execution/journal.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
-import { mayBeCordoned, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+import { isFinished, mayBeCordoned, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
 
 /**
  * Marks the operation's journal as given up.
@@ -34,11 +34,13 @@ export function asGivenUp(record: OperationRecord, by: string): OperationRecord 
 }
 
 /** Says that the operation is given up, and what it leaves behind. The last sentence has no period. */
-export function describeGivenUp({ id, nodes, owesAfterJobs }: OperationRecord, now: number): string {
+export function describeGivenUp({ id, nodes, owesAfterJobs, rounds = [] }: OperationRecord, now: number): string {
+  const behind = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const tried = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
 
   const sentences = [`Operation ${id} is given up, and no longer blocks other commands`];
+  if (behind.length > 0) sentences.push(`It hasn't finished ${shortList(behind, 4)}`);
   if (cordoned.length > 0) {
     sentences.push(
       `The cordon stays on ${shortList(cordoned, 4)}. When a node is healthy again, \`sync\` uncordons it`,

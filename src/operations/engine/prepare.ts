@@ -12,8 +12,10 @@ import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
 import { judgePlan } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
+import { withHandChanges } from "./gates/gate-hand-changes.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
+import { withHeldApproval } from "./held-approval.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";
 import { bind, planFromRepository } from "./planning/bind-plan.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
@@ -54,7 +56,8 @@ export async function prepare(
     timeLimitSeconds: ports.timeLimitSeconds,
     isTimed: definition.isTimed?.(spec.command),
   });
-  const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
+  const checked = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
+  const gated = withHeldApproval(await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports), spec);
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
   // Only a rollout can wait for what isn't ready at its start.
   const hasStarted = spec.previous !== undefined;

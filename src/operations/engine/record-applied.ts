@@ -1,6 +1,7 @@
-/** Tells a cluster that follows the default branch what an operation leaves on its nodes, and what has failed. */
+/** Tells the cluster what an operation leaves on its nodes, which pull request that is from, and what has failed. */
 
 import pMap from "p-map";
+import { syncsAll } from "../../chatops/command-table.ts";
 import {
   type ComparedField,
   compareFields,
@@ -12,12 +13,16 @@ import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
-import { recordFor, withLeft, withSent } from "../rules/last-applied.ts";
-import { withoutCommanded, withStopped } from "../rules/stopped-changes.ts";
+import { withFailed, withoutCommanded } from "../rules/failed-changes.ts";
+import { recordFor, withDeliveries, withLeft, withSent } from "../rules/last-applied.ts";
+import { withCancel, withResumption } from "../rules/suspension.ts";
+import { withoutMerged, withTrial } from "../rules/trials.ts";
+import { isFromGit } from "../state/approval.ts";
 import type { LastApplied } from "../state/merge-schema.ts";
 import { changedNodes } from "./planning/compare-digests.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
+import { readKey } from "./read-key.ts";
 
 interface Subject {
   readonly spec: OperationSpec;
@@ -38,7 +43,8 @@ export async function recordApplied(
   execution: Execution,
   work: () => Promise<ExecutionResult>,
 ): Promise<ExecutionResult> {
-  if (execution.cluster.onMerge !== "sync") return work();
+  const followsGit = execution.cluster.onMerge === "sync";
+  if (!followsGit && execution.journal.current().approval === undefined) return work();
 
   let bug: unknown;
   const keepBug = (error: unknown): undefined => {
@@ -48,7 +54,7 @@ export async function recordApplied(
   if (attempt) await recordStart(attempt, execution).catch(keepBug);
 
   const result = await work();
-  if (attempt) await recordEnd(attempt, result, execution).catch(keepBug);
+  if (attempt && followsGit) await recordEnd(attempt, result, execution).catch(keepBug);
   return { ...result, bug: result.bug ?? bug };
 }
 
@@ -66,21 +72,12 @@ async function describeAttempt(subject: Subject, execution: Execution): Promise<
   const { configs } = plan.prepared;
   if (!plan.intent.traits.setsParts) return undefined;
 
-  const hash = openKeyedHash(configs) ?? (await readKey(execution));
+  const hash = openKeyedHash(configs) ?? (await readKey(execution.nodes, execution.ports.liveNodes, execution));
   if (hash === undefined) return undefined;
 
   const before = compareFields(configs, hash, { limitsGuesses: false });
   const tried = configs.length > 0 ? only(plan.intent.traits.setsParts, before) : namedVersions(plan, hash);
   return { ...subject, lock: ports.write.lock, hash, before, tried };
-}
-
-/** A command for workers has read no control plane node. */
-async function readKey({ nodes, ports, signal }: Execution): Promise<KeyedHash | undefined> {
-  for (const node of nodes.filter(({ role }) => role === "controlplane")) {
-    const reading = await ports.liveNodes.read(node, { signal });
-    if (reading.kind === "read") return openKeyedHash([{ desired: { node }, live: reading.live }]);
-  }
-  return undefined;
 }
 
 function only(
@@ -98,23 +95,58 @@ function namedVersions({ intent, kubernetesVersion }: ExecutablePlan, hash: Keye
 }
 
 function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
-  return update(attempt, execution, (applied) => ({
-    ...withSent(applied, recordable(attempt.before, applied, attempt)),
-    stops: withoutCommanded(applied.stops, attempt.tried),
-  }));
+  const { plan, before, tried } = attempt;
+  return update(attempt, execution, (stored) => {
+    const applied = { ...stored, trials: updateTrials(stored, attempt, execution) };
+    if (execution.cluster.onMerge !== "sync") return applied;
+
+    const nodes = recordable(before, applied, attempt);
+    const sent = withSent(
+      withDeliveries(applied, nodes, plan.prepared.deliveries),
+      nodes,
+      plan.intent.traits.setsParts ?? [],
+    );
+    return withResumption(
+      { ...sent, failures: withoutCommanded(applied.failures, tried) },
+      commandedAt(attempt, execution),
+    );
+  });
+}
+
+function updateTrials({ trials }: LastApplied, attempt: Attempt, { journal }: Execution): LastApplied["trials"] {
+  const { spec, before, tried } = attempt;
+  if (!isTrial(attempt)) return withoutMerged(trials, before);
+
+  const { approval } = journal.current();
+  const isNewCommand = approval?.kind === "command" && !spec.previous && before.length > 0;
+  if (!isNewCommand || approval.pullRequest === undefined) return trials;
+  return withTrial(trials, tried, { pullRequest: approval.pullRequest, requester: approval.requester.login });
+}
+
+/**
+ * Returns when a person has asked for all of the default branch on all nodes, or 0 if this is another operation.
+ *
+ * The CLI may have checked out an older commit, even to take the aborted change back. Its sync ends a suspension only by
+ * making the nodes equal to Git.
+ */
+function commandedAt({ spec }: Attempt, { journal }: Execution): number {
+  const { approval } = journal.current();
+  const isHead = spec.defaultBranch === undefined || spec.defaultBranch.revision === spec.files.revision;
+  return approval && !isFromGit(approval) && isHead && syncsAll(spec.command) ? approval.at : 0;
 }
 
 async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution: Execution): Promise<void> {
   const after = await readAgain(attempt, execution);
-  const stopped = state === "failed" || state === "cancelled" ? listStopped(attempt, after, state, execution) : [];
-  const cause = state === "failed" ? "failed" : "aborted";
+  const failed = state === "failed" ? listFailed(attempt, after, execution) : [];
   const wasInGit = attempt.ports.isUnattended && !isTrial(attempt);
+  const isCancelled = state === "cancelled" && execution.journal.abortedBy() === undefined;
 
   const save = () =>
-    update(attempt, execution, (applied) => ({
-      ...withLeft(applied, recordable(after, applied, attempt), judgeNewValues(attempt, execution)),
-      stops: withStopped(applied.stops, stopped, { cause, wasInGit }),
-    }));
+    update(attempt, execution, (applied) => {
+      const left = withLeft(applied, recordable(after, applied, attempt), judgeNewValues(attempt, execution));
+      const ended = { ...left, failures: withFailed(applied.failures, failed, { wasInGit }) };
+      return isCancelled ? withCancel(ended, execution.clock.now()) : ended;
+    });
   await retryKubernetes(save, execution);
 }
 
@@ -141,21 +173,16 @@ const roundParts = {
 } as const;
 
 /**
- * Lists the changes that no sync may start again by itself, after this operation has failed or was aborted.
+ * Lists the changes that no sync may start again by itself, after this operation has failed.
  *
- * An abort stops all of them, and a failure only those of the failed round. For example, one commit raises Talos and
+ * A failure stops only the changes of the failed round. For example, one commit raises Talos and
  * Kubernetes, and the Talos round fails. Only Talos is stopped, so a commit that reverts Talos frees the Kubernetes
  * upgrade. But if every node has the new Talos despite the failure, no Talos change is left to stop. The Kubernetes
  * upgrade is then stopped too, or the next sync would start it.
  */
-function listStopped(
-  { plan, tried }: Attempt,
-  after: readonly NodeFields[],
-  state: "failed" | "cancelled",
-  { journal }: Execution,
-) {
+function listFailed({ plan, tried }: Attempt, after: readonly NodeFields[], { journal }: Execution) {
   const [round] = journal.current().rounds ?? [];
-  const failedParts = round && state === "failed" ? roundParts[round.kind] : [];
+  const failedParts = round ? roundParts[round.kind] : [];
   const isEnough = only(failedParts, after).some(({ fields }) => fields.some(isChange));
 
   // A resumed operation can take back what an earlier run of it has set.
@@ -185,6 +212,7 @@ function recordable(nodes: readonly NodeFields[], applied: LastApplied, attempt:
 const isTrial = ({ spec }: Attempt) => spec.defaultBranch !== undefined || spec.files.revision === "working-tree";
 
 async function update({ lock, hash }: Attempt, execution: Execution, change: (applied: LastApplied) => LastApplied) {
-  const { applied } = await lock.readMerges(execution);
-  await lock.saveMerges({ applied: change(recordFor(applied, hash)) }, execution);
+  const known = recordFor((await lock.readMerges(execution)).applied, hash);
+  const applied = change(known);
+  if (JSON.stringify(applied) !== JSON.stringify(known)) await lock.saveMerges({ applied }, execution);
 }

@@ -2,6 +2,7 @@
 import { UserError } from "../../shared/errors.ts";
 import type { Timing } from "../execution/poll.ts";
 import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
+import { suspensionText } from "../state/approval.ts";
 import { isStopped, type OperationRecord } from "../state/operation-record.ts";
 import { describeGivenUp, giveUp } from "./give-up.ts";
 
@@ -31,6 +32,8 @@ export async function watchLock(lock: ClusterLock, { clock, signal, say }: Watch
 }
 
 interface AbortOptions extends WatchOptions {
+  /** The cluster has `onMerge: sync`. */
+  readonly suspends?: boolean;
   /** Called for an operation that was waiting, because no process will report its end. */
   readonly onCancel?: (record: OperationRecord) => Promise<void>;
 }
@@ -45,6 +48,11 @@ interface AbortOptions extends WatchOptions {
  * @throws UserError `nothing_to_continue` if there is no operation; `lock_held` if another operation runs now
  */
 export async function abortOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
+  const result = await stopOperation(lock, requester, options);
+  return options.suspends ? `${result}. ${suspensionText}` : result;
+}
+
+async function stopOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
   const { signal } = options;
   const before = await lock.read({ signal });
   // Also if the Lease shows nothing: a journal may have been taken out, to be put back later.
@@ -69,7 +77,7 @@ async function abortIdle(
   options: AbortOptions,
 ): Promise<string> {
   const record = state.kind === "person" ? undefined : state.record;
-  if (record === undefined) throw nothingToAbort(state);
+  if (record === undefined) throw nothingToAbort(state, options);
 
   const { signal, clock, onCancel } = options;
   if (!(await giveUp(lock, record.id, requester, { signal }))) throw notConfirmed("another operation has run");
@@ -77,7 +85,7 @@ async function abortIdle(
   return describeGivenUp(record, clock.now());
 }
 
-function nothingToAbort(state: LockState): UserError {
+function nothingToAbort(state: LockState, { suspends }: AbortOptions): UserError {
   const code = "nothing_to_continue";
   if (state.kind === "operation") {
     const hint = "Run `unlock` to release the lock.";
@@ -87,7 +95,7 @@ function nothingToAbort(state: LockState): UserError {
     });
   }
 
-  const hint = "If a merge was waiting for its sync, that sync won't start now.";
+  const hint = suspends ? `${suspensionText}.` : "If a merge was waiting for its sync, that sync won't start now.";
   return new UserError("No operation is running", { code, hint });
 }
 

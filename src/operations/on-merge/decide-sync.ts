@@ -1,5 +1,6 @@
 /** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses nothing. */
 
+import { describeWeakening, requiredMode } from "../../desired/cluster/approval-mode.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
@@ -22,12 +23,13 @@ import {
   statesIn,
   wasCordoned,
 } from "../state/operation-record.ts";
-import { type Comparison, compareStates, listStoppings, recordComparison, recordStops } from "./compare-states.ts";
+import { type Comparison, compareStates, recordComparison } from "./compare-states.ts";
 import { findHold } from "./find-hold.ts";
 import { isFor, keepUnreachable, recipientOf } from "./find-push.ts";
 import { describeConflicts, type MergeNotice } from "./merge-notice.ts";
 import type { Recipient, SyncContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
+import { listStops, recordStops } from "./record-stops.ts";
 import { openSigner } from "./signatures.ts";
 import { verifyMerge } from "./verify-merge.ts";
 
@@ -57,8 +59,8 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
   if (state.kind === "operation" && !state.expired) return idle(`${state.holder.name} is running an operation`);
 
   const journal = state.kind === "person" ? undefined : state.record;
-  const context = { ...branch, journal, abortedAt: state.abortedAt };
-  if (cluster.onMerge === "sync") await recordStops(context);
+  const read = { ...branch, journal, abortedAt: state.abortedAt };
+  const context = { ...read, suspendedAt: cluster.onMerge === "sync" ? await recordStops(read) : undefined };
   if (state.kind === "person")
     return tell(open, { kind: "waiting", reason: `${state.holder.name} has locked the cluster` });
   if (!isScheduled(journal) && awaitsNextRun(journal, ports.clock.now()))
@@ -83,7 +85,9 @@ async function decideNew(context: SyncContext, known?: OperationPlan): Promise<S
   const { cluster, open, sha, stored } = context;
   if (!open && (cluster.onMerge !== "sync" || stored?.applied?.matched === sha)) return idle(nothingWaits);
 
-  const hold = open && (await findHold(context));
+  if (!open && context.suspendedAt !== undefined) return idle("No sync starts by itself since an abort");
+
+  const hold = open && context.suspendedAt === undefined ? await findHold(context) : undefined;
   if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
 
   const plan = known ?? (await planSync(context));
@@ -91,7 +95,7 @@ async function decideNew(context: SyncContext, known?: OperationPlan): Promise<S
   if (open) return decidePlan(plan, comparison, context);
 
   // Git can want something without a new push, such as through a file outside the cluster's folders.
-  if (!comparison.hasChanges || comparison.conflicts.length > 0 || !isBranchApproval(cluster))
+  if (comparison.changes.size === 0 || comparison.conflicts.length > 0 || !isBranchApproval(cluster))
     return idle(nothingWaits);
   const lateHold = await findHold(context);
   return lateHold === undefined ? decidePlan(plan, comparison, context) : idle(lateHold);
@@ -124,20 +128,31 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
 
 /** Decides whether a new sync starts, is blocked, has nothing to do, or has to ask. */
 async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
-  const { journal, open, sha } = context;
+  const { cluster, journal, open, sha, stored, suspendedAt } = context;
   const errors = errorsOf(plan.findings);
-  if (errors.some(({ consent }) => !consent)) return tell(open, { kind: "blocked" }, plan);
-  if (errors.length > 0) return tell(open, { kind: "blocked", needsConsent: true }, plan);
-
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
-  if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers && !plan.kubernetesJobs?.length) {
+  const hasWork = plan.nodes.some(({ unchanged }) => !unchanged) || hasLeftovers || plan.kubernetesJobs?.length;
+  if (errors.length === 0 && !hasWork) {
     const absent = plan.findings.filter(isAbsence);
     return tell(open, absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent }, plan);
   }
 
+  if (suspendedAt !== undefined)
+    return tell(open, { kind: "suspended", isFirst: (stored?.handled?.suspendedAt ?? 0) < suspendedAt }, plan);
+  if (errors.some(({ consent }) => !consent)) return tell(open, { kind: "blocked" }, plan);
+  if (errors.length > 0) {
+    const reason =
+      describeConflicts(
+        comparison.conflicts.filter(({ cause }) => cause !== "no_record"),
+        plan,
+      ) || undefined;
+    return tell(open, { kind: "blocked", needsConsent: true, reason }, plan);
+  }
+
   const origin = await findApproval(plan, comparison, context);
-  if (typeof origin === "string") return tell(open, { kind: "asked", reason: origin }, plan);
+  if (typeof origin === "string")
+    return tell(open, { kind: "asked", reason: origin, mode: requiredMode(cluster, "change") }, plan);
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 
@@ -151,9 +166,9 @@ async function findApproval(
 ): Promise<JournalApproval | string> {
   const { cluster, open, recent, startedAt } = context;
   if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
+  if (cluster.heldApprovals?.change) return describeWeakening(cluster, "change");
   if (applied === undefined) return "No control plane node has given the key that signs an approval";
   if (conflicts.length > 0) return describeConflicts(conflicts, plan);
-  if ((context.abortedAt ?? 0) > (applied.stoppedAt ?? 0)) return "It is unknown what the last `abort` has stopped";
 
   const [push] = recent;
   const common = { push: push?.id, pullRequest: push?.pull?.number, rules: rulesOf(cluster) };
@@ -247,11 +262,11 @@ async function replace(
 async function whyLapsed({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
   const { cluster, history, open, ports, recent } = context;
   const push = recent.find(({ id }) => id === approval.push);
-  const stoppings = push ? await listStoppings(push, context) : [];
+  const stops = push ? await listStops(push, context) : [];
   const lapse = await findLapse(approval, {
     cluster,
     now: ports.clock.now(),
-    abortedAt: Math.max(context.abortedAt ?? 0, ...stoppings.map(({ at }) => at)),
+    abortedAt: Math.max(context.abortedAt ?? 0, ...stops.map(({ at }) => at)),
     hasPushEnded: open === undefined,
     isPermitted: () => history.mayRun(approval.requester, recordedCommand({ command })),
   });
@@ -265,7 +280,7 @@ async function whyChanged(
   latest: OperationPlan,
   context: SyncContext,
 ) {
-  const { approval, command, state } = journal;
+  const { approval, command, state, undoes = [] } = journal;
   if (sha === undefined) return "The pull request was closed";
 
   const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
@@ -277,7 +292,10 @@ async function whyChanged(
   if (changed.length > 0) return "A node has changed or is unreachable";
 
   // The digest says nothing about the nodes that the operation has changed. A person may have rolled one back.
-  const conflicts = isFromGit(approval) && state === "paused" ? (await recordComparison(plan, context)).conflicts : [];
+  const conflicts =
+    isFromGit(approval) && state === "paused"
+      ? (await recordComparison(plan, context)).conflicts
+      : (plan.handChanges ?? []).filter(({ id }) => !undoes.includes(id));
   return conflicts.length === 0 ? undefined : describeConflicts(conflicts, plan);
 }
 

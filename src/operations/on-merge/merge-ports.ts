@@ -2,6 +2,7 @@
 
 import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
+import type { ApprovalSettings } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
@@ -24,6 +25,7 @@ export type MergeOutcome =
   | "partial"
   | "waiting"
   | "asked"
+  | "suspended"
   | "failed"
   | "cancelled"
   | "superseded"
@@ -46,8 +48,15 @@ export interface Reviewers {
   includes(person: Identity): Promise<boolean>;
 }
 
+/** What GitHub knows of a cluster's approvals. */
+export interface ApprovalHistory {
+  /** The pushes that changed the settings file, newest first, each with the valid settings that it has replaced. */
+  listSettings(sha: string): AsyncIterable<{ readonly before: ApprovalSettings; isByAdmin(): Promise<boolean> }>;
+  hasReviewers(environment: string): Promise<boolean>;
+}
+
 /** The pushes that changed one cluster's files. Times are Unix milliseconds. */
-export interface MergeHistory {
+export interface MergeHistory extends ApprovalHistory {
   /** Newest first, from this commit back. It has only those among the last 50 pushes to the branch. */
   list(sha: string): AsyncIterable<Push>;
   /** Adds a check run to the commit. */
@@ -59,6 +68,8 @@ export interface MergeHistory {
    * @param sha from `checkedSha`
    */
   listOutcomes(sha: string): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
+  /** The state that the push's check shows now. Any writer can add a check, so use it only for what people are told. */
+  readShown(push: Push): Promise<{ readonly state: string; readonly at: number } | undefined>;
   /** The summaries of the plans' check runs on the last commit. A real one ends with a receipt. */
   listPlans(pull: MergedPull): Promise<readonly string[]>;
   /** The reviews that approve the last commit. */
@@ -70,8 +81,6 @@ export interface MergeHistory {
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
   readHead(pullRequest?: number): Promise<string | undefined>;
   filesAt(sha: string): RepositoryFiles;
-  /** The text of the settings file. */
-  readSettings(sha: string): Promise<string | undefined>;
   mayRun(person: Identity, command: Command): Promise<boolean>;
   /** Posting the same notice again changes nothing. */
   notify(recipient: Recipient, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
@@ -114,4 +123,6 @@ export interface SyncContext extends OnMergeContext, Pushes {
   readonly startedAt: number;
   readonly journal?: OperationRecord;
   readonly abortedAt?: number;
+  /** From `recordStops`. */
+  readonly suspendedAt?: number;
 }

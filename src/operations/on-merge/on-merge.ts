@@ -11,6 +11,7 @@ import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
 import { findPush, isFor, isOpen, lastRefusal, nameOf, readPushes, recipientOf, seemsOpen } from "./find-push.ts";
+import { holdApprovals } from "./hold-approvals.ts";
 import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { withDesired } from "./signatures.ts";
@@ -23,6 +24,7 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   outdated: "failed",
   partial: "partial",
   succeeded: "succeeded",
+  suspended: "suspended",
   unchanged: "succeeded",
 };
 
@@ -69,7 +71,9 @@ export function mayPass({ code }: { readonly code: string }): boolean {
 }
 
 async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
-  return decideSync({ ...context, startedAt: context.ports.clock.now(), ...(await readPushes(context)) });
+  const startedAt = context.ports.clock.now();
+  const pushes = await readPushes(context);
+  return decideSync({ ...context, ...pushes, startedAt, cluster: await holdApprovals(pushes.stored, context) });
 }
 
 /** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
@@ -224,10 +228,11 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
   await history.showOutcome(push, off.length > 0 ? "waiting" : outcome);
   if (before === undefined) return;
 
-  const refusedAt = ["asked", "failed", "cancelled"].includes(outcome) ? push.at : before.refusedAt;
+  const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : before.refusedAt;
+  const suspendedAt = outcome === "suspended" ? push.at : before.suspendedAt;
   // A push that has changed the nodes starts the soak again, even if a later one reverts it.
   const endsSoak = before.off === undefined && plan?.nodes.every(isUnchanged) !== true;
-  await lock.saveMerges({ handled: { push, off, refusedAt }, soak: endsSoak ? null : undefined }, branch);
+  await lock.saveMerges({ handled: { push, off, refusedAt, suspendedAt }, soak: endsSoak ? null : undefined }, branch);
 }
 
 const isUnchanged = ({ unchanged }: OperationPlan["nodes"][number]) => unchanged;
@@ -255,7 +260,8 @@ async function takeUp(push: Push, branch: StoredBranch): Promise<MergeState["han
     await branch.history.showOutcome(earlier, "superseded");
   }
 
-  const handled = { push, refusedAt: lastRefusal(recent.slice(position + 1), stored) };
+  const refusedAt = lastRefusal(recent.slice(position + 1), stored);
+  const handled = { push, refusedAt, suspendedAt: stored.handled?.suspendedAt };
   await branch.lock.saveMerges({ handled }, branch);
   return handled;
 }

@@ -7,7 +7,7 @@ import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { prepareOperation } from "../operate.ts";
 import type { OnMergeContext } from "./merge-ports.ts";
 
-/** Plans a sync at the context's commit. Read-only. */
+/** Plans a sync at the context's commit. Read-only. A change by hand is only a warning, because the sync then asks. */
 export async function planSync(
   { cluster, history, ports, sha, signal }: OnMergeContext,
   commandText = "sync",
@@ -15,7 +15,7 @@ export async function planSync(
   const files = history.filesAt(sha);
   const command = recordedCommand({ command: commandText });
   const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
-  const plan = await prepareOperation(spec, { ...ports, isUnattended: true }, { signal });
+  const plan = await prepareOperation({ ...spec, isReviewed: true }, { ...ports, isUnattended: true }, { signal });
   return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
 }
 

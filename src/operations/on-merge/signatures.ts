@@ -53,8 +53,6 @@ interface PlanSubject {
 export interface Receipt {
   /** Unix milliseconds, in whole seconds like GitHub's times. */
   readonly at: number;
-  /** The head of the default branch when the plan was made. */
-  readonly base: string;
   /** What the plan shows: from `listShown`, and the ids of the writes to Kubernetes objects. */
   readonly ids: readonly string[];
 }
@@ -88,28 +86,28 @@ export function shownIds({ node, field }: Readonly<Record<"node" | "field", stri
   return [sign("shown node", node).slice(0, 12), sign("shown field", field).slice(0, 12)];
 }
 
-const receiptLine = /<!-- talos-chatops receipt (\d+) ([0-9a-f]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
+const receiptLine = /<!-- talos-chatops receipt (\d+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
 
 /** Writes a receipt for the signer's desired state, as a hidden line of Markdown. */
 export function formatReceipt(given: Receipt, subject: PlanSubject, signer: Signer): string {
   const receipt = { ...given, at: Math.floor(given.at / 1000) * 1000 };
-  const fields = [receipt.at, receipt.base, signatureOf(receipt, subject, signer), receipt.ids.join()];
+  const fields = [receipt.at, signatureOf(receipt, subject, signer), receipt.ids.join()];
   return `<!-- talos-chatops receipt ${fields.join(" ").trim()} -->`;
 }
 
 /** Reads the receipt that a text ends with. It `matches` if it is authentic, and for the signer's desired state. */
 export function readReceipt(text: string, subject: PlanSubject, signer: Signer) {
-  const [, at, base = "", signature, ids] = receiptLine.exec(text) ?? [];
+  const [, at, signature, ids] = receiptLine.exec(text) ?? [];
   if (signature === undefined) return undefined;
 
-  const receipt: Receipt = { at: Number(at), base, ids: ids?.split(",") ?? [] };
+  const receipt: Receipt = { at: Number(at), ids: ids?.split(",") ?? [] };
   const matches = timingSafeEqual(Buffer.from(signature), Buffer.from(signatureOf(receipt, subject, signer)));
   return { ...receipt, matches };
 }
 
 /** It depends on the commit, so that two pushes can't compare a guessed secret. */
-function signatureOf({ at, base, ids }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
-  return sign("receipt", subject.cluster, subject.pullRequest, subject.headSha, desired, at, base, ids);
+function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
+  return sign("receipt", subject.cluster, subject.pullRequest, subject.headSha, desired, at, ids);
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */

@@ -3,14 +3,12 @@
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { Push } from "../state/merge-schema.ts";
+import { nameChanges } from "../state/name-changes.ts";
 import { writeIds } from "../state/object-change.ts";
 import { findApprover, type People } from "./find-approver.ts";
 import { lastRefusal } from "./find-push.ts";
-import { nameChanges } from "./merge-notice.ts";
 import type { SyncContext } from "./merge-ports.ts";
 import { openSigner, readReceipt, shownIds } from "./signatures.ts";
-
-export const settingsChanged = "The settings have changed since the plan";
 
 /**
  * Compares a sync with the receipt of the pull request's plan, and finds who has approved that plan.
@@ -18,7 +16,7 @@ export const settingsChanged = "The settings have changed since the plan";
  * @returns the people, or why the sync has to ask
  */
 export async function verifyMerge(push: Push, plan: OperationPlan, context: SyncContext): Promise<People | string> {
-  const { cluster, history, sha, stored } = context;
+  const { cluster, history, stored } = context;
   const { pull } = push;
   const signer = openSigner(plan.configs);
   if (!pull || !signer) return "It was pushed without a pull request, so no reviewer has seen a plan";
@@ -32,9 +30,6 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
   const matching = timely.filter(({ matches }) => matches);
   const last = matching.at(-1);
   if (last === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";
-
-  // Otherwise a merge could grant its own permission, or remove the windows.
-  if ((await history.readSettings(last.base)) !== (await history.readSettings(sha))) return settingsChanged;
 
   const changes = compareFields(plan.configs, signer.sign).flatMap(({ node, fields }) =>
     fields.filter(isChange).map(({ name }) => ({ node: node.name, field: name })),

@@ -11,23 +11,29 @@
  * | 7 | 7 | The person has committed it, so 7 counts as ours from now on. |
  */
 
-import { type ComparedField, isChange, type NodeFields, unset } from "../../diff/compare-fields.ts";
+import { type ComparedField, isChange, isOfSystem, type NodeFields, unset } from "../../diff/compare-fields.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
 import type { KeyedHash } from "../../diff/keyed-hash.ts";
-import type { FieldRecord, LastApplied, Stop } from "../state/merge-schema.ts";
-import { findStopCause, followGit } from "./stopped-changes.ts";
+import type { FieldRecord, LastApplied, Trial } from "../state/merge-schema.ts";
+import { followGit, matchFailures } from "./failed-changes.ts";
+import type { Deliveries, Delivery } from "./interrupted-change.ts";
+import { findTrial, withoutMerged } from "./trials.ts";
 
-/** A change that a person has to ask for. `not_from_git`: a secret has changed in its store, or a command has set the value. */
+/** A change that a person has to ask for. `not_from_git`: a secret has changed in its store, or the CLI has set the value. */
 export interface Conflict {
-  readonly cause: Stop["cause"] | "by_hand" | "no_record" | "not_from_git";
+  readonly cause: "by_hand" | "failed" | "no_record" | "not_from_git" | "trial";
   readonly node: string;
   /** As `ComparedField.name`. */
   readonly field: string;
+  /** Identifies the field with its live value. The same value gets another id if a person sets it again after we undid it. */
+  readonly id: string;
+  readonly trial?: Trial;
 }
 
 /** Returns the stored record, or an empty one if there is none for the cluster's present key. */
 export function recordFor(stored: LastApplied | undefined, hash: KeyedHash): LastApplied {
   const key = hash("key").slice(0, 16);
-  return stored?.key === key ? stored : { key, nodes: {}, stops: [] };
+  return stored?.key === key ? stored : { key, nodes: {}, failures: [], trials: [] };
 }
 
 /**
@@ -42,32 +48,90 @@ export function withGit(applied: LastApplied, nodes: readonly NodeFields[]): Las
     if (!isChange(field)) return { git: field.written, left: [field.wanted] };
     return { git: field.written, left, isDue: isDue || git !== field.written };
   });
-  return { ...noted, stops: followGit(applied.stops, nodes) };
+  return { ...noted, failures: followGit(applied.failures, nodes), trials: withoutMerged(applied.trials, nodes) };
 }
 
-/** Lists the changes that a sync must not make by itself. The record has to be `withGit` of the same nodes. */
-export function findConflicts(applied: LastApplied, nodes: readonly NodeFields[]): readonly Conflict[] {
-  const stopCauseOf = findStopCause(applied.stops, nodes);
-  return nodes.flatMap(({ node, fields }) =>
+/** Lists the changes that a sync must not make by itself. Only `by_hand` is reliable without `withGit` of the same nodes. */
+export function findConflicts(
+  applied: LastApplied,
+  nodes: readonly NodeFields[],
+  deliveries?: Deliveries,
+): readonly Conflict[] {
+  const hasFailed = matchFailures(applied.failures, nodes);
+  return nodes.flatMap(({ node: { name, address }, fields }) =>
     fields.filter(isChange).flatMap((field) => {
-      const cause = judgeChange(field, recordOf(field, applied.nodes[node.address])) ?? stopCauseOf(field);
-      return cause === undefined ? [] : { cause, node: node.name, field: field.name };
+      const trial = findTrial(applied.trials, address, field);
+      const cause = judgeChange(field, recordOf(field, applied.nodes[address]), trial);
+      if (cause === undefined && !hasFailed(field)) return [];
+
+      const others = field.live.filter((value) => value !== field.wanted);
+      const id = sha256(`${field.id} ${others} ${deliveryOf(field, name, deliveries) === "arrived"}`).slice(0, 12);
+      return {
+        cause: cause ?? "failed",
+        node: name,
+        field: field.name,
+        id,
+        trial: cause === "trial" ? trial : undefined,
+      };
     }),
   );
 }
 
-function judgeChange({ wanted, live }: ComparedField, { left, isDue }: FieldRecord): Conflict["cause"] | undefined {
-  if (left.length === 0) return "no_record";
+function judgeChange(
+  { wanted, live }: ComparedField,
+  { left, isDue }: FieldRecord,
+  trial: Trial | undefined,
+): Conflict["cause"] | undefined {
+  if (left.length === 0) return trial ? "trial" : "no_record";
   if (live.some((value) => value !== wanted && !left.includes(value))) return "by_hand";
-  return isDue ? undefined : "not_from_git";
+  if (isDue) return undefined;
+  return trial ? "trial" : "not_from_git";
 }
 
+/** Does what `withLeft` would have done, for an operation that has lost its runner. The other fields stay as they are. */
+export function withDeliveries(
+  applied: LastApplied,
+  nodes: readonly NodeFields[],
+  deliveries: Deliveries | undefined,
+): LastApplied {
+  const begun = nodes.filter(({ node }) => deliveries?.has(node.name) && node.address in applied.nodes);
+  return updateFields(applied, begun, (field, known, node) => {
+    const sent = known.left.slice(1).at(-1);
+    if (sent === undefined || field.live.includes(sent)) return known;
+
+    const delivery = deliveryOf(field, node, deliveries);
+    if (delivery === "arrived") return { ...known, left: [sent] };
+
+    const isOnTheWay = delivery === "own" || field.part !== "config";
+    return isOnTheWay ? { ...known, left: endWith([...known.left, ...field.live], sent) } : known;
+  });
+}
+
+function deliveryOf(field: ComparedField, node: string, deliveries: Deliveries | undefined): Delivery | undefined {
+  return deliveries?.get(node)?.[isOfSystem(field) ? "system" : "config"];
+}
+
+/** Stands in for the record of a resumed operation's nodes that have none, so that its journal alone can show a revert. */
+export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
+  const unknown = nodes.filter(({ node }) => !(node.address in applied.nodes));
+  return updateFields(applied, unknown, ({ live, wanted }, known) => ({ ...known, left: endWith(live, wanted) }));
+}
+
+const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
+
 /** Notes the values that an operation is about to send. If its runner is lost, they still count as ours. */
-export function withSent(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
-  return updateFields(applied, nodes, ({ wanted }, known) => ({
-    ...known,
-    left: [...new Set([...known.left, wanted])],
-  }));
+export function withSent(
+  applied: LastApplied,
+  nodes: readonly NodeFields[],
+  parts: readonly ComparedField["part"][],
+): LastApplied {
+  return updateFields(applied, nodes, ({ live, part, wanted }, known) => {
+    if (!parts.includes(part)) return known;
+
+    // Without a record, a person has commanded the change of whatever the node has.
+    const earlier = known.left.length > 0 ? known.left : live;
+    return { ...known, left: endWith(earlier, wanted) };
+  });
 }
 
 /**

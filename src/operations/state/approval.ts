@@ -62,3 +62,7 @@ export const isAborted = (at: number, abortedAt: number | undefined): boolean =>
 export function rulesOf({ approvals, environment = "" }: ApprovalFacts["cluster"]): string {
   return `${approvals.change} ${approvals.destroy} ${environment}`;
 }
+
+/** What an abort means for a cluster with `onMerge: sync`. The last sentence has no period. */
+export const suspensionText =
+  "While the nodes differ from Git, nothing syncs by itself, not even a later commit. To go on, run `sync`, or revert what the nodes lack";

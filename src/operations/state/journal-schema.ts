@@ -89,6 +89,8 @@ export const nodeSchema = storedObject({
   bootTime: z.optional(z.number()),
   /** Talos version, schematic and boot entry before the first step: `v1.13.8 3765…`. */
   ran: z.optional(z.string()),
+  /** `NodeFacts.lastSave` before the first step. */
+  lastSave: z.optional(z.string()),
   /** The target image. */
   image: z.optional(z.string()),
   /** An earlier round of a sync, or an earlier component of a Kubernetes upgrade, has changed the node. */
@@ -187,6 +189,10 @@ export const journalSchema = storedObject({
   owesAfterJobs: z.optional(z.boolean()),
   /** The hook whose pod may still run. An operation that takes over inherits this. */
   hook: z.optional(storedObject({ namespace: z.string(), name: z.string() })),
+  /** The ids of the changes by hand that its approver has agreed to undo. */
+  undoes: z.optional(texts),
+  /** Hashes of the steps at which it has lost its runner. */
+  losses: z.optional(texts),
   /** Who has given it up with `abort`. What it has left no longer blocks other commands. */
   givenUpBy: z.optional(z.string()),
   /** The code of the reason, while the state is `paused`. */

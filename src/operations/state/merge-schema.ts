@@ -6,18 +6,22 @@ import { type Stored, storedObject } from "../../shared/stored-schema.ts";
 const fieldSchema = storedObject({
   /** What the default branch said when we last compared. */
   git: z.string(),
-  /** What we last left on the node, are about to send, or found equal to Git. Empty if we don't know. */
+  /** What we last left on the node or found equal to Git, and last what we are sending. Empty if we don't know. */
   left: z.array(z.string()),
   /** Git has changed the field since the node last matched it. */
   isDue: z.optional(z.boolean()),
 });
 
-/** A change that has failed or was aborted. */
-const stopSchema = storedObject({
-  cause: z.enum(["failed", "aborted"]),
+/** By the node's address and the field's id. */
+const valuesSchema = z.record(z.string(), z.record(z.string(), z.string()));
+
+/** What a command on an open pull request has sent. The requester is a login. */
+const trialSchema = storedObject({ pullRequest: z.int(), requester: z.string(), values: valuesSchema });
+
+/** A change that has failed. */
+const failureSchema = storedObject({
   part: z.enum(["talos", "kubernetes", "config"]),
-  /** The values that it was to set, by the node's address and the field's id. */
-  values: z.record(z.string(), z.record(z.string(), z.string())),
+  values: valuesSchema,
   /** The default branch has wanted it. One that was tried on a pull request may be merged later. */
   wasInGit: z.optional(z.boolean()),
 });
@@ -27,9 +31,14 @@ export const lastAppliedSchema = storedObject({
   key: z.string(),
   /** By address, because a renamed file renames its node. Then by the field's id. */
   nodes: z.record(z.string(), z.record(z.string(), fieldSchema)),
-  stops: z.array(stopSchema),
-  /** The latest abort or failure outside an operation that `stops` includes. */
-  stoppedAt: z.optional(z.number()),
+  failures: z.array(failureSchema),
+  /** The only part that a cluster without `onMerge: sync` keeps too. */
+  trials: z.array(trialSchema),
+  /** The latest failure outside an operation that `failures` includes. */
+  failedAt: z.optional(z.number()),
+  /** See `suspendedSince`. */
+  cancelledAt: z.optional(z.number()),
+  resumedAt: z.optional(z.number()),
   /** The commit of the last comparison, if all nodes matched it. */
   matched: z.optional(z.string()),
 });
@@ -63,7 +72,17 @@ export const handledSchema = storedObject({
   off: z.optional(z.array(z.string())),
   /** The time of the latest push that had to ask, has failed, or was aborted or superseded. */
   refusedAt: z.optional(z.number()),
+  /** The time of the latest push that had to wait because of an abort. */
+  suspendedAt: z.optional(z.number()),
 });
+
+const modeSchema = storedObject({
+  kind: z.enum(["none", "comment", "environment", "cli"]),
+  environment: z.optional(z.string()),
+});
+
+/** Who had to approve when a run last looked. */
+export const approvalsSchema = storedObject({ change: modeSchema, destroy: modeSchema });
 
 /** How long a cluster has run its desired state. */
 export const soakSchema = storedObject({
@@ -75,7 +94,8 @@ export const soakSchema = storedObject({
 });
 
 export type FieldRecord = Stored<typeof fieldSchema>;
-export type Stop = Stored<typeof stopSchema>;
+export type Failure = Stored<typeof failureSchema>;
+export type Trial = Stored<typeof trialSchema>;
 export type LastApplied = Stored<typeof lastAppliedSchema>;
 export type MergedPull = Stored<typeof pullSchema>;
 export type Push = Stored<typeof pushSchema>;
@@ -86,6 +106,7 @@ export interface MergeState {
   readonly applied?: LastApplied;
   readonly handled?: Stored<typeof handledSchema>;
   readonly soak?: Soak;
+  readonly approvals?: Stored<typeof approvalsSchema>;
 }
 
 /** Each part is replaced on its own. `null` removes the soak. */

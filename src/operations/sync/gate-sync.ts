@@ -140,6 +140,6 @@ export function gateWindow({ windows }: Cluster, now: number) {
   return {
     code: "outside_window",
     message,
-    hint: "To start before that window, run `<command> --now`.",
+    hint: "Config changes in the same sync may wait too. To start before that window, run `<command> --now`.",
   } as const;
 }

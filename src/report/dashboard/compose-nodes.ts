@@ -4,17 +4,19 @@ import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
+import { suspensionText } from "../../operations/state/approval.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
 import { timeText } from "../describe-time.ts";
 import { nodeTable } from "../health/compose-health.ts";
 import { type Column, stateColumn } from "../health/health-tables.ts";
 import { knownProblems } from "../health/summarize-cluster.ts";
+import { statuses } from "../status.ts";
 import { type PendingOperation, type PendingPush, pendingOperation, type SyncState } from "../sync-state.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { link, paragraph } from "../text/markdown.ts";
 import { packSection, type SectionContext } from "./compose-sections.ts";
-import { signs } from "./render-dashboard.ts";
+import { statusLine } from "./status-line.ts";
 
 type Report = Safe<ClusterReport>;
 
@@ -31,6 +33,7 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
     operation && describeOperation(operation, context),
     !isRunning && describeHealth(report, context),
     !isRunning && operation?.state !== "stuck" && sync.push && describePush(sync.push, context),
+    !isRunning && sync.isAborted && describeAbort(context),
     describeLock(sync, context),
   ];
   const paragraphs = lines.flatMap((line) => (line ? paragraph(line, "the cluster's state") : []));
@@ -53,9 +56,13 @@ function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<N
 function describeOperation({ record, state, text }: PendingOperation, context: NodesContext): string {
   const { redactor } = context;
   const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
-  if (state === "stuck")
-    return `${signs.needsPerson} ${line} ${advise("Comment `continue` to resume, or `abort`.", context)}`;
-  return `${state === "ended" ? "🛑" : signs.underWay} ${line}`;
+  const advice = state === "stuck" ? ` ${advise("Comment `continue` to resume, or `abort`.", context)}` : "";
+  return statusLine(state, `${line}${advice}`);
+}
+
+function describeAbort(context: NodesContext): string {
+  const rest = context.cluster.onMerge === "sync" ? suspensionText : "To apply what the nodes still lack, run `sync`";
+  return statusLine("aborted", `An operation ${statuses.aborted.phrase}. ${advise(`${rest}.`, context)}`);
 }
 
 function describeHealth(report: Report, context: NodesContext): string | undefined {
@@ -65,14 +72,12 @@ function describeHealth(report: Report, context: NodesContext): string | undefin
 
   const subject = unhealthy.length === 0 ? "The cluster" : escapeMarkdown(shortList(unhealthy, 4));
   const line = `${subject} ${unhealthy.length > 1 ? "aren't" : "isn't"} healthy.`;
-  return `${signs.needsPerson} ${line} ${advise("Comment `health` to see why.", context)}`;
+  return statusLine("unhealthy", `${line} ${advise("Comment `health` to see why.", context)}`);
 }
 
-const pushStates = { waits: "hasn't started yet", asks: "needs approval", blocked: "is blocked", failed: "has failed" };
-
 function describePush({ name, sha, state }: PendingPush, { repositoryUrl }: NodesContext): string {
-  const sign = state === "waits" ? signs.underWay : signs.needsPerson;
-  return `${sign} The sync of ${name} ${link(pushStates[state], repositoryUrl && `${repositoryUrl}/commit/${sha}/checks`)}.`;
+  const checks = repositoryUrl && `${repositoryUrl}/commit/${sha}/checks`;
+  return statusLine(state, `The sync of ${name} ${link(statuses[state].phrase, checks)}.`);
 }
 
 function describeLock({ lock }: SyncState, context: NodesContext): string | undefined {
@@ -80,7 +85,10 @@ function describeLock({ lock }: SyncState, context: NodesContext): string | unde
 
   const { holder, since, reason } = lock;
   const text = `${holder.name} locked the cluster on ${timeText(Date.parse(since), context.cluster)}${reason ? `: ${reason}` : ""}`;
-  return `🔒 ${escapeMarkdown(context.redactor.text(text))}. ${advise("No operation starts until `unlock`.", context)}`;
+  return statusLine(
+    "locked",
+    `${escapeMarkdown(context.redactor.text(text))}. ${advise("No operation starts until `unlock`.", context)}`,
+  );
 }
 
 function advise(hint: string, { cluster }: NodesContext): string {

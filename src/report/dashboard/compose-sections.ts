@@ -8,11 +8,15 @@ import type { HistoryReport, PastOperation } from "../../operations/state/histor
 import { bytesText, shortList } from "../../shared/plain-text.ts";
 import { composeHistory } from "../answers/history-list.ts";
 import { timeText } from "../describe-time.ts";
-import { hasDrifted, isInvalid, isSettled } from "../plan/plan-facts.ts";
+import { describeTrial } from "../notice/describe-drift.ts";
+import { isInvalid, isSettled } from "../plan/plan-facts.ts";
+import type { Status } from "../status.ts";
+import { type Difference, groupDifferences } from "../sync-state.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
-import { maxSectionLength, signs } from "./render-dashboard.ts";
+import { maxSectionLength } from "./render-dashboard.ts";
+import { statusLine } from "./status-line.ts";
 
 export interface SectionContext extends ReportContext {
   readonly cluster: Cluster;
@@ -32,30 +36,46 @@ export function composeReviews(
 ): string {
   const lines = reviews.map(({ command, runUrl }) =>
     paragraph(
-      `${signs.needsPerson} ${codeSpan(command)} waits for a reviewer in ${link("its workflow run", runUrl)}.`,
+      statusLine("asks", `${codeSpan(command)} waits for a reviewer in ${link("its workflow run", runUrl)}.`),
       "a review",
     ),
   );
   return packSection(lines, undefined, context);
 }
 
-/** Says which nodes differ from Git. Only the table says how they are, so that two readings can't disagree. */
-export function composeGit(plan: SafePlan, drift: Drift, context: SectionContext): string {
-  const branch = `the default branch at ${linkRevision(plan.revision, context)}`;
-  return packSection([paragraph(describeComparison(plan, drift, branch), "Git")], "Compared", context);
+/** A live diff of all nodes with the default branch. */
+export interface GitComparison {
+  readonly plan: SafePlan;
+  readonly drift: Drift;
+  readonly differences: readonly Difference[];
 }
 
-function describeComparison({ nodes }: SafePlan, drift: Drift, branch: string): string {
-  if (nodes.some(isInvalid)) return `${signs.needsPerson} A config of ${branch} is invalid.`;
-  if (drift === "clean") return `🟢 Every node matches ${branch}.`;
-  if (drift === "drifted") {
-    const names = nodes.filter(hasDrifted).map(({ name }) => name);
-    return `${signs.differs} ${escapeMarkdown(shortList(names, 4)) || "The cluster"} ${names.length > 1 ? "differ" : "differs"} from ${branch}.`;
-  }
+/** Says which nodes differ from Git. Only the table says how they are, so that two readings can't disagree. */
+export function composeGit(comparison: GitComparison, context: SectionContext): string {
+  const branch = `the default branch at ${linkRevision(comparison.plan.revision, context)}`;
+  const paragraphs = describeComparison(comparison, branch).map((line) => paragraph(line, "Git"));
+  return packSection(paragraphs, "Compared", context);
+}
 
-  return nodes.every(isSettled)
-    ? `🟢 Every node that is on matches ${branch}.`
-    : `${signs.unknown} The last comparison with ${branch} was incomplete.`;
+function describeComparison({ plan: { nodes }, drift, differences }: GitComparison, branch: string): readonly string[] {
+  if (nodes.some(isInvalid)) return [statusLine("blocked", `A config of ${branch} is invalid.`)];
+  if (differences.length > 0) return describeDifferences(differences, branch);
+  if (drift === "drifted") return [statusLine("behind", `The cluster differs from ${branch}.`)];
+  if (drift === "clean") return [statusLine("done", `Every node matches ${branch}.`)];
+  if (nodes.every(isSettled)) return [statusLine("done", `Every node that is on matches ${branch}.`)];
+  return [statusLine("unknown", `The last comparison with ${branch} was incomplete.`)];
+}
+
+/** Writes one line for each reason. */
+export function describeDifferences(differences: readonly Difference[], branch: string): readonly string[] {
+  return groupDifferences(differences).map(({ first, nodes }) => {
+    if ("trial" in first)
+      return statusLine(first.status, `${describeTrial(nodes, first.trial.pullRequest, first.status)}.`);
+
+    const cause = first.status === "drifted" ? " No commit explains that." : "";
+    const verb = nodes.length > 1 ? "differ" : "differs";
+    return statusLine(first.status, `${escapeMarkdown(shortList(nodes, 4))} ${verb} from ${branch}.${cause}`);
+  });
 }
 
 const maxOperations = 5;
@@ -95,13 +115,14 @@ export function composeAccess({ expires, shortLived, isDue }: Certificate, now: 
   if (shortLived && !hasExpired) return "🟢 The workflows have a short-lived talosconfig, which is renewed for them.";
 
   const day = expires.toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
-  return `${isDue || hasExpired ? signs.needsPerson : "🟢"} The talosconfig of the workflows ${hasExpired ? "expired" : "expires"} on ${day}.`;
+  const text = `The talosconfig of the workflows ${hasExpired ? "expired" : "expires"} on ${day}.`;
+  return statusLine(isDue || hasExpired ? "reported" : "done", text);
 }
 
 /** Takes the place of a section, so that an old answer doesn't pass for the present one. */
-export function composeUnread(lead: string, reason: SafeText, context: SectionContext): string {
+export function composeUnread(status: Status, lead: string, reason: SafeText, context: SectionContext): string {
   const why = context.isPublished ? `${link("The run", context.runUrl)} says why` : escapeMarkdown(reason);
-  return packSection([paragraph(`${lead} ${why}.`, "why")], "Tried", context);
+  return packSection([paragraph(statusLine(status, `${lead} ${why}.`), "why")], "Tried", context);
 }
 
 /** The rest is for the last lines. */

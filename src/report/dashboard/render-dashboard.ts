@@ -5,27 +5,28 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
+import { judgeCluster } from "../status.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { link, type ReportContext } from "../text/markdown.ts";
+import { readStatusLines, statusLine } from "./status-line.ts";
 
 const sections = {
-  nodes: { title: "", unread: "⚪ The nodes haven't been read yet." },
+  nodes: { title: "", unread: statusLine("unknown", "The nodes haven't been read yet.") },
   reviews: { title: "", unread: "" },
   problems: { title: "", unread: "" },
   /** Hidden: the silent nodes that a person was told about. */
   told: { title: "", unread: "" },
   git: {
     title: "Git",
-    unread:
-      "⚪ The nodes haven't been compared with Git yet. The nightly run does that, and so does a `/talos diff` here.",
+    unread: statusLine(
+      "unknown",
+      "The nodes haven't been compared with Git yet. The nightly run does that, and so does a `/talos diff` here.",
+    ),
   },
   operations: { title: "Last operations", unread: "Not read yet." },
   snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved one since this issue was opened." },
   talosconfig: { title: "Access", unread: "Not read yet." },
 };
-
-/** The first line follows from the lines that start with these, because other jobs have written some of the sections. */
-export const signs = { needsPerson: "✋", underWay: "⏳", differs: "🟡", unknown: "⚪" } as const;
 
 export type SectionName = keyof typeof sections;
 
@@ -45,17 +46,17 @@ export function renderDashboard(cluster: Cluster, news: Sections, earlier: strin
   return `${[composeVerdict(parts), ...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
 }
 
-/** Says whether a person is needed, and the first reason. A difference from Git is one, unless a sync is under way. */
-function composeVerdict(parts: readonly string[]): string {
-  const lines = parts.flatMap((part) => part.split(/\r?\n/));
-  const find = (sign: string) => lines.find((line) => line.startsWith(sign))?.slice(sign.length + 1);
-  const need = find(signs.needsPerson) ?? (find(signs.underWay) ? undefined : find(signs.differs));
-  if (need !== undefined) return `${signs.needsPerson} **This cluster needs you.** ${need}`;
+const verdicts = {
+  "needs-you": "✋ **This cluster needs you.**",
+  unknown: "⚪ **Nothing is known to need you.**",
+  decided: "✅ **You don't need to do anything.**",
+  fine: "✅ **You don't need to do anything.**",
+} as const;
 
-  const doubt = find(signs.unknown);
-  return doubt
-    ? `${signs.unknown} **Nothing is known to need you.** ${doubt}`
-    : "✅ **You don't need to do anything.**";
+/** Says whether a person is needed, and the first reason. */
+function composeVerdict(parts: readonly string[]): string {
+  const verdict = judgeCluster(parts.flatMap(readStatusLines));
+  return verdict.kind === "fine" ? verdicts.fine : `${verdicts[verdict.kind]} ${verdict.reason.text}`;
 }
 
 /** Writes the section `told`. */
@@ -71,7 +72,7 @@ export function isTold(node: string, body: string): boolean {
 /** Links to the comments on problems that last. The first bold text of each is its title. */
 export function composeProblems(comments: readonly { readonly body: string; readonly url: string }[]): string {
   const titleOf = (body: string) => /\*\*(.{1,300}?)\.?\*\*/.exec(body)?.[1] ?? "A problem was reported";
-  return comments.map(({ body, url }) => `${signs.needsPerson} ${link(titleOf(body), url)}.`).join("\n\n");
+  return comments.map(({ body, url }) => statusLine("reported", `${link(titleOf(body), url)}.`)).join("\n\n");
 }
 
 /** All sections fit into the 65,536 characters of an issue. */

@@ -6,11 +6,14 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { aboutCluster, commandBlock, completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 import { describeService } from "../describe-service.ts";
+import { statuses } from "../status.ts";
 import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { link, mention, type ReportContext } from "../text/markdown.ts";
 
 export interface DriftReport {
   readonly nodes: readonly string[];
+  /** Those of the nodes that run a pull request which was closed. */
+  readonly abandoned?: readonly { readonly nodes: readonly string[]; readonly pullRequest: number }[];
   /** The logins to mention. */
   readonly people: readonly string[];
   /** The name of the push that has asked for a person already. */
@@ -21,17 +24,28 @@ export interface DriftReport {
 
 /** Renders the comment that reports drift. */
 export function renderDrift(
-  { nodes, people, stuckPush, diff }: DriftReport,
+  { nodes, abandoned = [], people, stuckPush, diff }: DriftReport,
   context: HintSubject & ReportContext,
 ): string {
-  const title = `${shortList(nodes, 4)} ${nodes.length === 1 ? "differs" : "differ"} from the default branch`;
+  const others = nodes.filter((name) => !abandoned.some((trial) => trial.nodes.includes(name)));
+  const titles = abandoned.map((trial) => describeTrial(trial.nodes, trial.pullRequest, "abandoned"));
+  if (others.length > 0)
+    titles.push(
+      `${escapeMarkdown(shortList(others, 4))} ${others.length === 1 ? "differs" : "differ"} from the default branch`,
+    );
+
   const next = stuckPush
     ? `The sync of ${stuckPush} still needs you. Its comment says what to do.`
     : `To keep what the nodes run, commit it. To apply Git, comment:\n\n${commandBlock(["sync"], context)}`;
   const details = diff
     ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
     : `${link("The run's summary", context.runUrl)} has the diff.`;
-  return [`${mention(people)} **${escapeMarkdown(title)}.**`.trim(), next, details].join("\n\n");
+  return [`${mention(people)} **${titles.join(". ")}.**`.trim(), next, details].join("\n\n");
+}
+
+/** Writes `talos-m02 runs #3, which isn't merged`, as Markdown. */
+export function describeTrial(nodes: readonly string[], pullRequest: number, status: "trial" | "abandoned"): string {
+  return `${escapeMarkdown(shortList(nodes, 4))} ${nodes.length === 1 ? "runs" : "run"} #${pullRequest}, which ${statuses[status].phrase}`;
 }
 
 /** Writes the notice for the nodes that don't answer. Without any, it resolves an earlier one. */

@@ -8,10 +8,10 @@ import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
-import { describeService, notObserved } from "../describe-service.ts";
+import { describeService } from "../describe-service.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
-import { shownState } from "../operation/shown-state.ts";
 import { shortenHint } from "../shorten-hint.ts";
+import { needsPerson, type Status, statuses } from "../status.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
 export type Ending =
@@ -41,21 +41,11 @@ const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_r
 
 const maxWarnings = 2;
 
-const verbs = {
-  running: "has started",
-  succeeded: "is done",
-  failed: "failed",
-  cancelled: "was interrupted",
-  refused: "didn't start",
-  paused: "is paused",
-  scheduled: "is scheduled",
-  "handed-over": "is paused",
-} as const;
-
 /** Writes the notice for an operation's start or outcome. Undefined if nobody needs to hear of it. */
 export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: Aftermath = {}): Notice | undefined {
   const { reader, url, threadUrl } = origin;
-  const event = eventOf(ending, reader);
+  const status = statusOf(ending, reader);
+  const { event } = statuses[status];
   if (event === undefined) return undefined;
 
   const { command, cluster, reason } = ending;
@@ -69,7 +59,7 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
-    title: titleOf(ending, event, aftermath),
+    title: titleOf(ending, status, aftermath),
     text: [describeCluster(ending, event, aftermath), details || describeRequest(ending)].filter(Boolean).join(" "),
     hint: shortenHint(completeHint(hint, subject, reader)),
     code: problems[0]?.code,
@@ -81,49 +71,48 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
 
 /** Decides what kind of notice an outcome gets, if any. */
 export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undefined {
+  return statuses[statusOf(ending, reader)].event;
+}
+
+function statusOf(ending: Ending, reader: Reader): Status {
   // No run resumes the operation there, and only its own user can stop it without `abort`.
   const isInTerminal = reader.kind === "terminal";
   const { state, reason } = ending;
   const code = reason?.code ?? "";
   switch (state) {
     case "running":
-      return "started";
+      return state;
     case "succeeded":
-      return warningsOf(ending).length > 0 ? "warning" : state;
+      return warningsOf(ending).length > 0 ? "warned" : "done";
     case "failed":
       return state;
     case "refused":
-      return withdrawals.includes(code) ? undefined : "blocked";
+      return withdrawals.includes(code) ? "ended" : state;
     case "paused":
-      if (isInTerminal && !reason?.isScheduled) return "paused";
+      if (isInTerminal && !reason?.isScheduled) return "stuck";
       // It takes the place of the notice for the start.
-      if (code === "outside_window") return "started";
-      return plannedPauses.includes(code) ? undefined : "paused";
+      if (code === "outside_window") return "scheduled";
+      return plannedPauses.includes(code) ? "waits" : "stuck";
     case "handed-over":
       // It has a reason if no run could take over.
-      return reason && "paused";
+      return reason ? "stuck" : "waits";
     case "cancelled": {
       const isBetweenNodes = !nodesOf(ending).some((node) => node.state === "failed");
       const wasAskedFor = isInTerminal || reason?.by !== undefined;
-      return wasAskedFor && isBetweenNodes ? undefined : "failed";
+      return wasAskedFor && isBetweenNodes ? "ended" : "interrupted";
     }
     default:
       return state satisfies never;
   }
 }
 
-/** Checks whether a notice is a call for a person, and not only news. */
-export function needsPerson({ event }: Pick<Notice, "event">): boolean {
-  return event === "warning" || event === "failed" || event === "paused" || event === "blocked";
-}
-
-function titleOf(ending: Ending, event: Notice["event"], { waitsFor }: Aftermath): string {
+function titleOf(ending: Ending, status: Status, { waitsFor }: Aftermath): string {
   const { cluster } = ending;
-  const state = shownState(ending);
   const command = shorten(ending.command, 100);
   if (waitsFor !== undefined) return `${command} in cluster ${cluster}: ${waitsFor}`;
 
-  const verb = event === "warning" ? `is done with ${plural(warningsOf(ending).length, "warning")}` : verbs[state];
+  const { phrase } = statuses[status];
+  const verb = status === "warned" ? `${phrase} with ${plural(warningsOf(ending).length, "warning")}` : phrase;
   const node = findStoppedNode(ending);
   const place = node === undefined || command.split(" ").includes(node) ? "" : ` on ${node}`;
   return `${command} ${verb}${place} in cluster ${cluster}`;
@@ -141,7 +130,7 @@ function describeCluster({ state }: Ending, event: Notice["event"], { service }:
   const urgency = { needsPerson: needsPerson({ event }) };
   if (service !== undefined) return describeService(service, urgency);
   if (!urgency.needsPerson) return undefined;
-  return state === "refused" ? notObserved : describeService({ kind: "unknown" }, urgency);
+  return state === "refused" ? undefined : describeService({ kind: "unknown" }, urgency);
 }
 
 /** Says what was planned for the node that the notice is about, or else for the first one. */

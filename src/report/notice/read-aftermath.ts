@@ -10,7 +10,8 @@ import type { NodeProgress } from "../../operations/state/operation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Reader } from "../complete-hint.ts";
 import { describeJournal } from "../describe-journal.ts";
-import { type Aftermath, eventOf, needsPerson } from "./describe-ending.ts";
+import { needsPerson } from "../status.ts";
+import { type Aftermath, eventOf } from "./describe-ending.ts";
 
 interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
   readonly cluster: Cluster;

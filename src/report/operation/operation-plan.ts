@@ -115,6 +115,8 @@ export interface CommandDetails {
   readonly reader?: Reader;
 }
 
+const needsPlanId = ({ code }: { readonly code: string }) => code === "plan_outdated" || code === "changed_by_hand";
+
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
 export function describePreparation(
   { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, ...rest }: UnredactedPlan,
@@ -125,7 +127,12 @@ export function describePreparation(
   });
   const { hasNeighbors } = rest;
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
-  const consenting = { ...subject, command: withPlanId(withConsents(subject.command, findings), rest) };
+  // A terminal shows the plan again before it asks, unless the command has `--yes`.
+  const isPinned = reader.kind === "comment" || findings.some(needsPlanId);
+  const consenting = {
+    ...subject,
+    command: withPlanId(withConsents(subject.command, findings), isPinned ? rest : undefined),
+  };
 
   return {
     command: subject.command,
@@ -145,9 +152,7 @@ export function describePreparation(
     safeguard: redactor.data(describeSafeguard(rest, planned)),
     findings: redactor
       .data(findings)
-      .map((finding) =>
-        completeHints(finding, finding.consent || finding.code === "plan_outdated" ? consenting : subject, reader),
-      ),
+      .map((finding) => completeHints(finding, finding.consent || needsPlanId(finding) ? consenting : subject, reader)),
     consequences: (
       consequences ??
       stages?.flatMap((stage) => stage.consequences) ??

@@ -10,6 +10,7 @@ import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { describeService, notObserved } from "../describe-service.ts";
 import { shortenHint } from "../shorten-hint.ts";
+import { needsPerson as isCall, type Status, statuses } from "../status.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
 import { openStates, reviewText } from "./command-status.ts";
@@ -29,6 +30,8 @@ export interface MergeNoticeContext extends ReportContext {
   readonly redactor: Pick<Redactor, "text">;
 }
 
+export const supersededState = "⏭️ part of a later sync";
+
 const states: Readonly<Record<MergeNotice["kind"], string>> = {
   asked: openStates.approval,
   blocked: "⛔ blocked",
@@ -39,7 +42,8 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   outdated: "🔀 can't go ahead",
   partial: "⚠️ workers left out",
   succeeded: "✅ done",
-  superseded: "⏭️ part of a later sync",
+  superseded: supersededState,
+  suspended: "⏸️ waiting for your command",
   unchanged: "✅ nothing to do",
   waiting: "⏳ waiting",
 };
@@ -64,16 +68,29 @@ function stateOf(kind: MergeNotice["kind"], pushed: string | undefined): string 
   return pushed === undefined ? states[kind] : `${states[kind]} (${pushed.slice(0, 7)})`;
 }
 
-/** The merges that go no further without a person. */
-const calls: Partial<Record<MergeNotice["kind"], string>> = {
-  asked: "needs approval",
-  blocked: "is blocked",
-  "not-active": "isn't fully active",
-  outdated: "can't go ahead",
+/** The job that has executed a sync reports its failure, so that notice calls nobody a second time. */
+const noticeStatuses: Readonly<Record<MergeNotice["kind"], Status>> = {
+  asked: "asks",
+  blocked: "blocked",
+  cancelled: "aborted",
+  failed: "ended",
+  held: "waits",
+  "not-active": "not-active",
+  outdated: "outdated",
+  partial: "waits",
+  succeeded: "done",
+  superseded: "waits",
+  suspended: "suspended",
+  unchanged: "done",
+  waiting: "waits",
 };
 
+function statusOf(notice: MergeNotice): Status {
+  return notice.kind === "suspended" && !notice.isFirst ? "aborted" : noticeStatuses[shownKind(notice)];
+}
+
 /** Checks whether a person should look at the sync. */
-export const needsPerson = (notice: MergeNotice): boolean => calls[shownKind(notice)] !== undefined;
+export const needsPerson = (notice: MergeNotice): boolean => isCall(statuses[statusOf(notice)]);
 
 /** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
 export function callPerson(
@@ -82,23 +99,25 @@ export function callPerson(
   known?: { readonly service: Service; readonly findings: readonly GateFinding[] },
 ): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
-  const state = calls[shownKind(notice)];
-  if (state === undefined) return undefined;
+  const { event, phrase } = statuses[statusOf(notice)];
+  if (event === undefined || !needsPerson(notice)) return undefined;
 
   const { message, hint = "", node } = findCause(notice, known?.findings ?? [], context);
   const service = known ? describeService(known.service, { needsPerson: true }) : notObserved;
   const subject = { ...context, command: "sync" };
   return {
-    event: "blocked",
+    event,
     topic: "operation",
     cluster,
-    title: `sync ${state}${node === undefined ? "" : ` on ${redactor.text(node)}`} in cluster ${cluster}`,
+    title: `sync ${phrase}${node === undefined ? "" : ` on ${redactor.text(node)}`} in cluster ${cluster}`,
     text: `${service} ${shorten(redactor.text(message), 300)}.`,
     hint: shortenHint(completeHint(redactor.text(hint), subject, inComment)),
     url: context.runUrl,
     threadUrl: repositoryUrl && pullRequest ? `${repositoryUrl}/issues/${pullRequest}` : undefined,
   };
 }
+
+const abortedEarlier = "An earlier operation was aborted, so no commit syncs by itself";
 
 /** Finds why the sync needs a person, and the next step. */
 function findCause(
@@ -108,7 +127,8 @@ function findCause(
 ): Problem & { readonly node?: string } {
   const request = `Read the plan, then comment \`${command}\`.`;
   if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run checks again." };
-  if ("reason" in notice) {
+  if (notice.kind === "suspended") return { message: abortedEarlier, hint: request };
+  if (notice.kind !== "blocked" && "reason" in notice) {
     return { message: notice.reason ?? "", hint: environment ? "Read the plan, then approve its run." : request };
   }
 
@@ -161,11 +181,16 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "blocked":
       if (notice.needsConsent) {
         return [
-          `${person}The risks below need your consent, which only a command can give. Revert the change, or accept the risks with:`,
+          `${person}${reason && `${reason} `}The risks below need your consent, which only a command can give. Revert the change, or accept the risks with:`,
           command,
         ];
       }
       return [`${person}The errors below block the sync. The next scheduled run checks again. ${cancel}`];
+    case "suspended":
+      return [
+        `${person}${abortedEarlier}. The plan below has all that the nodes lack, also what was aborted. Revert what you don't want, or sync all of it with:`,
+        command,
+      ];
     case "outdated":
       return [`${person}${reason} To request a new plan, comment:`, command];
     case "asked": {

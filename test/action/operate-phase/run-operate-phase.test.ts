@@ -98,7 +98,7 @@ it("runOperatePhase() refuses an operation that doesn't have the digest of the p
 it("executeCommand() doesn't release another lock than the approved one", async () => {
   const unlock = { command: "unlock", environment: "" };
   const { job, operation, event } = await openOperateJob(unlock, { settings: "approvals: { change: none }" });
-  const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
+  const verified = await verifyOperation(operation, () => openCommand(event, job.repository), job.connector);
 
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "plan_changed" });
 });
@@ -109,7 +109,7 @@ describe("after queueing for the lock,", () => {
     const { job, operation, event, lock, world, repository } = await openOperateJob(reboot, {
       settings: "approvals: { change: none }",
     });
-    const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
+    const verified = await verifyOperation(operation, () => openCommand(event, job.repository), job.connector);
     queueOnce(lock, () => world.setRole(repository, "alice", "triage"));
 
     await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "permission_denied" });

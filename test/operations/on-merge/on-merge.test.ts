@@ -83,11 +83,6 @@ describe("a merge", () => {
   it.each<[string, (scene: MergeScene, pull: Pull) => unknown, string]>([
     ["the setting is ask", (scene) => Object.assign(scene.cluster, { onMerge: "ask" }), "onMerge: ask"],
     ["the person lacks permission", (scene) => scene.permitted.clear(), "alice has no permission"],
-    [
-      "it changes the settings",
-      (_, pull) => Object.assign(pull, { change: { ...upgrade, settings: "new" } }),
-      "settings",
-    ],
     ["there is no plan", (_, pull) => Object.assign(pull, { plans: [] }), "had no plan"],
     [
       "the plan's receipt was edited",

@@ -41,9 +41,9 @@ describe("without a reviewer", () => {
     expect(scene.world.at("w1").config).toEqual(config);
   });
 
-  it("syncs a merge that had no plan, and one that changes the settings too", async () => {
+  it("syncs a merge that had no plan", async () => {
     const scene = await solo(twoNodes);
-    const pull = Object.assign(await scene.open({ sysctl: 2, settings: "new" }), { plans: [] });
+    const pull = Object.assign(await scene.open({ sysctl: 2 }), { plans: [] });
     scene.merge(pull);
     await scene.run();
     expect([pull.outcome, sysctls(scene)]).toEqual(["succeeded", ["2"]]);
@@ -286,7 +286,7 @@ describe("what has failed or was aborted", () => {
       await scene.run();
       scene.expireChecks();
     }
-    expect([scene.pushes.at(-1)?.notice, reboots(scene)]).toMatchObject([asked("was aborted").notice, 0]);
+    expect([scene.pushes.at(-1)?.notice, reboots(scene)]).toMatchObject([{ kind: "suspended" }, 0]);
   });
 
   it.each(["upgrade w1", "upgrade m2 --version v1.13.9", "sync"])("includes `%s` on a pull request", async (line) => {
@@ -330,7 +330,7 @@ describe("what has failed or was aborted", () => {
 
     const next = scene.push({ names: ["b"] });
     await scene.run();
-    expect([next, scene.world.log]).toMatchObject([asked("was aborted"), []]);
+    expect([next, scene.world.log]).toMatchObject([{ outcome: "suspended" }, []]);
   });
 
   it("doesn't include the Kubernetes upgrade that was to follow a failed Talos release", async () => {

@@ -1,13 +1,13 @@
 /** What a sync may change without asking. */
 import { describe, expect, it } from "vitest";
 import type { ComparedField } from "../../../src/diff/compare-fields.ts";
-import { findConflicts, recordFor, withGit, withLeft, withSent } from "../../../src/operations/rules/last-applied.ts";
 import {
-  findStopCause,
   followGit,
+  matchFailures,
+  withFailed,
   withoutCommanded,
-  withStopped,
-} from "../../../src/operations/rules/stopped-changes.ts";
+} from "../../../src/operations/rules/failed-changes.ts";
+import { findConflicts, recordFor, withGit, withLeft, withSent } from "../../../src/operations/rules/last-applied.ts";
 import { node } from "../../support/observed-cluster.ts";
 
 /** A field that Git changes from 10 to 20. */
@@ -24,7 +24,7 @@ describe("findConflicts()", () => {
     recordFor(undefined, () => "key"),
     reverted,
   );
-  const sent = withSent(withGit(inSync, change), change);
+  const sent = withSent(withGit(inSync, change), change, ["config"]);
   const left = (value: string) => withLeft(sent, on("c-w1", field({ live: [value] })), () => false);
 
   it.each([
@@ -42,22 +42,27 @@ describe("findConflicts()", () => {
   });
 });
 
-describe("a stopped change", () => {
-  const failed = withStopped([], change, { cause: "failed", wasInGit: true });
-  const trial = withStopped([], change, { cause: "failed" });
+describe("a failed change", () => {
+  const failed = withFailed([], change, { wasInGit: true });
+  const trial = withFailed([], change, {});
 
   it.each([
-    { cause: "failed", part: "config", stays: undefined },
-    { cause: "failed", part: "talos", stays: "failed" },
-    { cause: "aborted", part: "config", stays: "aborted" },
-  ] as const)("that has $cause in $part is $stays after Git edits another of its fields", ({ cause, part, stays }) => {
-    const kept = field({ id: "b", part });
-    const stops = withStopped([], on("c-w1", field(), kept), { cause });
-    expect(findStopCause(stops, on("c-w1", field({ written: "30" }), kept))(kept)).toBe(stays);
-  });
+    { name: "a sysctl", part: "config", edited: "config", stays: false },
+    { name: "the version of Talos", part: "talos", edited: "config", stays: true },
+    { name: "the version of Talos", part: "talos", edited: "talos", stays: false },
+    { name: "the schematic", part: "talos", edited: "talos", stays: true },
+  ] as const)(
+    "of $name stays after Git edits another of its fields in $edited: $stays",
+    ({ edited, stays, ...own }) => {
+      const kept = field({ id: "b", ...own });
+      const failures = withFailed([], on("c-w1", field({ part: edited }), kept), { wasInGit: true });
+      const next = on("c-w1", field({ part: edited, written: "30" }), kept);
+      expect(matchFailures(followGit(failures, next), next)(kept)).toBe(stays);
+    },
+  );
 
   it("waits on the other nodes too, even if its own can't be read", () => {
-    expect(findStopCause(failed, on("c-w2", field()))(field())).toBe("failed");
+    expect(matchFailures(failed, on("c-w2", field()))(field())).toBe(true);
   });
 
   it("is forgotten only if the default branch has wanted it, and no longer does", () => {
@@ -66,9 +71,7 @@ describe("a stopped change", () => {
   });
 
   it("isn't pushed out by many trials", () => {
-    expect(withStopped([...failed, ...Array(20).fill(trial).flat()], change, { cause: "failed" })[0]).toEqual(
-      failed[0],
-    );
+    expect(withFailed([...failed, ...Array(20).fill(trial).flat()], change, {})[0]).toEqual(failed[0]);
   });
 
   it("is freed only by a command for the same change on the same node", () => {

@@ -7,6 +7,7 @@ import { hasConfigs } from "../../../src/desired/cluster/require-configs.ts";
 import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
+import { holdApprovals } from "../../../src/operations/on-merge/hold-approvals.ts";
 import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
 import type {
   MergeHistory,
@@ -16,11 +17,20 @@ import type {
 } from "../../../src/operations/on-merge/merge-ports.ts";
 import { checkedSha, type Recipient } from "../../../src/operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
-import { formatReceipt, listShown, openSigner } from "../../../src/operations/on-merge/signatures.ts";
-import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
+import { formatReceipt, listShown, openSigner, withDesired } from "../../../src/operations/on-merge/signatures.ts";
+import {
+  type ApprovedPlan,
+  continueOperation,
+  type OperatePorts,
+  type OperationSpec,
+  operate,
+  prepareOperation,
+} from "../../../src/operations/operate.ts";
+import { rulesOf } from "../../../src/operations/state/approval.ts";
 import type { Push } from "../../../src/operations/state/merge-schema.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
+import { needsPerson } from "../../../src/report/operation/render-merge-notice.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { variablesFile, variablesWith } from "../terraform-versions.ts";
@@ -40,8 +50,8 @@ export interface Values {
   readonly breaksApi?: boolean;
   /** More files of the repository, by path. */
   readonly files?: Readonly<Record<string, string>>;
-  /** The text of the settings file. */
-  readonly settings?: string;
+  /** A new `approvals.change`. Only `push` takes it. */
+  readonly approval?: { readonly kind: Cluster["approvals"]["change"]; readonly environment?: string };
 }
 
 /** What GitHub shows of a push or a merge. */
@@ -51,6 +61,8 @@ export interface Shown {
   /** The latest of them that is final. */
   outcome?: MergeOutcome;
   notice?: MergeNotice;
+  /** What its newest check says. */
+  latest?: { readonly state: string; readonly at: number };
   merge?: Push;
 }
 
@@ -108,6 +120,10 @@ export class MergeScene {
   readReport: ReadReport = async () => undefined;
   /** The default branch. A commit's SHA is its position. */
   readonly #commits: Values[] = [{}];
+  /** The pull request of each `comment` with a change. */
+  readonly trialNumber = 99;
+  /** Newest first. Only alice is an admin. */
+  readonly #settings: { readonly before: Cluster; isByAdmin(): Promise<boolean> }[] = [];
   #runs = 0;
 
   constructor(world: World, cluster: Cluster) {
@@ -132,6 +148,12 @@ export class MergeScene {
   push(change: Values, login = "alice"): Shown {
     const shown = { checks: [], merge: this.#move({ ...this.#commits.at(-1), ...change }, login) };
     if (Object.keys(change).length > 0) this.pushes.push(shown);
+    if (change.approval) {
+      const { cluster: before } = this;
+      const { kind, environment = before.environment } = change.approval;
+      this.#settings.unshift({ before, isByAdmin: async () => login === "alice" });
+      this.cluster = { ...before, environment, approvals: { ...before.approvals, change: kind } };
+    }
     return shown;
   }
 
@@ -198,7 +220,6 @@ export class MergeScene {
     const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: String(pull.number) };
     const receipt = {
       at: world.time.now(),
-      base,
       ids: [...(signer ? listShown(configs, signer) : []), ...writeIds(objects)],
     };
     pull.plans = signer ? [formatReceipt(receipt, subject, signer)] : [];
@@ -231,30 +252,50 @@ export class MergeScene {
     await portsOf(this.world, this.process(), { stores: this.stores }).write.lock.requestAbort("bob", { signal });
   }
 
-  /** Executes a person's command: on an open pull request with this change, or else on the default branch. */
+  /** Executes a command that nobody has approved: with this change on top of the default branch, or else without one. */
   async command(commandText: string, change?: Values) {
+    return this.#operate(this.#specOf(commandText, change), {});
+  }
+
+  /** Plans a comment on GitHub that gets no review. */
+  async plan(commandText: string) {
+    const context = this.contextOf(this.process());
+    const cluster = await holdApprovals(this.world.merges, context);
+    return prepareOperation({ ...this.#specOf(commandText), cluster }, context.ports, context);
+  }
+
+  /** Executes a comment on GitHub whose plan a person has approved. With a change, it is on an open pull request. */
+  async comment(commandText: string, change?: Values) {
+    const context = this.contextOf(this.process());
+    const spec = { ...this.#specOf(commandText, change), cluster: await holdApprovals(this.world.merges, context) };
+    const { digest } = await prepareOperation(spec, context.ports, context);
+
+    const people = { requester: personOf("alice"), approvedBy: [], pullRequest: change && this.trialNumber };
+    const approval = { kind: "command", at: this.world.time.now(), rules: rulesOf(this.cluster), ...people } as const;
+    const approvalFor: OperatePorts["approvalFor"] = ({ configs }) =>
+      spec.command.name === "sync" ? withDesired(approval, configs) : approval;
+    return this.#operate(spec, { approvalFor }, { digest: digest.value });
+  }
+
+  #specOf(commandText: string, change?: Values): OperationSpec {
     const head = this.contextOf(this.process()).history.filesAt(this.head);
     const proposed = change && memoryFiles(this.#filesOf({ ...this.#commits.at(-1), ...change }), "f".repeat(40));
     const command = recordedCommand({ command: commandText });
-    const spec = {
-      cluster: this.cluster,
-      requester: "alice",
-      command,
-      commandText,
-      files: proposed ?? head,
-      defaultBranch: proposed && head,
-    };
-    const result = operate(spec, portsOf(this.world, this.process(), { stores: this.stores }), undefined, {
-      signal,
-      stop: signal,
-    });
+    const files = { files: proposed ?? head, defaultBranch: proposed && head };
+    return { cluster: this.cluster, requester: "alice", command, commandText, ...files };
+  }
+
+  async #operate(spec: OperationSpec, more: Partial<OperatePorts>, approval?: ApprovedPlan) {
+    const ports = { ...portsOf(this.world, this.process(), { stores: this.stores }), ...more };
+    const result = operate(spec, ports, approval, { signal, stop: signal });
     await this.world.time.pass(result);
     return (await result).progress.state;
   }
 
   /** Loses all outcomes, as GitHub does with old check runs. */
   expireChecks(): void {
-    for (const shown of [...this.pulls, ...this.pushes]) Object.assign(shown, { checks: [], outcome: undefined });
+    for (const shown of [...this.pulls, ...this.pushes])
+      Object.assign(shown, { checks: [], outcome: undefined, latest: undefined });
   }
 
   process(kill?: Parameters<World["process"]>[1]): Process {
@@ -267,8 +308,7 @@ export class MergeScene {
   }
 
   /** The workflow run, and those that it starts. */
-  async start(process: Process): Promise<void> {
-    const context = this.contextOf(process);
+  async start(process: Process, context = this.contextOf(process)): Promise<void> {
     const decision = await followMerges(context);
     if (decision.kind !== "execute") return;
     const end = await this.execute(decision.sync, process).catch((reason: unknown) => {
@@ -315,6 +355,7 @@ export class MergeScene {
 
   #historyOf(process: Process): MergeHistory {
     const { pulls } = this;
+    const settings = this.#settings;
     const all = () => [...pulls, ...this.pushes];
     const find = ({ id, pull }: Recipient) =>
       pull ? pulls[pull.number - 1] : all().find(({ merge }) => merge?.id === id);
@@ -330,7 +371,8 @@ export class MergeScene {
       list,
       showOutcome: (push, outcome) => {
         const checks = [...(find(push)?.checks ?? []), { outcome, at: this.world.time.now() }];
-        return write(push, outcome === "waiting" || outcome === "outage" ? { checks } : { checks, outcome });
+        const latest = { state: outcome, at: this.world.time.now() };
+        return write(push, outcome === "waiting" || outcome === "outage" ? { checks } : { checks, outcome, latest });
       },
       listOutcomes: async (sha) => all().find(({ merge }) => merge && checkedSha(merge) === sha)?.checks ?? [],
       listPlans: async ({ number }) => pulls[number - 1]?.plans ?? [],
@@ -340,11 +382,19 @@ export class MergeScene {
         preventsSelfReview: this.reviewers.preventsSelfReview,
         includes: async ({ login }) => this.reviewers.logins.includes(login),
       }),
-      readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
+      async *listSettings() {
+        yield* settings;
+      },
+      hasReviewers: async (environment) => environment === "talos" && this.reviewers.logins.length > 0,
+      readShown: async (push) => find(push)?.latest,
       readHead: async () => this.head,
       filesAt: (sha) => memoryFiles(this.#filesOf(this.#commits[Number(sha)]), sha),
       mayRun: async ({ login }) => this.permitted.has(login),
-      notify: (recipient, notice) => write(recipient, { notice }),
+      notify: (recipient, notice) => {
+        const isRemark = ["blocked", "waiting", "held"].includes(notice.kind);
+        const latest = { state: needsPerson(notice) ? "blocked" : "delayed", at: this.world.time.now() };
+        return write(recipient, isRemark ? { notice, latest } : { notice });
+      },
     };
   }
 }

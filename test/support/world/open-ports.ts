@@ -269,6 +269,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     install: one.install,
     fallbackPending: one.fallback === "loaded",
     stagedConfig: one.staged !== undefined,
+    lastSave: one.saves === undefined ? undefined : `${one.saves} ${one.bootTime}`,
     virtualAddresses: world.work.virtualAddressesOf(one),
     sideroLink: one.sideroLink,
     reachesApi: one.node.role === "controlplane" ? world.nodes.some(listensForApi) : undefined,
@@ -453,13 +454,8 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         if (dryRun) return { resolved, warnings: [] };
         one.endTry?.();
         one.endTry = undefined;
-        if (mode === "staged") one.staged = config;
-        else if (mode === "try") tryOut(world, one, config, revertAfterSeconds);
-        else {
-          one.config = config;
-          one.staged = undefined;
-          world.follow(one);
-        }
+        if (mode === "try") tryOut(world, one, config, revertAfterSeconds);
+        else saveConfig(world, one, config, { isStaged: mode === "staged" });
         return { resolved, warnings: [] };
       }),
     reboot: (node, mode) =>
@@ -546,6 +542,17 @@ function requireValid(config: Uint8Array, one: WorldNode): void {
   if (takeFault(one, "config-rejected")) throw failure("config_rejected", "the config is invalid");
   const problem = whyRejected(config, one.node.role, one.runs.version);
   if (problem !== undefined) throw failure("config_rejected", problem);
+}
+
+/** Applies or stages a config, as `talosctl apply-config` does. */
+export function saveConfig(world: World, one: WorldNode, config: Uint8Array, { isStaged = false } = {}): void {
+  one.endTry?.();
+  one.saves = (one.saves ?? 0) + 1;
+  one.staged = isStaged ? config : undefined;
+  if (isStaged) return;
+
+  one.config = config;
+  world.follow(one);
 }
 
 function tryOut(world: World, one: WorldNode, config: Uint8Array, seconds: number): void {

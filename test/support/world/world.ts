@@ -102,6 +102,8 @@ export interface WorldNode {
   fallback: "loaded" | "on-disk" | undefined;
   install: InstallRecord | undefined;
   config: Uint8Array;
+  /** How many configs it has saved in this boot. */
+  saves?: number;
   /** The config on disk, if it isn't the active one. */
   staged: Uint8Array | undefined;
   endTry: (() => void) | undefined;
@@ -590,6 +592,7 @@ export class World {
     one.fallback = undefined;
     if (one.staged !== undefined) one.config = one.staged;
     one.staged = undefined;
+    one.saves = undefined;
     const problem = whyRejected(one.config, one.node.role, boots.version);
     if (problem !== undefined) this.violate("booted-invalid-config", `${one.node.name}: ${problem}`);
     this.follow(one);

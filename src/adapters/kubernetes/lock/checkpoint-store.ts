@@ -19,6 +19,7 @@ const keys = {
   abortedBy: "talos-chatops/aborted-by",
   handled: "talos-chatops/handled-merges",
   applied: "talos-chatops/last-applied",
+  approvals: "talos-chatops/approvals",
   soak: "talos-chatops/soak",
   badChanges: "talos-chatops/bad-changes",
 } as const;

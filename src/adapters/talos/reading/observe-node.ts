@@ -62,7 +62,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     security,
     meta,
     entry,
-    staged,
+    configs,
     virtual,
     etcd,
     staticPods,
@@ -80,7 +80,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     ifPresent(callApi(securityCall)),
     ifPresent(callApi(metaCall)),
     readEntry(callApi),
-    mayReadConfig && ifPresent(callApi(stagedConfigCall)),
+    mayReadConfig && ifPresent(callApi(configsCall)),
     // The holder of the virtual IP is elected in etcd, so it is always a control plane node.
     isControlPlane && ifPresent(callApi(virtualAddressesCall)),
     isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
@@ -105,7 +105,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     fallbackPending: meta?.hasFallback ?? false,
     isMetaFull: meta && meta.recordKey === undefined,
     entry,
-    stagedConfig: staged ?? false,
+    ...(configs || { stagedConfig: false }),
     virtualAddresses: virtual || [],
     sideroLink,
     etcd: etcd || undefined,
@@ -221,20 +221,24 @@ async function readSideroLink(callApi: CallTalosApi): Promise<NodeFacts["sideroL
   return status.connected ? "connected" : "disconnected";
 }
 
-/** Detects a staged config or a running try. */
-const stagedConfigCall: ApiCall<boolean> = {
+/** Detects a staged config or a running try, and identifies the last save. */
+const configsCall: ApiCall<Pick<NodeFacts, "stagedConfig" | "lastSave">> = {
   action: "read the machine config",
   run: async (transport, options) => {
     const kind = { namespace: "config", type: "MachineConfigs.config.talos.dev" };
     const resources = await listResources(transport, kind, options);
-    const contentOf = (id: string) => resources.find(({ metadata }) => metadata?.id === id)?.spec?.protoSpec;
-    const active = contentOf("v1alpha1");
-    const persistent = contentOf("persistent");
+    const [active, persistent] = ["v1alpha1", "persistent"].map((id) =>
+      resources.find(({ metadata }) => metadata?.id === id),
+    );
+    const running = active?.spec?.protoSpec;
+    const saved = persistent?.spec?.protoSpec;
 
     // A node has no `persistent` until it saves a config. Until then only a try and its revert raise the version from 1.
-    if (persistent === undefined)
-      return resources.some(({ metadata }) => metadata?.id === "v1alpha1" && Number(metadata.version) % 2 === 0);
-    return active !== undefined && Buffer.compare(active, persistent) !== 0;
+    if (saved === undefined) return { stagedConfig: Number(active?.metadata?.version) % 2 === 0 };
+
+    // The versions start again with each boot.
+    const lastSave = `${persistent?.metadata?.version} ${persistent?.metadata?.created?.seconds}`;
+    return { stagedConfig: running !== undefined && Buffer.compare(running, saved) !== 0, lastSave };
   },
 };
 

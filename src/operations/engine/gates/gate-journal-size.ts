@@ -95,6 +95,7 @@ function fullestEntry(
     disruptedAt: time("disrupted"),
     bootTime: time("boot"),
     ran: system,
+    lastSave: hash("save").slice(0, 8),
     image: target?.image,
     sent: sent.map(shortHash),
     fields: typicalHashes.map((text) => text.slice(0, 6)),

@@ -24,6 +24,8 @@ import type { KubernetesControl } from "../../ports/kubernetes-control.ts";
 import type { Kustomize } from "../../ports/kustomize.ts";
 import type { NodeControl } from "../../ports/node-control.ts";
 import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../ports/snapshot-store.ts";
+import type { Deliveries } from "../../rules/interrupted-change.ts";
+import type { Conflict } from "../../rules/last-applied.ts";
 import type { TaskKind, TimeEstimate } from "../../state/estimate-time.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
@@ -46,6 +48,8 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
+  /** A person approves this very plan, or has named its id. Only then may it undo a change by hand. */
+  readonly isReviewed?: boolean;
   /** For a forecast: a diff of the same nodes that was just made. Its digest approves nothing. */
   readonly diff?: PlanResult;
   /** The journal of the operation that is resumed. */
@@ -61,7 +65,7 @@ export interface ReadAccess {
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe & ObjectProbe;
-  readonly lock: Pick<ClusterLock, "read">;
+  readonly lock: Pick<ClusterLock, "read" | "readMerges">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
   readonly kustomize: Kustomize;
@@ -138,6 +142,10 @@ export interface OperationPlan {
   readonly silences?: NotificationTarget["silence"];
   /** What is lost, if the command and the observation don't show it. */
   readonly consequences?: readonly string[];
+  /** How far an unfinished operation has got. */
+  readonly deliveries?: Deliveries;
+  /** The changes by hand that it undoes. */
+  readonly handChanges?: readonly Conflict[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;

@@ -46,6 +46,7 @@ export function startOf({ image, intent: { node } }: NodeTask, view: NodeView, s
   const start: Start = {
     bootTime: facts.bootTime,
     ran: bootedSystem(facts),
+    lastSave: facts.lastSave,
     // A failure has to name a cordon that an earlier attempt left.
     steps: known?.cordon && known.unschedulable ? ["cordon"] : [],
     disruptedAt: undefined,

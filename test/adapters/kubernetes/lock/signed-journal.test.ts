@@ -235,7 +235,7 @@ test("a forged lock expires within ten minutes", async () => {
 
 describe("the state of merges", () => {
   const handled = { push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: 5 }, off: ["gpu"] };
-  const applied = { key: "k", nodes: { "10.0.0.1": { field: { git: "a", left: ["b"] } } }, stops: [] };
+  const applied = { key: "k", nodes: { "10.0.0.1": { field: { git: "a", left: ["b"] } } }, failures: [], trials: [] };
   const soak = { state: "abc", since: 1_000 };
   const empty = {};
 

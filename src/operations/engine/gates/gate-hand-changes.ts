@@ -1,0 +1,73 @@
+/** A plan that undoes a change by hand names the field. Only a person who has seen that plan can accept it. */
+
+import { compareFields, isChange } from "../../../diff/compare-fields.ts";
+import { openKeyedHash } from "../../../diff/keyed-hash.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { Abortable } from "../../../health/probes.ts";
+import { findDeliveries } from "../../rules/interrupted-change.ts";
+import { type Conflict, findConflicts, recordFor, withDeliveries, withUnrecorded } from "../../rules/last-applied.ts";
+import { nameChanges } from "../../state/name-changes.ts";
+import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
+import { readKey } from "../read-key.ts";
+import type { LockReading } from "./gate-lock.ts";
+
+type Inputs = Pick<PlanInputs, "found"> & Abortable & { readonly lock: LockReading };
+
+/**
+ * Adds the changes by hand that the plan undoes, and a finding for those that nobody has accepted yet.
+ *
+ * @throws UserError if the lock could be read, but not the record
+ */
+export async function withHandChanges(
+  draft: ExecutablePlan,
+  spec: OperationSpec,
+  inputs: Inputs,
+  ports: PreparePorts,
+): Promise<ExecutablePlan> {
+  const { configs, observation, findings } = draft.prepared;
+  const deliveries = findDeliveries(spec.previous ?? inputs.found, configs, observation);
+  const compared = { ...draft, prepared: { ...draft.prepared, deliveries } };
+
+  const handChanges = await findHandChanges(compared, spec, inputs, ports);
+  const plan = { ...compared, prepared: { ...compared.prepared, handChanges } };
+  const news = handChanges.filter(({ id }) => !spec.previous?.undoes?.includes(id));
+  return news.length === 0 ? plan : replaceFindings(plan, [describeFinding(news, plan, spec), ...findings]);
+}
+
+async function findHandChanges(
+  { intent, prepared, nodes }: ExecutablePlan,
+  { cluster, previous }: OperationSpec,
+  { lock, signal }: Inputs,
+  { access }: PreparePorts,
+): Promise<readonly Conflict[]> {
+  const { setsParts } = intent.traits;
+  const { configs, deliveries } = prepared;
+  if (!setsParts || configs.length === 0) return [];
+
+  const hasRecord = cluster.onMerge === "sync" && lock.kind !== "unreadable";
+  const stored = hasRecord ? (await access.lock.readMerges({ signal })).applied : undefined;
+  if (!stored && !previous) return [];
+
+  const hash = openKeyedHash(configs) ?? (await readKey(nodes, access.liveNodes, { signal }));
+  if (hash === undefined) return [];
+
+  const changing = configs.filter(({ name }) => prepared.nodes.some((one) => one.node.name === name && !one.unchanged));
+  const changes = compareFields(changing, hash).map(({ node, fields }) => ({
+    node,
+    fields: fields.filter((field) => isChange(field) && setsParts.includes(field.part)),
+  }));
+  const known = previous ? withUnrecorded(recordFor(stored, hash), changes) : recordFor(stored, hash);
+  const conflicts = findConflicts(withDeliveries(known, changes, deliveries), changes, deliveries);
+  return conflicts.filter(({ cause }) => cause === "by_hand");
+}
+
+function describeFinding(changes: readonly Conflict[], { prepared }: ExecutablePlan, spec: OperationSpec): GateFinding {
+  const message = `This undoes a change by hand to ${nameChanges(changes, prepared)}`;
+  const finding = { code: "changed_by_hand", message, evidence: [] } as const;
+  const keep = "To keep that change, commit it first.";
+  if (spec.isReviewed) return { ...finding, severity: "warning", hint: keep };
+
+  const undo = spec.previous ? "For a new plan that undoes it, run `<command>`." : "To undo it, run `<command>`.";
+  return { ...finding, severity: "error", hint: `${keep} ${undo}` };
+}

@@ -1,0 +1,116 @@
+/** Brings the cluster's record up to date with the stops that no operation could record, and ends a suspension. */
+
+import { compareFields, isChange } from "../../diff/compare-fields.ts";
+import { openKeyedHash } from "../../diff/keyed-hash.ts";
+import { recordedCommand } from "../continue-operation.ts";
+import { matchFailures, withFailed } from "../rules/failed-changes.ts";
+import { recordFor } from "../rules/last-applied.ts";
+import { suspendedSince, withCancel, withResumption } from "../rules/suspension.ts";
+import { isAborted } from "../state/approval.ts";
+import type { LastApplied, Push } from "../state/merge-schema.ts";
+import { isStopped } from "../state/operation-record.ts";
+import { definitionOf } from "../table.ts";
+import { compareStates } from "./compare-states.ts";
+import { listOutcomes } from "./find-push.ts";
+import type { SyncContext } from "./merge-ports.ts";
+import { planSync, tryPlanSync } from "./plan-sync.ts";
+
+/** An abort or a failure, with the commit that was to be synced. `at` is in Unix milliseconds. */
+interface Stop {
+  readonly state: "failed" | "cancelled";
+  readonly at: number;
+  readonly sha: string;
+  /** A command has started it, perhaps on a pull request. */
+  readonly isTrial?: boolean;
+}
+
+/**
+ * Records a run that was cancelled or killed, and a failure or an `abort` while the Kubernetes API was down.
+ *
+ * @returns the time of the abort that still suspends the cluster, if there is one
+ */
+export async function recordStops(context: SyncContext): Promise<number | undefined> {
+  const { abortedAt = 0, ports, stored } = context;
+  const { failedAt = 0, cancelledAt = 0 } = stored?.applied ?? {};
+  // Others can forge a check's time. One in the future must not hide the next stop.
+  const stops = (await listAllStops(context)).map((stop) => ({ ...stop, at: Math.min(stop.at, ports.clock.now()) }));
+
+  const failures = stops.filter(({ state, at }) => state === "failed" && at > failedAt);
+  for (const failure of failures.sort((a, b) => a.at - b.at)) await recordFailure(failure, context);
+
+  const lastCancel = Math.max(0, ...stops.flatMap(({ state, at }) => (state === "cancelled" ? at : [])));
+  if (lastCancel > cancelledAt) await update(context, (applied) => withCancel(applied, lastCancel));
+
+  const since = suspendedSince(stored?.applied, Math.max(abortedAt, lastCancel));
+  return since !== undefined && (await resumeIfEqual(since, context)) ? undefined : since;
+}
+
+async function listAllStops(context: SyncContext): Promise<readonly Stop[]> {
+  const { abortedAt, journal, recent } = context;
+  // The check of an abort that the lock knows can be written much later, even after the next command.
+  const listNews = async (push: Push) =>
+    (await listStops(push, context)).filter(({ state }) => state === "failed" || !isAborted(push.at, abortedAt));
+  const shown = (await Promise.all(recent.map(listNews))).flat();
+  if (!journal?.approval || !isStopped(journal) || !definitionOf(recordedCommand(journal)).traits.setsParts)
+    return shown;
+
+  // The journal doesn't say when it has stopped, only that this was after its approval.
+  const { state, revision: sha, approval } = journal;
+  return [...shown, { state, at: approval.at + 1, sha, isTrial: approval.kind === "command" }];
+}
+
+/** Reads from a push's check runs when its sync has failed or was aborted. */
+export async function listStops(push: Push, context: SyncContext): Promise<readonly Stop[]> {
+  return (await listOutcomes(push, context)).flatMap(({ outcome: state, at }) =>
+    state === "failed" || state === "cancelled" ? { state, at, sha: push.sha } : [],
+  );
+}
+
+/** Records what the nodes lack of a commit as failed, so that no sync starts it by itself. */
+async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): Promise<void> {
+  const { lock } = context;
+  // If that commit can't be rendered although the head can, everything that waits counts as failed.
+  const head = await planSync(context);
+  const old = sha === context.sha ? head : await tryPlanSync({ ...context, sha });
+  const { configs } = old && openKeyedHash(old.configs) ? old : head;
+  const hash = openKeyedHash(configs);
+  if (hash === undefined) return;
+
+  const applied = recordFor((await lock.readMerges(context)).applied, hash);
+  const nodes = compareFields(configs, hash);
+  const hasFailed = matchFailures(applied.failures, nodes);
+  // An operation that has recorded its failure knows better what has failed.
+  const isKnown = nodes.some(({ fields }) => fields.filter(isChange).some(hasFailed));
+  const failures = withFailed(applied.failures, isKnown ? [] : nodes, { wasInGit: !isTrial });
+  await lock.saveMerges({ applied: { ...applied, failures, failedAt: at, matched: undefined } }, context);
+}
+
+/**
+ * Ends a suspension if the nodes equal a commit that has been the head since the abort.
+ *
+ * For example, Alice aborts a `reboot`, and pushes a sysctl an hour later. No run has seen that nothing was left
+ * behind, but the commit before her push shows it.
+ */
+async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
+  const { history, lock, open, ports, recent } = context;
+  const earlier = open ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
+  // This run may be older than both the aborted push and the abort.
+  const isHead = (await history.readHead()) === context.sha;
+
+  for (const sha of isHead ? [...earlier, context.sha] : earlier) {
+    const plan = await tryPlanSync({ ...context, sha });
+    const hash = plan && compareStates(plan, undefined).isEqual && openKeyedHash(plan.configs);
+    if (!hash || plan.nodes.some(({ unchanged }) => !unchanged)) continue;
+
+    const applied = recordFor((await lock.readMerges(context)).applied, hash);
+    await lock.saveMerges({ applied: withResumption(applied, Math.min(since, ports.clock.now())) }, context);
+    return true;
+  }
+  return false;
+}
+
+/** Without a record, every sync asks anyway. */
+async function update(context: SyncContext, change: (applied: LastApplied) => LastApplied): Promise<void> {
+  const { applied } = await context.lock.readMerges(context);
+  if (applied) await context.lock.saveMerges({ applied: change(applied) }, context);
+}

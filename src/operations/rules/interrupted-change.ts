@@ -1,0 +1,86 @@
+/**
+ * Tells an unfinished operation's own work on a node from what a person has done since.
+ *
+ * For example, a runner is lost while it raises a sysctl from 10 to 20, and m01 now has 10. If the config has never
+ * arrived, or Talos has ended try mode, the operation goes on. But if m01 has saved a config since, then a person has
+ * put the 10 back.
+ */
+
+import { type NodeConfigs, sha256 } from "../../diff/digest-plan.ts";
+import type { LiveNode } from "../../diff/live-nodes.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import {
+  hasRebootedFor,
+  hasStarted,
+  isDone,
+  isSameHash,
+  type NodeRecord,
+  type OperationRecord,
+} from "../state/operation-record.ts";
+
+/**
+ * - `own`: whatever the node has now is the operation's work, such as a version on the way.
+ * - `arrived`: the node has had the new value, so any other one is a person's.
+ * - `unknown`: the node may have the old value or the new one.
+ */
+export type Delivery = "own" | "arrived" | "unknown";
+
+/** By the name of each node that the operation has begun. `system` is the Talos version with its schematic. */
+export type Deliveries = ReadonlyMap<string, Readonly<Record<"config" | "system", Delivery>>>;
+
+/** Says how far the change in a journal has got on each node. */
+export function findDeliveries(
+  journal: OperationRecord | undefined,
+  configs: readonly NodeConfigs[],
+  observation?: ClusterObservation,
+): Deliveries {
+  const deliveries = configs.flatMap(({ name, live }) => {
+    const entry = journal?.nodes.find((node) => node.name === name);
+    if (!journal || !live || !(entry?.steps?.length || entry?.changedEarlier)) return [];
+
+    const reading = observation?.nodes.find(({ node }) => node.name === name)?.reading;
+    const lastSave = reading?.kind === "read" ? reading.facts.lastSave : undefined;
+    const delivery = {
+      config: judgeConfig(entry, { ...live, lastSave }, journal),
+      system: judgeSystem(entry, live, journal),
+    };
+    return [[name, delivery] as const];
+  });
+  return new Map(deliveries);
+}
+
+function judgeConfig(
+  entry: NodeRecord,
+  { config, persistentConfig = config, lastSave }: LiveNode & Pick<NodeRecord, "lastSave">,
+  journal: OperationRecord,
+): Delivery {
+  const { sent = [], phase } = entry;
+  const isOpen = phase.kind === "changing" || mayBeReverted(entry, journal);
+  const expected = isOpen ? sent : sent.slice(-1);
+  const hashes = [sha256(config), sha256(persistentConfig)];
+  if (expected.some((one) => hashes.some((hash) => isSameHash(one, hash)))) return "own";
+
+  const wasSent = sent.length > 0 || hasStarted(entry, "apply");
+  if (!wasSent || mayBeReverted(entry, journal)) return "unknown";
+
+  const hasSavedSince = lastSave !== undefined && lastSave !== entry.lastSave;
+  return !isOpen || hasSavedSince ? "arrived" : "unknown";
+}
+
+/** A node that isn't done, and runs its old system after a reboot, may have been rolled back by Talos. That is a failure. */
+function judgeSystem(entry: NodeRecord, { version, schematicId = "" }: LiveNode, journal: OperationRecord): Delivery {
+  if (mayBeReverted(entry, journal)) return "own";
+
+  const runsOldSystem = `${entry.ran} `.startsWith(`${version} ${schematicId}`);
+  const wasUpgraded = isDone(entry) && entry.image !== undefined && hasRebootedFor(entry);
+  const areUpgradesOver = journal.rounds?.every(({ kind }) => kind === "config" || kind === "kubernetes");
+  return (wasUpgraded && runsOldSystem) || areUpgradesOver ? "arrived" : "own";
+}
+
+/** Checks whether the operation itself may have taken its change back. */
+function mayBeReverted(entry: NodeRecord, { doubts = [] }: OperationRecord): boolean {
+  const { kind } = entry.phase;
+  return (
+    kind === "failed" || kind === "reverting" || (!isDone(entry) && doubts.some(({ node }) => node === entry.name))
+  );
+}

@@ -1,0 +1,28 @@
+/**
+ * An operation that loses its runner twice at the same step has failed.
+ *
+ * For example, a network config cuts off a runner in the cluster, and Talos restores the old config after five minutes.
+ * Without this rule, each scheduled run would take the network down again.
+ */
+
+import { sha256 } from "../../diff/digest-plan.ts";
+import { isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+
+const maxLosses = 20;
+
+/** Lists where an operation has lost its runner, up to and including this journal, which no process is writing. */
+export function listLosses(record: OperationRecord): readonly string[] | undefined {
+  if (record.state !== "running") return record.losses;
+  return [...(record.losses ?? []), positionOf(record)].slice(-maxLosses);
+}
+
+/** Checks whether a journal that no process is writing has stopped at the step of an earlier loss. */
+export function isLostAgain(record: OperationRecord): boolean {
+  return record.state === "running" && record.losses?.includes(positionOf(record)) === true;
+}
+
+function positionOf({ rounds, nodes }: OperationRecord): string {
+  const begun = nodes.filter((node) => node.step !== undefined);
+  const steps = begun.map((node) => [node.name, node.step, isFinished(node), openChangeOf(node)?.change, node.sent]);
+  return sha256(JSON.stringify([rounds?.length, steps])).slice(0, 8);
+}

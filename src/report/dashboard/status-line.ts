@@ -1,0 +1,22 @@
+/** A line of the dashboard ends with its status, because another job may have to write the first line from it. */
+
+import { type Status, statuses } from "../status.ts";
+
+export interface StatusLine {
+  readonly status: Status;
+  /** Markdown, on one line. */
+  readonly text: string;
+}
+
+/** Writes a line with the sign of its status. */
+export function statusLine(status: Status, text: string): string {
+  return `${statuses[status].sign ?? "✋"} ${text} <!-- status ${status} -->`;
+}
+
+/** Reads all lines that `statusLine` has written. */
+export function readStatusLines(markdown: string): readonly StatusLine[] {
+  const matches = [...markdown.matchAll(/^\S+ (.*) <!-- status ([a-z-]+) -->$/gm)];
+  return matches.flatMap(([, text = "", status = ""]) => (isStatus(status) ? { status, text } : []));
+}
+
+const isStatus = (name: string): name is Status => Object.hasOwn(statuses, name);

@@ -1,0 +1,254 @@
+/** No bot, schedule or resumed run undoes an abort, a change by hand or a required reviewer. */
+
+import { describe, expect, it } from "vitest";
+import { errorsOf } from "../../../src/health/gate.ts";
+import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
+import { saveConfig } from "../../support/world/open-ports.ts";
+import type { SceneOptions } from "../../support/world/operate-scene.ts";
+import { readDashboard } from "../../support/world/read-dashboard.ts";
+
+const hourMs = 3_600_000;
+/** The world starts at 08:40. */
+const atNoon = '    windows: [{ from: "12:00", to: "13:00", timezone: UTC }]\n';
+const untilNoonMs = 200 * 60_000;
+const upgrade = { talos: "v1.13.9" };
+const twoNodes: SceneOptions = {
+  nodes: [
+    { name: "m2", role: "controlplane" },
+    { name: "w1", role: "worker" },
+  ],
+};
+
+const solo = (options: SceneOptions = twoNodes) =>
+  mergeScene({ ...options, settings: `${options.settings ?? ""}    approvals: { change: none }\n` });
+const sysctls = ({ world }: MergeScene) => world.nodes.map(({ config }) => /count: \D?(\d+)/.exec(String(config))?.[1]);
+const count = ({ world }: MergeScene, start: string) => world.log.filter((line) => line.startsWith(start)).length;
+
+async function abort(scene: MergeScene) {
+  await scene.abort();
+  await scene.world.time.elapse(1000);
+}
+
+async function follow(scene: MergeScene, ...push: Parameters<MergeScene["push"]>) {
+  const shown = scene.push(...push);
+  await scene.run();
+  return shown;
+}
+
+async function loseRunner(scene: MergeScene, write: string) {
+  const process = scene.process();
+  process.afterWrite = (what) => void Object.assign(process, { dead: what.startsWith(write) });
+  await scene.run(process);
+  await scene.world.time.elapse(hourMs);
+}
+
+describe("after an abort,", () => {
+  it("Renovate's next patches wait, and only the first calls the owner", async () => {
+    const scene = await solo();
+    scene.push({ kubernetes: "v1.34.2" });
+    await abort(scene);
+
+    const first = await follow(scene, { kubernetes: "v1.34.3" }, "renovate[bot]");
+    const second = await follow(scene, { kubernetes: "v1.34.4" }, "renovate[bot]");
+    await scene.run();
+    expect([first.notice, second.notice, scene.world.log]).toEqual([
+      { kind: "suspended", isFirst: true },
+      { kind: "suspended", isFirst: false },
+      [],
+    ]);
+    expect(await readDashboard(scene)).toMatchObject({ needsYou: false, reason: { status: "aborted" } });
+  });
+
+  it.each<[string, string, (scene: MergeScene) => unknown]>([
+    ["a revert", "succeeded", (scene) => follow(scene, { sysctl: 1 })],
+    ["a revert that no run has seen", "succeeded", (scene) => scene.push({ sysctl: 1 })],
+    ["a sync from the CLI", "succeeded", (scene) => scene.command("sync")],
+    ["a sync of one node", "suspended", (scene) => scene.comment("sync w1")],
+    ["a sync of a pull request", "suspended", (scene) => scene.comment("sync", { sysctl: 4 })],
+  ])("the push that follows %s has %s", async (_, outcome, act) => {
+    const scene = await solo();
+    scene.push({ sysctl: 2 });
+    await abort(scene);
+
+    await act(scene);
+    expect((await follow(scene, { sysctl: 3 })).outcome).toBe(outcome);
+  });
+
+  it("a commanded sync ends the suspension, although it waits for its window", async () => {
+    const scene = await solo({ settings: atNoon });
+    await follow(scene, upgrade);
+    await abort(scene);
+    expect(await scene.comment("sync")).toBe("paused");
+
+    await scene.world.time.elapse(untilNoonMs);
+    expect((await follow(scene, { talos: "v1.13.10" })).outcome).toBe("succeeded");
+  });
+
+  it("a run for an older commit doesn't take the nodes for equal to Git", async () => {
+    const scene = await solo();
+    const older = scene.contextOf(scene.process());
+    scene.push({ sysctl: 2 });
+    await abort(scene);
+
+    await scene.start(scene.process(), older);
+    expect((await follow(scene, { sysctl: 3 })).outcome).toBe("suspended");
+  });
+});
+
+describe("a change by hand", () => {
+  const codesOf = async (scene: MergeScene, line: string) =>
+    errorsOf((await scene.plan(line)).findings).map(({ code }) => code);
+
+  it.each(["sync --now", "apply w1"])("stops `%s`, until the line is bound to that plan", async (line) => {
+    const scene = await solo();
+    scene.drift("w1");
+    const { id, findings } = await scene.plan(line);
+    expect(findings[0]).toMatchObject({
+      code: "changed_by_hand",
+      message: expect.stringContaining('max_map_count" on w1'),
+    });
+    expect([await scene.command(line), await codesOf(scene, `${line} @plan-${id}`)]).toEqual(["refused", []]);
+
+    scene.pushUnseen({ sysctl: 2 });
+    expect(await codesOf(scene, `${line} @plan-${id}`)).toEqual(["plan_outdated"]);
+  });
+
+  it("doesn't stop a command for another node, or for a node without a record", async () => {
+    const scene = await solo();
+    scene.drift("w1");
+    expect(await codesOf(scene, "apply m2")).toEqual([]);
+
+    scene.world.merges = {};
+    expect(await scene.command("sync")).toBe("succeeded");
+  });
+
+  it("stays accepted while the approved sync waits for its window", async () => {
+    const scene = await solo({ settings: atNoon });
+    scene.drift("m2");
+    await follow(scene, upgrade);
+    await scene.world.time.elapse(1000);
+    expect([await scene.comment("sync"), (await readDashboard(scene)).needsYou]).toEqual(["paused", false]);
+
+    await scene.world.time.elapse(untilNoonMs);
+    await scene.run();
+    expect([count(scene, "reboot "), sysctls(scene)]).toEqual([4, ["1", "1", "1", "1"]]);
+  });
+
+  it.each(["apply-try w1", "apply-no-reboot w1", "apply-try m2"])(
+    "isn't undone after a runner was lost at `%s`",
+    async (write) => {
+      const scene = await solo();
+      const { config } = scene.world.at("w1");
+      const push = scene.push({ sysctl: 2 });
+      await loseRunner(scene, write);
+      saveConfig(scene.world, scene.world.at("w1"), config);
+
+      await scene.run();
+      const next = await follow(scene, { names: ["a"] });
+      const asked = { notice: { kind: "asked", reason: expect.stringContaining("by hand") } };
+      expect([push, next, sysctls(scene), await scene.command("sync")]).toMatchObject([
+        asked,
+        asked,
+        ["1", "1"],
+        "refused",
+      ]);
+    },
+  );
+
+  it("is a rollback too, after which a resumed run upgrades no further node", async () => {
+    const scene = await solo({});
+    const { runs } = scene.world.at("w1");
+    const push = scene.push(upgrade);
+    await loseRunner(scene, "cordon m");
+    scene.world.at("w1").runs = runs;
+
+    await scene.run();
+    expect([push.outcome, count(scene, "reboot ")]).toEqual(["asked", 1]);
+  });
+});
+
+describe("a lost runner", () => {
+  it.each([
+    { second: "apply-try w1", outcome: "failed", tries: 2 },
+    { second: "apply-try m2", outcome: "succeeded", tries: 4 },
+  ])("that is lost again at `$second` ends the sync as $outcome", async ({ second, outcome, tries }) => {
+    const scene = await solo();
+    const push = scene.push({ sysctl: 2 });
+    await loseRunner(scene, "apply-try w1");
+    expect((await readDashboard(scene)).needsYou).toBe(false);
+    await loseRunner(scene, second);
+
+    await scene.run();
+    await scene.run();
+    expect([push.outcome, count(scene, "apply-try")]).toEqual([outcome, tries]);
+  });
+});
+
+describe("a push that weakens the approval", () => {
+  const reviewed = (mode: string) =>
+    mergeScene({ ...twoNodes, settings: `    environment: talos\n    approvals: { change: ${mode} }\n` });
+  const weaker = { approval: { kind: "none" }, sysctl: 2 } as const;
+
+  it.each<[string, string, (scene: MergeScene) => unknown]>([
+    ["environment", "at once", () => undefined],
+    ["comment", "at once", () => undefined],
+    ["environment", "in a push of its own", (scene) => follow(scene, { approval: weaker.approval }, "bot")],
+    ["environment", "as an admin", (scene) => follow(scene, { approval: weaker.approval })],
+    [
+      "comment",
+      "through an environment without reviewers",
+      (scene) => follow(scene, { approval: { kind: "environment", environment: "own" } }, "bot"),
+    ],
+    ["environment", "where there is no record", ({ world }) => Object.assign(world.merges, { approvals: undefined })],
+  ])("from %s %s is judged by the earlier mode", async (kind, _, prepare) => {
+    const scene = await reviewed(kind);
+    await prepare(scene);
+    const push = await follow(scene, weaker, "bot");
+    await scene.run();
+    expect([push.notice, scene.world.log]).toMatchObject([{ kind: "asked", mode: { kind } }, []]);
+  });
+
+  it("is shown in one plan, whose operation accepts it", async () => {
+    const scene = await reviewed("environment");
+    await follow(scene, weaker, "bot");
+    expect((await scene.plan("sync")).findings[0]?.code).toBe("approval_weakened");
+
+    await scene.comment("sync");
+    expect((await follow(scene, { sysctl: 3 }, "bot")).outcome).toBe("succeeded");
+  });
+
+  it.each([
+    { mode: "environment", pusher: "bot", logins: [] },
+    { mode: "comment", pusher: "alice", logins: ["alice"] },
+  ])("doesn't lock out an admin who has ended the mode $mode", async ({ mode, pusher, logins }) => {
+    const scene = await reviewed(mode);
+    scene.reviewers.logins = logins;
+    expect((await follow(scene, weaker, pusher)).outcome).toBe("succeeded");
+  });
+});
+
+describe.each(["plan", "sync"] as const)("with onMerge: %s, a node that runs a pull request", (onMerge) => {
+  async function tried() {
+    const scene = await solo();
+    scene.cluster = { ...scene.cluster, onMerge };
+    expect(await scene.comment("upgrade w1", upgrade)).toBe("succeeded");
+    return scene;
+  }
+
+  it("needs nobody until the pull request is closed", async () => {
+    const scene = await tried();
+    expect([await readDashboard(scene), await readDashboard(scene, "abandoned")]).toMatchObject([
+      { needsYou: false, reason: { text: "w1 runs #99, which isn't merged." } },
+      { needsYou: true, reason: { status: "abandoned" } },
+    ]);
+  });
+
+  it("doesn't hide a change by hand", async () => {
+    const scene = await tried();
+    scene.drift("w1");
+    expect(await readDashboard(scene)).toMatchObject({
+      needsYou: true,
+      differences: [{ status: "trial" }, { isNews: true }],
+    });
+  });
+});
