@@ -58,7 +58,7 @@ export function commandsPage(): string {
     "",
     "**Labels.** With the bot, you can also run a command by adding a label, such as `talos/upgrade/talos-m02`.",
     "",
-    "- The command runs with your permissions, on the commit that was the head when you added the label.",
+    "- The command runs with your permissions, on the commit that was the head when you added the label. On a merged pull request, it uses the default branch.",
     "- The bot removes the label immediately. Add it again to repeat the command.",
     "- Select nodes by name, glob or group. With several clusters, write `<cluster>/<node>`.",
     "- For a command without nodes, name only the cluster: `talos/health/main`.",

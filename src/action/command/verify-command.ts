@@ -54,30 +54,37 @@ export function requireNamedCommit({ commit }: Command, { sha, pullRequest }: Ta
 }
 
 /**
- * Refuses a command if its branch was pushed in the same second as its comment, or later. The requester may not
- * have seen that commit. On the default branch, only a change to the cluster's files counts.
+ * Refuses a command if its branch was pushed in the same second as its comment or label, or later. The requester
+ * may not have seen that commit. On the default branch, only a change to the cluster's files counts.
  *
  * @throws UserError `head_moved`, `comment_changed`
  */
 export async function refuseLaterPush({ event, repository, target }: CommandContext, cluster: Cluster): Promise<void> {
   const { headRef, sha, isMerged } = await target();
-  if (event.comment === undefined || headRef === undefined) return;
+  if (headRef === undefined) return;
+
+  const requestedAt = await readRequestTime(event, repository);
+  if (requestedAt === undefined) return;
 
   const { github, signal } = repository;
-  const [comment, push] = await Promise.all([
-    awaitComment(github, event.comment.id, { signal }),
-    readLastPush(github, headRef, { signal }),
-  ]);
-  if (comment === undefined) throw commentDeleted();
+  const push = await readLastPush(github, headRef, { signal });
   if (push === undefined) return;
 
   // If the last listed push isn't the head, its time says nothing about the head.
-  const commentedAt = Date.parse(comment.createdAt);
   if (push.sha !== sha) throw headMoved(event.pullRequest);
-  if (Date.parse(push.at) < commentedAt) return;
+  if (Date.parse(push.at) < requestedAt) return;
 
-  const changedAt = isMerged ? await findLastChange({ name: headRef, sha }, cluster, repository) : commentedAt;
-  if (changedAt >= commentedAt) throw headMoved(event.pullRequest);
+  const changedAt = isMerged ? await findLastChange({ name: headRef, sha }, cluster, repository) : requestedAt;
+  if (changedAt >= requestedAt) throw headMoved(event.pullRequest);
+}
+
+/** Reads when a person commented or added the label, in Unix milliseconds. Undefined for a dispatch or a handover. */
+async function readRequestTime({ comment, request, handOver }: CommandEvent, { github, signal }: JobRepository) {
+  if (comment === undefined) return request && !handOver ? Date.parse(request.stored.record.requestedAt) : undefined;
+
+  const found = await awaitComment(github, comment.id, { signal });
+  if (found === undefined) throw commentDeleted();
+  return Date.parse(found.createdAt);
 }
 
 /** Finds the latest time at which the default branch may have changed the cluster's files, in Unix milliseconds. */

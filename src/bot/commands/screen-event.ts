@@ -67,9 +67,7 @@ export function screenEvent(
   if (mismatch === "forged" || earlier > limit.commands) return "silent";
   if (earlier + event.lines.length > limit.commands) return tooMany();
   if (access === "denied") return notAllowedAnything();
-  // A label is for the head of a pull request, and a comment on a merged one is for the default branch.
-  const takesIt = pull.open || (pull.defaultSince !== undefined && event.commentId !== undefined);
-  if (!takesIt) return threadClosed(pull.number);
+  if (!pull.open && !pull.defaultSince) return threadClosed(pull.number);
   if (mismatch !== undefined) return mismatch;
 
   const ageMs = now - Date.parse(event.requestedAt);

@@ -61,6 +61,24 @@ describe("refuseLaterPush()", () => {
     },
   );
 
+  it.each([
+    { path: "talos/a.yaml", code: "head_moved" },
+    { path: "apps/a.yaml", code: undefined },
+  ])("ends with $code if $path changes after a label on a merged pull request", async ({ path, code }) => {
+    const { bot, comment, issue, repository, run, world } = await startRequestScene();
+    world.mergePullRequest(issue, "alice", "squash");
+    world.push(repository, "main", { "talos/earlier.yaml": "1" });
+    for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
+
+    const origin = { kind: "label", label: "talos/sync", eventId: 1 } as const;
+    const requestedAt = issue.closedAt ?? "";
+    const request = { stored: await bot.record(issue, comment, { origin, requestedAt }), appId: bot.app.id };
+    const event = { author: comment.user, lines: [], pullRequest: issue.number, request };
+    world.push(repository, "main", { [path]: "1" });
+
+    expect(await refuse(openCommand(event, run().repository)).catch((error) => error.code)).toBe(code);
+  });
+
   it("refuses a comment that no longer exists", async () => {
     const { comment, issue, run } = await startRequestScene();
     const deleted = { id: comment.id + 1000, position: 1 };

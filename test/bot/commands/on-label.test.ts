@@ -48,9 +48,15 @@ describe("onLabel()", () => {
     expect(issue.labels.size).toBe(1);
   });
 
-  it.each(["closed", "merged"])("answers on a pull request that was %s and locked, and starts nothing", async (how) => {
-    const { answers, deliver, issue, label, requests, world } = await startLabels();
-    if (how === "merged") world.mergePullRequest(issue, "alice", "squash");
+  it("starts a run on a merged pull request", async () => {
+    const { answers, deliver, issue, label, runs, world } = await startLabels();
+    world.mergePullRequest(issue, "alice", "squash");
+    await deliver(label("talos/sync"));
+    expect([runs().length, answers()]).toEqual([1, []]);
+  });
+
+  it("answers on a pull request that was closed and locked, and starts nothing", async () => {
+    const { answers, deliver, issue, label, requests } = await startLabels();
     Object.assign(issue, { state: "closed", locked: true });
     await deliver(label("talos/reboot/talos-w01"));
     expect([requests(), answers(), issue.locked]).toEqual([[], [expect.stringContaining("is closed")], true]);
