@@ -84,13 +84,13 @@ function nextText(
   switch (next.kind) {
     case "approval": {
       const approve = `**To approve:** ${reviewText(next.environment, context)}`;
-      const cancel = "To cancel, reject it or delete the command's comment.";
+      const cancel = "To cancel, reject it.";
       const warnings = next.warnings.map((warning) => `⚠️ ${escapeMarkdown(warning)}`);
       return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, ...warnings);
     }
     case "comment-approval": {
       const approve = `**To approve:** ${commentApprovalText(next.checkUrl)}`;
-      const cancel = "To cancel, comment `/talos reject` or delete the command's comment.";
+      const cancel = "To cancel, comment `/talos reject`.";
       return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`);
     }
     case "dry-run":
