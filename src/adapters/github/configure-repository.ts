@@ -120,11 +120,14 @@ export async function findLabel(github: GitHub, name: string, options: GitHubCal
   return lookUp(rest.issues.getLabel({ ...repo, name }), `find the label ${name}`, ({ id }) => id);
 }
 
+/** The color of the labels that `setup` creates. */
+export const labelColor = "fb8c00";
+
 /** Creates a label in the repository. */
 export async function createLabel(github: GitHub, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   await awaitApi(
-    rest.issues.createLabel({ ...repo, name, color: "fb8c00" }),
+    rest.issues.createLabel({ ...repo, name, color: labelColor }),
     `create the label ${name}`,
     "issues: write",
   );

@@ -10,6 +10,7 @@ import { hasLabel } from "../doctor/check-runners.ts";
 import { needsSecondPerson, type Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { planEnvironments } from "./plan-environments.ts";
+import { planLabelFile } from "./plan-label-file.ts";
 import { type ProtectionPlan, planProtection } from "./plan-protection.ts";
 import type { Runner } from "./runner.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
@@ -47,7 +48,11 @@ export async function planRepository(
   for (const place of places) refuseUnguarded(place, branch);
   const exposure = hasEnvironments(state) ? undefined : whyUnguarded({ kind: "repository" }, branch);
 
-  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, runner))];
+  const others = [
+    ...(await planLabels(call, state, settings)),
+    ...(await planLabelFile(call, state, labelsOf(settings.bot))),
+    ...(await planRunner(call, state, runner)),
+  ];
   return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files, reviews, exposure };
 }
 
@@ -73,7 +78,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
 
 /** Lists the labels that a repository needs. Only the bot takes labels as commands. */
 export function labelsOf(bot: Settings["bot"]): readonly string[] {
-  return [issueLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
+  return [issueLabel, ...(bot ? ["talos/diff", "talos/sync", "talos/apply/all", "talos/upgrade/all"] : [])];
 }
 
 async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Settings): Steps {

@@ -1,0 +1,28 @@
+import { labelColor } from "../../adapters/github/configure-repository.ts";
+import { readTexts } from "../../desired/layouts/read-texts.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+/** Where the actions that sync labels, and the Settings app, usually have their list. */
+const usualPath = /^(\.github\/(?!workflows\/).*label.*|\.?labels|\.github\/settings)\.(ya?ml|json|toml)$/i;
+
+/** Each of these tools gives a label a color. A file that only assigns labels to pull requests has none. */
+const colorKey = /\bcolor["']? *[:=]/;
+
+/** Tells you to add our labels to the repository's own list, because a sync from that list can delete all others. */
+export async function planLabelFile(
+  { signal }: CommandCall,
+  { files }: SetupState,
+  names: readonly string[],
+): Promise<readonly SetupStep[]> {
+  const paths = (await files.list("", { signal })).filter((path) => usualPath.test(path));
+  const lists = [...(await readTexts({ files, signal }, paths))].filter(([, text]) => colorKey.test(text));
+
+  const words = new Set(lists.flatMap(([, text]) => text.replace(/^\s*#.*/gm, "").match(/[\w/-]+/g) ?? []));
+  const missing = names.filter((name) => !words.has(name));
+  if (lists.length === 0 || missing.length === 0) return [];
+
+  const title = `Add our labels to ${lists.map(([path]) => path).join(" or ")}, or your label sync may delete them`;
+  return [{ title, manual: `Add an entry with the color ${labelColor} for each of: ${missing.join(", ")}.` }];
+}

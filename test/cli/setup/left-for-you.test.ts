@@ -1,0 +1,19 @@
+/** The steps that `setup` leaves to you. */
+import { expect, test } from "vitest";
+import { cloneExample } from "../../support/setup-scene.ts";
+import { listsIn } from "../../support/shown-steps.ts";
+
+const entry = (name: string) => `- { name: "${name}", color: "ffffff" }\n`;
+const ours = ["talos-chatops", "talos/diff", "talos/sync", "talos/apply/all", "talos/upgrade/all"];
+
+test.each([
+  { path: ".github/labels.yaml", text: entry("talos-chatops"), missing: ours.slice(1) },
+  { path: ".github/settings.yml", text: `labels:\n${entry("bug")}`, missing: ours },
+  { path: ".github/labels.yml", text: ours.map(entry).join(""), missing: undefined },
+  { path: ".github/labeler.yaml", text: "area/docs: [docs/**]\n", missing: undefined },
+])("setup names the labels that $path lacks", async ({ path, text, missing }) => {
+  const { setup } = await cloneExample({ [path]: text });
+  const left = listsIn(await setup("--bot 7 --dry-run")).at(-1);
+
+  expect(left?.find((step) => step.includes(path))?.match(/talos[\w/-]+/g)).toEqual(missing);
+});
