@@ -24,36 +24,42 @@ export function currentLabel({ workflows }: SetupState): string {
   return workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean) ?? defaultRunner;
 }
 
+interface KnownRunners {
+  readonly scaleSets: readonly string[];
+  /** Of the runner that an earlier run has prepared for Docker Compose. */
+  readonly composeLabel: string | undefined;
+}
+
 /** Chooses the runner's label, the name of its scale set, or `tailscale`. Returns undefined for diffs only. */
-export async function chooseRunner(call: CommandCall, state: SetupState, scaleSets: readonly string[]) {
+export async function chooseRunner(call: CommandCall, state: SetupState, known: KnownRunners) {
   const answer = await choose(call, {
     flag: "runner",
     question: "Which runner reaches your nodes?",
     menu: [
-      ...scaleSets.map((name) => [name, "The scale set in this repository."] as const),
+      ...known.scaleSets.map((name) => [name, "The scale set in this repository."] as const),
       [defaultRunner, "A runner that you start yourself. Any other label works too."],
       ["tailscale", "GitHub's own runner, through your Tailscale network. You keep no machine for it."],
       ["", "A cluster with a single node needs a Tailscale router outside Kubernetes."],
       ["none", "No runner and no secret. Pull requests only get a diff."],
     ],
     label: "Runner",
-    preset: presetRunner(call, state, scaleSets),
+    preset: presetRunner(call, state, known),
     parse: (text) => (/^(tailscale|none)$/i.test(text) ? text.toLowerCase() : /^\w[\w.-]*$/.exec(text)?.[0]),
     hint: "Use one label, such as talos. Or use tailscale or none.",
   });
   return answer === "none" ? undefined : answer;
 }
 
-function presetRunner({ options }: CommandCall, state: SetupState, [scaleSet]: readonly string[]): string {
+function presetRunner({ options }: CommandCall, state: SetupState, { scaleSets, composeLabel }: KnownRunners): string {
   if (state.workflows.some(({ usesTailscale }) => usesTailscale)) return "tailscale";
   if (hasRunner(state)) return currentLabel(state);
-  if (options.flag("compose")) return defaultRunner;
+  if (options.flag("compose")) return composeLabel ?? defaultRunner;
 
   // An update of a repository that only shows diffs must not put credentials there.
   const needsRunner = ["reviewers", "onMerge", "window", "renovate", "phone", "backups", "bot"].some(
     (name) => options.text(name) !== undefined,
   );
-  return state.workflows.length > 0 && !needsRunner ? "none" : (scaleSet ?? defaultRunner);
+  return state.workflows.length > 0 && !needsRunner ? "none" : (composeLabel ?? scaleSets[0] ?? defaultRunner);
 }
 
 /** Stands for you in a list of reviewers. */

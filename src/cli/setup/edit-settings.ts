@@ -20,7 +20,7 @@ import {
 import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { readReceipt } from "./receipt.ts";
-import type { SetupState } from "./setup-state.ts";
+import { readSavedApp, type SetupState } from "./setup-state.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
 
 export interface EditedSettings {
@@ -185,12 +185,21 @@ function bucketAt(url: string) {
 /** Only the bot takes approvals by comment, so those get a new App if there is none. */
 async function editBot({ call, state, clusters, document }: Editing): Promise<BotPlan> {
   const needsBot = clusters.some(({ name }) => document.getIn(["clusters", name, "approvals", "change"]) === "comment");
-  const current = Number(document.getIn(["bot", "appId"])) || undefined;
+  const current = Number(document.getIn(["bot", "appId"])) || (await findUnmergedBot(call, state));
   const bot = await planBot(call, state, current ?? (needsBot ? "new" : undefined));
 
   if (bot.appId === undefined) document.delete("bot");
   else document.setIn(["bot", "appId"], bot.appId);
   return bot;
+}
+
+/** Until the first pull request is merged, only the App's key and the bot's labels show that you have chosen a bot. */
+async function findUnmergedBot(call: CommandCall, state: SetupState): Promise<number | undefined> {
+  const saved = await readSavedApp(call, state, "bot");
+  if (saved === undefined || state.remote === undefined || hasRunner(state)) return undefined;
+
+  const receipt = await readReceipt(call, state.remote);
+  return receipt?.includes("label talos/diff") ? Number(saved["APP_ID"]) : undefined;
 }
 
 function setKey(document: Document, path: readonly string[], value: unknown): void {

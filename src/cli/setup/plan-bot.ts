@@ -1,10 +1,9 @@
-import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
 import { botApp, webhookPath } from "../../shared/app-needs.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { chooseBot } from "./choose.ts";
 import { type AppPlan, planApp } from "./plan-app.ts";
-import type { SetupState } from "./setup-state.ts";
+import { readSavedApp, type SetupState } from "./setup-state.ts";
 
 export interface BotPlan {
   /** For the settings. Undefined for no bot. */
@@ -57,10 +56,8 @@ function readWebhookUrl({ options }: CommandCall): string | undefined {
   return url.href;
 }
 
-async function hasKey({ environment }: CommandCall, { remote, clients }: SetupState, appId: number | undefined) {
-  if (remote === undefined || clients.repository === undefined) return false;
-
-  const saved = await readAppFile(appFileOf(environment, clients.repository, "bot"));
+async function hasKey(call: CommandCall, state: SetupState, appId: number | undefined) {
+  const saved = await readSavedApp(call, state, "bot");
   return Number(saved?.["APP_ID"]) === appId;
 }
 

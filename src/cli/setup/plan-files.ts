@@ -35,6 +35,9 @@ After you merge this, run \`talos-chatops uninstall\` again. It removes what had
   },
 };
 
+const answersAreLost =
+  "Answers that only that pull request has, such as a window, are lost. To keep them, merge it first.";
+
 /**
  * Puts the files that differ into a pull request, or without a token into the working tree.
  *
@@ -86,6 +89,7 @@ export async function planFiles(
     proposal = await proposeFiles(github, branch, { command, replaces, title, body, files: completed }, call);
   };
   const stepTitle = replaces ? `Overwrite ${replaces.url} with only the changes of this run` : "Open a pull request";
+  if (replaces && command === "setup") details.push(answersAreLost);
   const addsSettings = files.some(({ path, old }) => path === defaultSettingsPath && old === undefined);
   const creates = addsSettings ? [`file ${defaultSettingsPath}` as const] : [];
   return { steps: [{ title: stepTitle, details, files, manual, creates, apply }], proposal: () => proposal };

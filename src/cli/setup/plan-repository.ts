@@ -107,14 +107,15 @@ const addTunnel: SetupStep = {
   manual: "See docs/guides/runners.md.",
 };
 
-async function planRunner(call: CommandCall, { remote, workflows }: SetupState, { kind, label }: Runner): Steps {
+async function planRunner(call: CommandCall, { remote, workflows }: SetupState, runner: Runner): Steps {
+  const { kind, label, usesCompose } = runner;
   if (kind === "tailscale") return workflows.some(({ usesTailscale }) => usesTailscale) ? [] : [checkTailscale];
   if (kind === "hosted")
     return workflows.some(({ nodeRunner, usesTailscale }) => nodeRunner === label && !usesTailscale) ? [] : [addTunnel];
-  if (kind === "scale-set" || call.options.flag("compose")) return [];
+  if (kind === "scale-set" || usesCompose) return [];
 
   const found = remote && (await listRunners(remote.github, call));
-  if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];
+  if (found?.kind === "found" && found.value.runners.some((each) => hasLabel(each, label))) return [];
 
   return [
     {

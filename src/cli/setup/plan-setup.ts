@@ -142,7 +142,7 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
   const { reviewers, snapshotKey, bot } = edited;
   const repository = await planRepository(call, state, { settings, reviewers, runner });
   const secrets = await planSecrets(call, state, layout, { runner, exposure: repository.exposure });
-  const apps = await planStart(call, state, { bot: bot?.app, label: runner.label });
+  const apps = await planStart(call, state, runner, bot?.app);
 
   const key = snapshotKey?.steps ?? [];
   const steps = [...repository.steps, ...secrets, ...key, ...apps.steps];

@@ -6,6 +6,7 @@ import { runnerApp } from "../../shared/app-needs.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { packageRoot } from "./find-action.ts";
 import { type AppPlan, planApp } from "./plan-app.ts";
+import type { Runner } from "./runner.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
@@ -20,13 +21,19 @@ export interface StartPlan {
 export async function planStart(
   call: CommandCall,
   state: SetupState,
-  { bot, label }: { readonly bot: AppPlan | undefined; readonly label: string },
+  { label, usesCompose }: Runner,
+  bot: AppPlan | undefined,
 ): Promise<StartPlan> {
-  if (!call.options.flag("compose")) {
+  if (!usesCompose) {
     if (bot === undefined) return { steps: [] };
 
     const command = `node ${quoteIfNeeded(join(packageRoot, "dist/bot/index.mjs"))} ${quoteIfNeeded(bot.path)}`;
-    return { steps: bot.steps, start: { title: "Start the bot, and keep it running", command } };
+    // The bot of an earlier run may be running anywhere, and only one may run.
+    const title =
+      bot.appId() === undefined
+        ? "Start the bot, and keep it running"
+        : "Start the bot, unless it already runs somewhere";
+    return { steps: bot.steps, start: { title, command } };
   }
 
   const runner = await planApp(call, state, {
@@ -37,7 +44,10 @@ export async function planStart(
   const steps = [...(bot?.steps ?? []), ...runner.steps, ...(await planLabel(runner.path, label))];
 
   const command = `${composeCommand(runner.path, { hasBot: bot !== undefined })} up -d`;
-  return { steps, start: { title: bot ? "Start the bot and the runner" : "Start the runner", command } };
+  const services = bot ? "the bot and the runner" : "the runner";
+  const title =
+    runner.appId() === undefined ? `Start ${services}` : `Start or update ${services}, on the same machine as before`;
+  return { steps, start: { title, command } };
 }
 
 /** Returns `docker compose` with the file and the keys for the runner whose key is at this path. Add `up` or `down`. */

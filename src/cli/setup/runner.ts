@@ -10,7 +10,7 @@ import { clusterOptions } from "../terminal/open-repository.ts";
 import { chooseRunner, currentLabel } from "./choose.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import type { SetupLayout } from "./plan-settings.ts";
-import type { SetupState } from "./setup-state.ts";
+import { readSavedApp, type SetupState } from "./setup-state.ts";
 
 export interface Runner {
   /**
@@ -21,6 +21,8 @@ export interface Runner {
    */
   readonly kind: "own" | "scale-set" | "tailscale" | "hosted";
   readonly label: string;
+  /** Docker Compose starts it: you have passed `--compose` for this label, now or in an earlier run. */
+  readonly usesCompose?: boolean;
   /** For Tailscale: a job waits until the router for this address answers. */
   readonly pingAddress?: string;
 }
@@ -39,10 +41,13 @@ export async function findRunner(
   layout: SetupLayout,
 ): Promise<Runner | undefined> {
   const scaleSets = await findScaleSets(state.local.files, state.clients.repository, call.signal);
-  const label = await chooseRunner(call, state, scaleSets);
+  const composeLabel = (await readSavedApp(call, state, "runner"))?.["LABEL"];
+  const label = await chooseRunner(call, state, { scaleSets, composeLabel });
   if (label === undefined) return undefined;
-  if (label !== "tailscale" && isSelfHosted([label]))
-    return { kind: scaleSets.includes(label) ? "scale-set" : "own", label };
+  if (label !== "tailscale" && isSelfHosted([label])) {
+    const usesCompose = call.options.flag("compose") || label === composeLabel;
+    return { kind: scaleSets.includes(label) ? "scale-set" : "own", label, usesCompose };
+  }
 
   if (call.options.flag("compose")) {
     const message = `Cannot use --compose with the runner ${label}: GitHub starts that runner`;

@@ -9,6 +9,7 @@ import { readIdentity } from "../../adapters/github/own-comments.ts";
 import { isOurs, readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { findOpenProposal, type OpenProposal, type ProposedFiles } from "../../adapters/github/setup-pull-request.ts";
+import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
 import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
@@ -59,6 +60,16 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
 /** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */
 export function hasEnvironments({ remote }: SetupState): boolean {
   return remote?.rules.kind !== "unavailable";
+}
+
+/** Reads the variables of an App that an earlier run has registered from this machine. Undefined without a token. */
+export async function readSavedApp(
+  { environment }: CommandCall,
+  { remote, clients }: SetupState,
+  role: "bot" | "runner",
+) {
+  if (remote === undefined || clients.repository === undefined) return undefined;
+  return readAppFile(appFileOf(environment, clients.repository, role));
 }
 
 function requireUsualPlaces(call: CommandCall, command: string, { root }: Repository): void {

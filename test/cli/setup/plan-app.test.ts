@@ -101,6 +101,23 @@ describe("talos-chatops setup --bot new", () => {
 });
 
 describe("talos-chatops setup --compose", () => {
+  test("is remembered with its label and the bot, before and after the merge, until you choose otherwise", async () => {
+    const { setup, apps, settings } = await start();
+    const startsBoth = /compose\.yaml up -d\n$/;
+    await setup("--bot new --compose --runner nas --reviewers me --yes");
+
+    expect(await setup("--yes")).toMatch(startsBoth);
+    expect(settings().bot).toEqual({ appId: apps()[0]?.id });
+
+    const again = await setup("--yes");
+    expect(again).toMatch(startsBoth);
+    expect(again).not.toContain("--compose");
+
+    await setup("--bot none --runner other --yes");
+    expect(settings().bot).toBeUndefined();
+    expect(await setup("--yes")).not.toMatch(/up -d|dist\/bot/);
+  });
+
   test("registers an App that can only register runners, and starts only the runner without a bot", async () => {
     const { setup, apps, environment } = await start();
     const text = await setup("--compose --runner nas --yes");
