@@ -40,7 +40,7 @@ export const writersAreAdmins = {
 
 /** What `setup` and `doctor` say about a default branch without a rule, if no command needs a second person. */
 export function pushersAreAdmins(branch: string): Finding {
-  const message = `Anyone who can push to the branch ${branch} is a cluster admin`;
+  const message = `Anyone who can push to the branch ${branch} is a cluster admin, bots included`;
   return ok("pushers_are_admins", message);
 }
 

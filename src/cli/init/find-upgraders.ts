@@ -26,16 +26,21 @@ const omniNote = {
   hint: "Commands that change a node are refused while Omni manages it. Offline diffs work.",
 } as const;
 
+export interface UpgraderNote extends Note {
+  /** The name of a controller that you have to stop. */
+  readonly controller?: string;
+}
+
 /** Warns of the other tools that take part in upgrades: controllers, and a Renovate that finds no new Talos. */
-export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Note[]> {
+export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly UpgraderNote[]> {
   const mayNameTool = (path: string) => isCandidate(path) || isRenovateConfig(path) || path.endsWith(".tfvars");
   const texts = await readTexts({ files, signal }, (await files.list("", { signal })).filter(mayNameTool));
   return [...noteControllers(texts), ...noteRetiredInstaller(texts)];
 }
 
 /** A controller counts if it has an object or a recipe in the repository. */
-function noteControllers(texts: Texts): readonly Note[] {
-  return upgraders.flatMap(([name, pattern]): readonly Note[] => {
+function noteControllers(texts: Texts): readonly UpgraderNote[] {
+  return upgraders.flatMap(([name, pattern]): readonly UpgraderNote[] => {
     const [file] = [...texts].find(([, text]) => pattern.test(withoutComments(text))) ?? [];
     if (file === undefined) return [];
 
@@ -43,6 +48,6 @@ function noteControllers(texts: Texts): readonly Note[] {
 
     const message = `${name} also upgrades nodes (${file}). It ignores the lock, so two nodes can go down at once`;
     const hint = `Turn off the upgrades of ${name} before talos-chatops changes a node. Diffs are safe.`;
-    return [{ code: "other_upgrader", severity: "warning", message, hint }];
+    return [{ code: "other_upgrader", severity: "warning", message, hint, controller: name }];
   });
 }

@@ -73,6 +73,7 @@ export function chooseApprovers(call: CommandCall, cluster: string, preset: stri
     menu: [
       ["none", "Nobody: you work alone. Destructive commands run only from the CLI."],
       [you, "You, with a click on GitHub after you have read the plan."],
+      ["", "A person or bot that can change your workflows can still skip your approval."],
       ["ann,bob", "One of these people or teams. They also review changes to the cluster's files."],
       ["comment", "A second person, by comment. It needs the bot, and works in private repositories."],
     ],

@@ -6,7 +6,7 @@ import { logLine, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
 import { mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
-import { needsSecondPerson } from "../doctor/examine-owners.ts";
+import { needsApproval, needsSecondPerson } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { describeWindows } from "./describe-merge.ts";
 import type { NodeAccess, SetupPlan } from "./plan-setup.ts";
@@ -63,6 +63,11 @@ function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
   return "Changes need no approval, so anyone who can write to that branch controls the nodes, bots included";
 }
 
+const ownApproval = {
+  message:
+    "Your own approval guards against mistakes only: a bot such as Renovate can change a workflow there, and use the talosconfig without you",
+};
+
 async function listRisks({ signal }: CommandCall, state: SetupState, { settings }: SetupPlan, access: NodeAccess) {
   const warnings = [
     ...(hasEnvironments(state) ? [] : [writersAreAdmins]),
@@ -71,7 +76,11 @@ async function listRisks({ signal }: CommandCall, state: SetupState, { settings 
   ];
 
   const isOpen = hasEnvironments(state) && !needsSecondPerson(settings, access.reviews);
-  const notes = isOpen ? [pushersAreAdmins(state.defaultBranch), mergersAreAdmins] : [mergersAreAdmins];
+  const notes = [
+    ...(isOpen ? [pushersAreAdmins(state.defaultBranch)] : []),
+    ...(isOpen && needsApproval(settings) ? [ownApproval] : []),
+    mergersAreAdmins,
+  ];
   const note: Row = ["Note", notes.map(({ message }) => `${message}.`).join(" ")];
   return [note, ...warnings.map(({ message, hint }): Row => ["Warning", `${message}. ${hint}`])];
 }

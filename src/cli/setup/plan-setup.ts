@@ -5,7 +5,7 @@ import { withSettings } from "../../desired/settings/propose-clusters.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import type { Note } from "../../shared/errors.ts";
 import type { Reviews } from "../doctor/examine-owners.ts";
-import { findUpgraders } from "../init/find-upgraders.ts";
+import { findUpgraders, type UpgraderNote } from "../init/find-upgraders.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { hasRunner } from "./choose.ts";
 import { describeMerge } from "./describe-merge.ts";
@@ -145,10 +145,16 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
   const apps = await planStart(call, state, runner, bot?.app);
 
   const key = snapshotKey?.steps ?? [];
-  const steps = [...repository.steps, ...secrets, ...key, ...apps.steps];
-  const warnings = [
-    ...(await findUpgraders(state.local.files, call.signal)),
-    ...(await noteHostNames(runner, settings.clusters, call, state)),
-  ];
+  const upgraders = await findUpgraders(state.local.files, call.signal);
+  const steps = [...repository.steps, ...secrets, ...key, ...apps.steps, ...upgraders.flatMap(planStopping)];
+  const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call, state))];
   return { ...repository, runner, start: apps.start, steps, warnings };
+}
+
+function planStopping({ controller }: UpgraderNote): readonly SetupStep[] {
+  if (controller === undefined) return [];
+
+  const manual =
+    controller === "tuppr" ? "See docs/guides/from-tuppr.md." : "Otherwise, two nodes can go down at once.";
+  return [{ title: `Turn off the upgrades of ${controller} before talos-chatops changes a node`, manual }];
 }

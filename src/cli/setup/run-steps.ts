@@ -3,6 +3,7 @@
 import { isRefused } from "../../adapters/github/github-error.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
 import { UserError } from "../../shared/errors.ts";
+import { plural } from "../../shared/plain-text.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
 import { formatDiff } from "../terminal/format-diff.ts";
@@ -49,16 +50,16 @@ export function formatSteps(
 
 /** Applies the steps in order. If one fails, it lists those that are left, and throws. */
 export async function applySteps(call: CommandCall, command: string, steps: readonly SetupStep[]): Promise<void> {
-  for (const [index, { title, apply }] of steps.entries()) {
+  for (const [index, { apply }] of steps.entries()) {
     try {
       await apply?.();
-      call.output.say(`done: ${logLine(title)}`);
     } catch (error) {
       const rest = steps.slice(index).map(({ title, manual, command }) => ({ title, manual, command }));
       call.output.say(formatSteps(call, `Not done. Run ${command} again, or do it by hand:`, rest));
       throw error;
     }
   }
+  call.output.say(`done: ${plural(steps.length, "step")}`);
 }
 
 /** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */

@@ -23,25 +23,32 @@ export async function prepareSnapshotKey(call: CommandCall, { local, remote }: S
   const folder = join(call.environment["HOME"] || homedir(), ".talos");
   const prefix = `${basename(local.root)}-snapshots-`;
   const saved = remote?.proposal && (await readLastKey(folder, prefix));
-  if (saved) return { recipient: await identityToRecipient(saved), steps: [] };
+  if (saved) return { recipient: await identityToRecipient(saved.identity), steps: [planCopy(saved.path)] };
 
   const identity = await generateX25519Identity();
   const recipient = await identityToRecipient(identity);
   const path = join(folder, `${prefix}${recipient.slice(0, 16)}.txt`);
   const step = {
     title: `Save a new key for etcd snapshots in ${path}`,
-    details: ["Copy it to your password manager, because a restore needs it. It is not sent to GitHub."],
     manual: "See docs/guides/snapshots.md.",
     apply: () => writeFileAtomically(path, `${identity}\n`, { replace: false, mode: 0o600 }),
   };
-  return { recipient, steps: [step] };
+  return { recipient, steps: [step, planCopy(path)] };
 }
 
-async function readLastKey(folder: string, prefix: string): Promise<string | undefined> {
+function planCopy(path: string): SetupStep {
+  return {
+    title: `Copy the key in ${path} to your password manager`,
+    manual: "You can't restore a backup without this key, and GitHub doesn't have it.",
+  };
+}
+
+async function readLastKey(folder: string, prefix: string) {
   const names = await readdir(folder).catch(() => []);
   const paths = names.filter((name) => name.startsWith(prefix)).map((name) => join(folder, name));
   const files = await Promise.all(paths.map(async (path) => ({ path, savedMs: (await stat(path)).mtimeMs })));
 
   const [last] = files.toSorted((a, b) => b.savedMs - a.savedMs);
-  return last && /^AGE-SECRET-KEY-1\w+$/m.exec(await readFile(last.path, "utf8"))?.[0];
+  const identity = last && /^AGE-SECRET-KEY-1\w+$/m.exec(await readFile(last.path, "utf8"))?.[0];
+  return identity ? { identity, path: last.path } : undefined;
 }

@@ -17,3 +17,12 @@ test.each([
 
   expect(left?.find((step) => step.includes(path))?.match(/talos[\w/-]+/g)).toEqual(missing);
 });
+
+test("setup leaves the backup key and tuppr to you before the merge, and names each of its own steps once", async () => {
+  const tuppr = "apiVersion: tuppr.home-operations.com/v1alpha1\nkind: TalosUpgrade\n";
+  const { setup } = await cloneExample({ "apps/upgrade.yaml": tuppr });
+  const text = await setup("--yes");
+
+  expect(listsIn(text).at(-1)?.join()).toMatch(/-snapshots-.*tuppr.*\/pull\/1$/);
+  expect(text.match(/label talos-chatops/g)).toHaveLength(1);
+});

@@ -9,8 +9,9 @@ const unattended = "--reviewers none --on-merge sync";
 const rulesIn = (texts: Record<string, string>) => parse(texts[settings] ?? "").clusters.main.permissions;
 
 test.each(["none", "me"])("--reviewers %s gets no rule and no code owners", async (reviewers) => {
-  const { repository, text, doctor } = await setUp({}, `--reviewers ${reviewers}`);
+  const { repository, text, doctor, output } = await setUp({}, `--reviewers ${reviewers}`);
 
+  expect(output).toMatch(/bots\s+included/);
   expect([repository.rulesets, text]).toEqual([[], ""]);
   expect(await doctor()).not.toContain("branch_unprotected");
 });

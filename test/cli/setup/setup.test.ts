@@ -7,6 +7,7 @@ import packageJson from "../../../package.json" with { type: "json" };
 import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
 import type { Repository } from "../../../simulators/github/state.ts";
 import { adminPermissions, exampleFiles as files, cloneExample as start } from "../../support/setup-scene.ts";
+import { listsIn } from "../../support/shown-steps.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const settings = ".github/talos-chatops.yaml";
@@ -171,7 +172,7 @@ describe("talos-chatops setup", () => {
     const { setup, merge, server } = await start();
     const text = await setup("--reviewers none --backups none --yes");
 
-    const [, path = ""] = /done: Save .* snapshots in (.*)/.exec(text) ?? [];
+    const [, path = ""] = /Left for you:.*\s(\S+-snapshots-\S+)/s.exec(text) ?? [];
     const identity = readFileSync(path, "utf8").trim();
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(merge()[settings]).toContain(await identityToRecipient(identity));
@@ -424,7 +425,7 @@ describe("talos-chatops setup", () => {
     await expect(setup("--reviewers me --yes", { GITHUB_TOKEN })).rejects.toMatchObject({
       hint: expect.stringContaining("-s workflow"),
     });
-    expect((await setup("--reviewers me --yes")).match(/done: .*/g)).toEqual([
+    expect(listsIn(await setup("--reviewers me --yes"))[0]).toEqual([
       expect.stringContaining("new key"),
       expect.stringMatching(/Open .*pull request/),
     ]);
