@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { bootstrapFolders } from "../../../src/operations/bootstrap/apps/find-layout.ts";
 import { appRelease } from "../../support/home-ops-files.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
 import { base, files, owners, settings, setUp } from "./protection-scene.ts";
@@ -52,4 +53,9 @@ describe("setup gives a code owner to", () => {
     await setup("--yes");
     expect(writes()).toEqual(before);
   });
+});
+
+test("bootstrapFolders() doesn't double the folder kubernetes", () => {
+  const folders = bootstrapFolders({ config: { base: "kubernetes/base.yaml" } });
+  expect(new Set(folders)).toEqual(new Set(["kubernetes/bootstrap", "bootstrap"]));
 });

@@ -17,8 +17,6 @@ interface LayoutSettings {
   readonly config: { readonly base: string };
 }
 
-const bootstrapNames = ["bootstrap", "kubernetes/bootstrap"] as const;
-
 /**
  * Finds the bootstrap folders, resources and helmfiles: from the settings, or else by their usual names.
  * @throws UserError `file_missing` if a folder from the settings has no files
@@ -27,15 +25,16 @@ export async function findAppsLayout(
   { bootstrap = {}, config }: LayoutSettings,
   files: RepositoryFiles,
 ): Promise<AppsLayout> {
-  const findFolder = async (setting: string | undefined, names: readonly [string, ...string[]]) => {
-    for (const folder of candidatesFor(setting, names, config.base)) {
+  const findFolder = async (setting: string | undefined, candidates: readonly string[]) => {
+    for (const folder of candidates) {
       if ((await files.list(folder)).length > 0) return folder;
     }
     if (setting) throw missingPath(setting);
-    return names[0];
+    return undefined;
   };
 
-  const directory = await findFolder(bootstrap.directory, bootstrapNames);
+  const directory = (await findFolder(bootstrap.directory, bootstrapFolders({ bootstrap, config }))) ?? "bootstrap";
+  const appsFolders = candidatesFor(bootstrap.appsDirectory, ["kubernetes/apps", "apps"], config.base);
   const all = await files.list(directory);
   const matching = (pattern: RegExp) => all.filter((path) => pattern.test(path.slice(directory.length + 1)));
   const helmfiles = matching(/^helmfile((\.d)?\/[^/]+)?\.ya?ml(\.gotmpl)?$/);
@@ -43,7 +42,7 @@ export async function findAppsLayout(
 
   return {
     directory,
-    appsDirectory: await findFolder(bootstrap.appsDirectory, ["kubernetes/apps", "apps"]),
+    appsDirectory: (await findFolder(bootstrap.appsDirectory, appsFolders)) ?? "kubernetes/apps",
     resources: bootstrap.resources ?? matching(/^((resources|kustomize)\/)?[^/]+\.(ya?ml\.j2|sops\.ya?ml)$/),
     crds: bootstrap.crds ?? crds,
     apps: bootstrap.apps ?? helmfiles.filter((path) => !crds.includes(path) && !bootstrap.crds?.includes(path)),
@@ -52,7 +51,13 @@ export async function findAppsLayout(
 
 /** Lists the folders where the bootstrap files may be. The first folder with a file is used. */
 export function bootstrapFolders({ bootstrap, config }: LayoutSettings): readonly string[] {
-  return candidatesFor(bootstrap?.directory, bootstrapNames, config.base);
+  if (bootstrap?.directory) return [bootstrap.directory];
+
+  // Each of these folders needs a code owner, even if it doesn't exist.
+  return parentsOf(config.base).flatMap((parent) => {
+    const names = posix.basename(parent) === "kubernetes" ? ["bootstrap"] : ["bootstrap", "kubernetes/bootstrap"];
+    return names.map((name) => posix.join(parent, name));
+  });
 }
 
 function candidatesFor(setting: string | undefined, names: readonly string[], base: string): readonly string[] {
