@@ -1,5 +1,6 @@
 import { UserError } from "../shared/errors.ts";
 import { nearestName } from "../shared/nearest-name.ts";
+import { shortList } from "../shared/plain-text.ts";
 import type { Role } from "../talos/role.ts";
 
 export interface Selectable {
@@ -73,8 +74,7 @@ function unknownNodeError(clusterName: string, nodes: readonly Selectable[], sel
 }
 
 function listSome(names: readonly string[]): string {
-  const shown = names.slice(0, 10).join(", ");
-  return names.length > 10 ? `${shown} and ${names.length - 10} more` : shown;
+  return shortList(names, 10);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import type { GateFinding } from "../health/gate.ts";
 import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
-import { logText } from "../shared/plain-text.ts";
+import { logText, shortLines } from "../shared/plain-text.ts";
 import { isAlert } from "./render-alerts.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
 import { alertBlock, bulletList, foldedList, paragraph } from "./text/markdown.ts";
@@ -49,7 +49,7 @@ export function composeFindings(findings: Findings): readonly Piece[] {
 /** Lists findings briefly. Those that differ only in their node share a line. */
 function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Piece[] {
   const items = groupAlike(findings).flatMap(({ finding: { message, evidence, hint }, others }) => {
-    const details = [...firstLines(evidence, 12).map(escapeMarkdown), hint === shown.hint ? "" : hintText(hint ?? "")];
+    const details = [...shortLines(evidence, 12).map(escapeMarkdown), hint === shown.hint ? "" : hintText(hint ?? "")];
     const sameFor = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
     return [
       [escapeMarkdown(message), ...details].filter(Boolean).join("<br>"),
@@ -92,7 +92,7 @@ function groupAlike(findings: Findings) {
 function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): Piece {
   const { code, message, evidence, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
-  const list = bulletList(firstLines(evidence, 12).map(escapeMarkdown));
+  const list = bulletList(shortLines(evidence, 12).map(escapeMarkdown));
   const sameFor = others.length === 0 ? "" : `The same for ${listNames(others, codeSpan)}`;
   if (isPlanLine(finding)) {
     const line = `${escapeMarkdown(message)}. ${hintText(hint)}`.trim();
@@ -114,7 +114,7 @@ export function terminalFindings(
     const { code, message, evidence, hint } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
-    const list = firstLines(evidence, maxEvidence).map((line) =>
+    const list = shortLines(evidence, maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
     if (others.length > 0) list.push(wrapText(`  The same for ${listNames(others, logText)}`, options.width, "    "));
@@ -129,8 +129,4 @@ function errorsFirst(findings: Findings): Findings {
   return findings
     .filter((finding) => !isAlert(finding))
     .toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
-}
-
-function firstLines(lines: readonly string[], max: number): readonly string[] {
-  return lines.length > max ? [...lines.slice(0, max), `and ${lines.length - max} more`] : lines;
 }

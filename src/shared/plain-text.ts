@@ -37,9 +37,21 @@ export function plural(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
+/** Returns the first `max` items. If only one would be left, it returns all, because "and 1 more" saves nothing. */
+export function firstFew<Item>(items: readonly Item[], max: number): readonly Item[] {
+  return items.length > max + 1 ? items.slice(0, max) : items;
+}
+
+/** Keeps the first lines, and counts the rest in a last one. */
+export function shortLines(lines: readonly string[], max: number): readonly string[] {
+  const shown = firstFew(lines, max);
+  return shown.length < lines.length ? [...shown, `and ${lines.length - shown.length} more`] : lines;
+}
+
 /** Joins the first items and counts the rest: `a, b and 3 more` */
 export function shortList(items: readonly string[], max: number, separator = ", "): string {
-  return items.slice(0, max).join(separator) + (items.length > max ? ` and ${items.length - max} more` : "");
+  const shown = firstFew(items, max);
+  return shown.join(separator) + (shown.length < items.length ? ` and ${items.length - shown.length} more` : "");
 }
 
 /** Spells a node's role for people. */

@@ -3,6 +3,7 @@ import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import type { ObjectName } from "../../health/probes.ts";
 import type { HeldLock } from "../../operations/ports/cluster-lock.ts";
 import type { OwnNamespace } from "../../operations/ports/leftovers.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { holderOf } from "../terminal/with-cluster.ts";
@@ -148,8 +149,7 @@ function planNamespace({ name, others }: OwnNamespace, { call, access, cluster }
     return { steps: [{ title: `Delete the ${subject}`, manual: "Use kubectl delete.", apply }] };
   }
 
-  const more = others.length > shownOthers ? ` and ${others.length - shownOthers} more` : "";
   return {
-    kept: [{ title: `The ${subject}`, manual: `It contains ${others.slice(0, shownOthers).join(", ")}${more}.` }],
+    kept: [{ title: `The ${subject}`, manual: `It contains ${shortList(others, shownOthers)}.` }],
   };
 }

@@ -1,5 +1,6 @@
 import type { CommandProblem, ParsedCommand, PlacedSelector } from "../../chatops/parsed-command.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { hasNodes, type KnownCluster } from "./choose-cluster.ts";
 
 /** Reports the first selector with an unknown cluster or node, and suggests the nearest name. */
@@ -53,7 +54,6 @@ function suggest(text: string, known: readonly { readonly name: string }[], grou
   const nearest = nearestName(text, [...known.map(({ name }) => name), ...groups]);
   if (nearest !== undefined) return { nearest };
 
-  const names = known.slice(0, 10).map(({ name }) => name);
-  const more = known.length > names.length ? ` and ${known.length - names.length} more` : "";
-  return { hint: `There are ${names.join(", ")}${more}.` };
+  const names = known.map(({ name }) => name);
+  return { hint: `There are ${shortList(names, 10)}.` };
 }

@@ -1,4 +1,5 @@
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
+import { firstFew } from "../../shared/plain-text.ts";
 import { checkReferences, formatField } from "../../talos/references/check-references.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import {
@@ -198,7 +199,7 @@ const maxNamed = 5;
 /** Groups the references by reason, because they usually fail for the same one. */
 function missingError(missing: readonly MissingReference[]): UserError {
   const described = [...Map.groupBy(missing, ({ reason }) => reason)].map(([reason, references]) => {
-    const named = references.slice(0, maxNamed).map((reference) => nameReference(reference, missing.length === 1));
+    const named = firstFew(references, maxNamed).map((reference) => nameReference(reference, missing.length === 1));
     const more = references.length - named.length;
     return `${named.join(", ")}${more === 0 ? "" : ` and ${more} more`}: ${reason}`;
   });

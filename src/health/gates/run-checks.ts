@@ -3,6 +3,7 @@ import type { CheckEvaluation } from "../../desired/cluster/check-expression.ts"
 import type { CheckSelector, HealthCheck, JobSetting } from "../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
 import { UserError } from "../../shared/errors.ts";
+import { shortLines } from "../../shared/plain-text.ts";
 import type { GateCode, GateFinding } from "../gate.ts";
 import { matchesLabels } from "../kubernetes-objects.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
@@ -145,9 +146,7 @@ function matchesNothing(check: HealthCheck): GateFinding {
 }
 
 function refuse(code: GateCode, message: string, evidence: readonly string[], hint?: string): GateFinding {
-  const more = evidence.length - maxEvidence;
-  const shown = more > 0 ? [...evidence.slice(0, maxEvidence), `and ${more} more`] : evidence;
-  const finding: GateFinding = { code, severity: "error", message, evidence: shown };
+  const finding: GateFinding = { code, severity: "error", message, evidence: shortLines(evidence, maxEvidence) };
   return hint === undefined ? finding : { ...finding, hint };
 }
 

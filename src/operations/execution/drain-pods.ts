@@ -1,6 +1,7 @@
 /** Describes the state of the pods in a drain. */
 import { listPods, type ReasonToStay } from "../../health/drained-pods.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
+import { firstFew } from "../../shared/plain-text.ts";
 
 export interface LeavingPod {
   readonly pod: KubernetesPod;
@@ -25,8 +26,8 @@ const maxNamed = 3;
 export function describeDrain(leaving: readonly LeavingPod[]): string {
   const count = leaving.length === 1 ? "1 pod left" : `${leaving.length} pods left`;
   const blocked = leaving.filter(isBlocked);
-  const named = blocked.slice(0, maxNamed).map(describeLeaving);
-  const others = blocked.length > maxNamed ? [`${blocked.length - maxNamed} more are blocked`] : [];
+  const named = firstFew(blocked, maxNamed).map(describeLeaving);
+  const others = blocked.length > named.length ? [`${blocked.length - named.length} more are blocked`] : [];
   return [count, ...named, ...others].join("; ");
 }
 

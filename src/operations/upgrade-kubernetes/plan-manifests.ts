@@ -3,6 +3,7 @@ import pMap from "p-map";
 import type { PlanDigest } from "../../diff/plan.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { Abortable, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { isApproved, isWritten, type ObjectChange } from "../state/object-change.ts";
 import { changedFields, hasOtherInventory, otherManagers } from "./compare-objects.ts";
 import { type ExpectedManifest, isGenerated } from "./forecast-manifests.ts";
@@ -148,8 +149,8 @@ function changeOf({ version: _, ...name }: ObjectName, action: ObjectChange["act
   return { action, ...name, detail };
 }
 
-function describeFields([first = "", ...others]: readonly string[]): string {
-  return others.length === 0 ? first : `${first} and ${others.length} more`;
+function describeFields(fields: readonly string[]): string {
+  return shortList(fields, 1);
 }
 
 function withManagers(detail: string, managers: readonly string[]): string {

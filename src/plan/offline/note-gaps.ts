@@ -2,6 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 
 export interface UncomparedNode {
@@ -82,6 +83,5 @@ function withoutArguments(question: string): string {
 }
 
 function listSome(names: readonly string[]): string {
-  const shown = names.slice(0, maxNames).join(", ");
-  return names.length > maxNames ? `${shown} and ${names.length - maxNames} more` : shown;
+  return shortList(names, maxNames);
 }

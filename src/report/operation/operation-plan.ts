@@ -216,7 +216,7 @@ function describeRevert(
 /** Each kind of change has its own canary, so there can be many. */
 function nameSome(nodes: readonly Node[]): string {
   const names = nodes.map(({ name }) => name);
-  return names.length > 2 ? `${names.slice(0, 2).join(", ")} and ${names.length - 2} more` : names.join(" and ");
+  return names.length > 2 ? shortList(names, 2) : names.join(" and ");
 }
 
 /** Says what is affected: `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */

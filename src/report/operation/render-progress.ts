@@ -5,7 +5,7 @@ import type { SafeNodeDiff, SafeText } from "../../diff/redaction/redacted.ts";
 import type { OperationProgress, StepName, StepProgress, SuggestedChange } from "../../operations/state/operation.ts";
 import { isLateWarning } from "../../operations/state/operation.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
-import { durationText, plural, visibleText } from "../../shared/plain-text.ts";
+import { durationText, firstFew, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -183,7 +183,7 @@ function composeNow(progress: Progress, { now }: ProgressContext): readonly Piec
   ].filter(({ step }) => step.state === "running");
   const longest =
     running.length > maxCurrentSteps ? running.toSorted((a, b) => a.step.startedAt - b.step.startedAt) : running;
-  const lines = longest.slice(0, maxCurrentSteps).map(({ who, step }) => {
+  const lines = firstFew(longest, maxCurrentSteps).map(({ who, step }) => {
     const detail = step.detail === undefined ? "" : `: ${escapeMarkdown(step.detail)}`;
     return `**${escapeMarkdown(who)}** · ${step.name}${detail} (${durationText(now - step.startedAt)})`;
   });

@@ -1,4 +1,5 @@
 import type { SafeChange, SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
+import { firstFew } from "../../shared/plain-text.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { isCommit, link, type ReportContext } from "../text/markdown.ts";
 
@@ -68,7 +69,7 @@ const maxLinks = 12;
 
 /** Names each file only once. */
 export function linkSources(sources: readonly SourceLines[], plan: SafePlan, context: ReportContext): string {
-  const links = sources.slice(0, maxLinks).map((source, index) => {
+  const links = firstFew(sources, maxLinks).map((source, index) => {
     const { file, from, to } = source;
     const name = sources[index - 1]?.file === file ? "" : file;
     const anchor = from === undefined ? "" : `#L${from}${to === from ? "" : `-L${to}`}`;

@@ -4,6 +4,7 @@ import { shortDigest } from "../../chatops/format-command.ts";
 import type { RequestEnd, RequestProgress } from "../../chatops/request-progress.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
+import { firstFew } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { bold, codeSpan, hintText } from "../text/escape-markdown.ts";
 import { safeLink } from "../text/markdown.ts";
@@ -24,7 +25,7 @@ const maxNames = 6;
 
 /** Joins names: `bob, carol or acme/infra`. `write` escapes each name. */
 export function nameAll(names: readonly string[], write: (name: string) => string = (name) => name): string {
-  const shown = names.slice(0, maxNames).map(write);
+  const shown = firstFew(names, maxNames).map(write);
   const more = names.length - shown.length;
   const all = more > 0 ? [...shown, `${more} more`] : shown;
   const last = all.at(-1) ?? "";

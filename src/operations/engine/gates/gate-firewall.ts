@@ -10,6 +10,7 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
+import { shortList } from "../../../shared/plain-text.ts";
 import { isIp } from "../../../talos/fields/parse-scalar.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 
@@ -103,8 +104,7 @@ function describeClosed(
   const names = users.filter(isShutOut).map(({ node }) => node.name);
   if (names.length === 0) return [];
 
-  const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : "";
-  return [`${to.name}: ${title} (${port}/${protocol}) is closed to ${names.slice(0, maxNames).join(", ")}${more}`];
+  return [`${to.name}: ${title} (${port}/${protocol}) is closed to ${shortList(names, maxNames)}`];
 }
 
 /** Checks whether our calls may reach a node through the apid of another, which keeps its connection. */

@@ -13,6 +13,7 @@ import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { firstFew } from "../../../shared/plain-text.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import { baselineOf, isSameHash } from "../../state/operation-record.ts";
 import { type BoundPlan, bindParts } from "./bind-plan.ts";
@@ -110,7 +111,7 @@ function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Ab
   const reasons = chosen.map((node) => absent.find(({ name }) => name === node.name));
   if (reasons.length === 0 || reasons.includes(undefined)) return;
 
-  const names = reasons.slice(0, 5).map((absence) => `${absence?.name} is ${absence?.reason}`);
+  const names = firstFew(reasons, 5).map((absence) => `${absence?.name} is ${absence?.reason}`);
   if (reasons.length > names.length) names.push(`and ${reasons.length - names.length} more`);
   throw new UserError(`No node is left to change: ${names.join(", ")}`, {
     code: "input_invalid",
