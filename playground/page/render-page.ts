@@ -77,7 +77,7 @@ export function renderParts(model: PageModel) {
 function renderGuide({ guide, pull }: PageModel): string {
   const next = guide.button === undefined ? "" : button(guide.button, "/next", {}, "primary");
   return `<h2>${escapeHtml(guide.title)}</h2><p>${escapeHtml(guide.text)}</p>
-<div class="row">${next}${pull.isMerged ? "" : button("Merge", "/merge", {})}</div>`;
+<div class="row">${next}${pull.isMerged ? "" : button("Merge", "/merge", {}, "merge")}</div>`;
 }
 
 function renderPhone({ phone }: PageModel): string {

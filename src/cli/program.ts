@@ -131,6 +131,7 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
       showGlobalOptions: true,
       // Not a real option: commander would also consume it in `upgrade all --version v1.13.9`.
       visibleOptions: (command) => [versionOption, ...new Help().visibleOptions(command)],
+      formatHelp: formatCommandsFirst,
     })
     .addHelpText("after", "\nSettings: docs/reference/settings.md. Commands: docs/reference/cli.md.");
   for (const option of globalOptions) program.addOption(toOption(option));
@@ -140,6 +141,13 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
     for (const spec of specs) program.addCommand(buildCommand(spec, onCall));
   }
   return program.helpCommand("help [command]", "show help for a command");
+}
+
+/** commander puts the options before the commands, and has no setting for the order. */
+function formatCommandsFirst(command: Command, help: Help): string {
+  const sections = new Help().formatHelp(command, help).trimEnd().split("\n\n");
+  const isOptions = (section: string) => section.startsWith("Options:");
+  return `${[...sections.filter((section) => !isOptions(section)), ...sections.filter(isOptions)].join("\n\n")}\n`;
 }
 
 function groupCommands(): ReadonlyMap<string, readonly CliCommandSpec[]> {

@@ -7,6 +7,7 @@ describe("talos-chatops", () => {
     const { stdout } = await callCli(["--help"]);
     expect(stdout).toMatch(/^Change a cluster:\n {2}sync /m);
     expect(stdout).toMatch(/^Other commands:\n {2}completion .*\n {2}help /m);
+    expect(stdout.match(/^\S.*:$/gm)?.at(-1)).toBe("Options:");
   });
 
   test.each(cliCommandTable)(

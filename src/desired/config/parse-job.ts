@@ -60,10 +60,10 @@ const jobSchema = z.looseObject(
  */
 export function parseJob({ file, text, when, timeoutSeconds, guards }: JobSetting): KubernetesJob {
   if (text === undefined) {
-    throw new UserError(`Cannot read the Job ${file}: there is no such file next to the settings`, {
+    throw new UserError(`Cannot read the Job ${file}: there is no such file in the repository`, {
       code: "file_missing",
       location: { file },
-      hint: "Add the file to the default branch, or correct its path under jobs.",
+      hint: "Add the file to the default branch, or correct its path under jobs in the settings. The path starts at the repository root.",
     });
   }
 

@@ -26,7 +26,7 @@ export function patchImage(text: string, component: Component, image: string, no
 
   throw new UserError(`Cannot set ${place.title} in the config of ${node} without changing other values`, {
     code: "config_invalid",
-    hint: `Run \`apply ${node}\` first. A rendered config has no YAML anchors.`,
+    hint: `Run \`apply ${node}\` first. That rewrites the node's config, in which a YAML anchor may share this value with other fields.`,
   });
 }
 
