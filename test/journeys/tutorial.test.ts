@@ -24,10 +24,11 @@ const reviewerPage = readFileSync("docs/add-reviewer.md", "utf8");
 const hourMs = 3_600_000;
 const template = "talos/machineconfig.yaml.j2";
 
-test("the first part of the sidebar is the tutorial's path, with at most 5,000 words", () => {
+test("the first part of the sidebar has the bot's guide, and then the tutorial's path with at most 5,000 words", () => {
   const [first = ""] = readFileSync("docs/README.md", "utf8").match(/(^- .*\n)+/m) ?? [];
-  const pages = (first.match(/(?<=\()\S+\.md/g) ?? []).map((path) => readFileSync(`docs/${path}`, "utf8"));
+  const [guide, ...pages] = (first.match(/(?<=\()\S+\.md/g) ?? []).map((path) => readFileSync(`docs/${path}`, "utf8"));
 
+  expect(guide).toBe(readFileSync("docs/guides/bot.md", "utf8"));
   expect(pages[0]).toBe(page);
   expect(pages.join(" ").match(/\S+/g)?.length).toBeLessThanOrEqual(5000);
 });
