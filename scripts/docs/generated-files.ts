@@ -83,11 +83,11 @@ function gateTables(): Tables {
 }
 
 function effectTables(): Tables {
-  const rows = Object.values(effectTable).map(({ seen, fields }) => [
-    seen,
-    fields.map((field) => `\`${field}\``).join(", "),
-  ]);
-  return { effects: [["What is verified", "Fields"], ...rows] };
+  const rows = Object.values(effectTable)
+    .flatMap(({ seen, fields }) => fields.map((field) => ({ field, seen })))
+    .toSorted((a, b) => a.field.localeCompare(b.field, "en"))
+    .map(({ field, seen }) => [`\`${field}\``, seen]);
+  return { effects: [["If you change", "What is verified"], ...rows] };
 }
 
 function conditionTables(): Tables {
