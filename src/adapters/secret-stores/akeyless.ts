@@ -58,7 +58,7 @@ function refused(service: JsonServiceOptions, login: AkeylessLogin, status: numb
   const hint =
     login.kind === "api_key"
       ? "Check the access id and $AKEYLESS_ACCESS_KEY."
-      : "Check the access id, and that its auth method accepts this repository's and branch's OIDC tokens.";
+      : "Check the access id, and that Akeyless accepts OIDC tokens with this repository, its default branch and this job's environment.";
   const message = `Cannot log in to Akeyless at ${new URL(service.baseUrl).host}: it rejected the credential (${status})`;
   return new UserError(message, { code: "secret_store_failed", hint });
 }

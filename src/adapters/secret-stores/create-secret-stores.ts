@@ -84,7 +84,7 @@ function akeylessLogin(
     if (accessKey) return { kind: "api_key", accessId, accessKey };
     throw noCredential(
       "the access key",
-      "Set $AKEYLESS_ACCESS_KEY, or accessType: github to use the job's OIDC token.",
+      "Set $AKEYLESS_ACCESS_KEY, or accessType: github to use the job's OIDC token. The role must then require the default branch and the environment.",
     );
   }
 

@@ -64,7 +64,11 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   if (rules.kind === "unavailable") {
     // An approval would be a false promise.
     const report = needsApproval(subject) ? error : warning;
-    return [report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint), mergersAreAdmins];
+    return [
+      report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint),
+      mergersAreAdmins,
+      ...checkOidc(subject, defaultBranch, []),
+    ];
   }
 
   const ours = subject.workflows.filter(({ uses }) => uses.some(isOurs));
@@ -82,7 +86,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   for (const name of new Set([...unreviewed, ...reviewed])) {
     findings.push(...checkTalosconfig(await listEnvironmentSecrets(github, name, options), name));
   }
-  return [...findings, ...checkOidc(subject)];
+  return [...findings, ...checkOidc(subject, defaultBranch, [...unreviewed])];
 }
 
 async function examineBranch(
@@ -166,9 +170,19 @@ function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: strin
   yield error("secret_missing", `The environment ${environment} has no secret TALOSCONFIG`, fix);
 }
 
-function* checkOidc({ clusters, defaultBranch }: Subject): Findings {
-  if (!clusters.some(({ secrets }) => secrets.akeyless?.accessType === "github")) return;
+/**
+ * Says which claims an OIDC login must require, for `setup` and `doctor`. Any branch's workflow can get a token.
+ *
+ * @param unreviewed the environments of the jobs that need no review. Empty if the GitHub plan has no environments.
+ */
+export function checkOidc({ clusters }: Settings, branch: string, unreviewed: readonly string[]): readonly Finding[] {
+  const withOidc = clusters.filter(({ secrets }) => secrets.akeyless?.accessType === "github");
+  if (withOidc.length === 0) return [];
 
-  const fix = `Make its role require the claims repository, environment and ref=refs/heads/${defaultBranch}.`;
-  yield unknown("oidc_unknown", "Cannot tell whether Akeyless accepts logins from other branches", fix);
+  const environments = new Set([...unreviewed, ...withOidc.flatMap((cluster) => reviewedEnvironment(cluster) ?? [])]);
+  const claims = [`ref=refs/heads/${branch}`];
+  if (unreviewed.length > 0) claims.push(`environment=${[...environments].join()}`);
+
+  const fix = `Make its role require your repository, and also ${claims.join(" and ")}.`;
+  return [unknown("oidc_unknown", "Cannot tell whether Akeyless accepts logins from other branches", fix)];
 }

@@ -1,11 +1,12 @@
 /** What the repository will be like after `setup`, and who can then change the cluster. */
 
+import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
-import { mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
+import { checkOidc, mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { needsApproval, needsSecondPerson } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { describeWindows } from "./describe-merge.ts";
@@ -72,6 +73,7 @@ async function listRisks({ signal }: CommandCall, state: SetupState, { settings 
   const warnings = [
     ...(hasEnvironments(state) ? [] : [writersAreAdmins]),
     ...(await checkRunnerAccess(state.local.files, signal)),
+    ...checkOidc(settings, state.defaultBranch, hasEnvironments(state) ? [secretsEnvironment] : []),
     ...access.warnings,
   ];
 

@@ -144,7 +144,7 @@ const secrets = z.strictObject({
       accessId: optional(z.string(), "Access ID (default: $AKEYLESS_ACCESS_ID)."),
       accessType: optional(
         z.enum(["api_key", "github"]),
-        "Use github to sign in with the job's OIDC token (default: api_key if the key is set, otherwise github).",
+        "Use github to sign in with the job's OIDC token. The role must then require the default branch and the environment (default: api_key if the key is set, otherwise github).",
       ),
       audience: optional(z.string(), "Audience of the job's OIDC token (default: set by GitHub)."),
     }),
