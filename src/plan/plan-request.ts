@@ -47,8 +47,8 @@ export interface PlanPorts {
   /** Required for a live plan. Never called for an offline plan. */
   readonly openAccess?: () => Promise<PlanAccess>;
   readonly factory?: ImageFactory;
-  /** Anyone can read the plan, so it hides live text that Git lacks. */
-  readonly isPublished?: boolean;
+  /** The plan goes to GitHub, so it hides live text that Git lacks. Its readers may have no access to the secrets. */
+  readonly isPosted?: boolean;
   /** As `Redactor.expectRendered`. */
   readonly mayBeRendered?: boolean;
   /** As `SecretScope.onVisible`. */

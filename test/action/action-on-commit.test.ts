@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { dispatchEvent, pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { problemsOf } from "../support/dashboard.ts";
-import { drifted, expectNoSecrets, node, type Scene, settings, start } from "../support/drive-action.ts";
+import { drifted, everything, expectNoSecrets, node, type Scene, settings, start } from "../support/drive-action.ts";
 
 describe.concurrent("action on push and workflow_dispatch", () => {
   it("plans a push to the default branch with its own settings, on the commit's check run", async () => {
@@ -26,6 +26,18 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     expectNoSecrets(scene, await scene.run(pushEvent(scene.from, { branch: "main", before })));
     expect([...scene.repository.checkRuns.values()][0]?.output.text).toMatch(/^-.*8192.*\n\+.*16384/m);
   });
+
+  it.each<Record<string, string>>([{}, { command: "sync --dry-run" }])(
+    "hides a value that only a node has, also in private: %o",
+    async (inputs) => {
+      const scene = await start({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
+      Object.assign(scene.repository, { isPrivate: true });
+
+      const run = await scene.run(dispatchEvent(scene.from), { inputs });
+      expect(run.summary).toContain("<not in Git>");
+      expect(everything(scene, run)).not.toContain("zebra");
+    },
+  );
 
   it("takes the settings from the default branch for other branches", async () => {
     const scene = await start();

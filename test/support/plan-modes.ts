@@ -53,13 +53,13 @@ function openStores(head: RepositoryFiles): readonly SecretStore[] {
 
 const signal = new AbortController().signal;
 
-async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes, isPublished = false) {
+async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes, isPosted = false) {
   const text = JSON.stringify({ clusters: { main: settings } });
   const cluster = chooseCluster(await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }), {}), {});
   const openAccess = liveNodes && (async () => ({ liveNodes, stores: openStores(files), close: () => undefined }));
   return planChanges(
     { cluster, files, selectors: ["all"], command: "diff", ...request },
-    { openAccess, isPublished },
+    { openAccess, isPosted },
     { signal },
   );
 }
@@ -86,7 +86,7 @@ export async function diff(
   mode: (typeof modes)[number],
   inHead: Files,
   inBase: Files = {},
-  { off = "", only = "all", isPublished = false } = {},
+  { off = "", only = "all", isPosted = false } = {},
 ) {
   const [base, head] = [
     memoryFiles({ ...repository, ...inBase }),
@@ -96,5 +96,5 @@ export async function diff(
 
   const proposal =
     mode === "pull request" ? { defaultBranch: base, marksPending: true, changedPaths: Object.keys(inHead) } : {};
-  return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), isPublished)).safe;
+  return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), isPosted)).safe;
 }

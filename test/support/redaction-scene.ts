@@ -18,7 +18,7 @@ export interface RedactionScene {
   readonly live?: object;
   /** The value of each reference. */
   readonly values?: Readonly<Record<string, string>>;
-  readonly isPublished?: boolean;
+  readonly isPosted?: boolean;
   readonly mayBeRendered?: boolean;
 }
 
@@ -40,11 +40,11 @@ export async function resolveWith(config: MachineConfig, values: RedactionScene[
 
 /** Returns the redactor, and what its plan shows. `before` and `after` are the two sides of the diff. */
 export async function redactScene(scene: RedactionScene) {
-  const { main = {}, head = main, live = {}, values, isPublished, mayBeRendered } = scene;
+  const { main = {}, head = main, live = {}, values, isPosted, mayBeRendered } = scene;
   const proposed = createProposalMarker([machineConfig(main)])(machineConfig(head));
   const configs = { live: machineConfig(live), desired: await resolveWith(proposed, values) };
 
-  const redactor = createRedactor({ isPublished });
+  const redactor = createRedactor({ isPosted });
   if (mayBeRendered) redactor.expectRendered();
   redactor.addSource(markReferences(machineConfig(main), []), "trusted");
   redactor.addSource(markReferences(proposed, []), "proposed");

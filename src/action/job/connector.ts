@@ -19,8 +19,6 @@ import type { RunLog } from "./run-log.ts";
 
 export interface Connector {
   readonly hasTalosconfig: boolean;
-  /** Anyone can read what the run posts. */
-  readonly isPublished: boolean;
   /** The names of the clusters whose credentials the job has used. */
   readonly opened: ReadonlySet<string>;
   /** @throws UserError `talosconfig_invalid` */
@@ -87,7 +85,7 @@ export function createConnector(
     try {
       const runner = findRunnerPlace(environment);
       const { onVisible } = scope;
-      const job = { runner, clock: realClock, isPublished, timeLimitSeconds: inputs.timeLimitSeconds };
+      const job = { runner, clock: realClock, isPosted: true, isPublished, timeLimitSeconds: inputs.timeLimitSeconds };
       return await work({ ...job, ...opened, access: read, onVisible }, scope);
     } finally {
       openNotifiers.delete(cluster.name);
@@ -110,7 +108,6 @@ export function createConnector(
 
   return {
     hasTalosconfig: talosconfig !== undefined,
-    isPublished,
     opened: used,
     optionsFor,
     withCluster,

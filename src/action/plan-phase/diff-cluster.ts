@@ -45,7 +45,7 @@ export async function diffCluster(
   const proposedJobs = changesSettings ? await listJobFiles(files, settingsPath, cluster.name, { signal }) : [];
   const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
   const mayBeRendered = files.revision === "working-tree";
-  const ports = { isPublished: connector.isPublished, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
+  const ports = { isPosted: true, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
     const before = sha === settingsSha ? await target.readBase() : undefined;
     const live = {

@@ -52,15 +52,15 @@ export interface Redactor {
 }
 
 interface RedactorOptions {
-  /** Whether anyone can read the reports. Live text that Git lacks is then hidden. */
-  readonly isPublished?: boolean;
+  /** Whether the reports go to GitHub. Live text that Git lacks is then hidden. */
+  readonly isPosted?: boolean;
   /** Gets each text that no learned value hides. */
   readonly onVisible?: (text: string) => void;
 }
 
 /** Creates a redactor that knows no secret yet. */
-export function createRedactor({ isPublished = false, onVisible }: RedactorOptions = {}): Redactor {
-  const secrets = new KnownSecrets(isPublished, onVisible);
+export function createRedactor({ isPosted = false, onVisible }: RedactorOptions = {}): Redactor {
+  const secrets = new KnownSecrets(isPosted, onVisible);
   const { text } = secrets;
   return {
     addSource(config, source) {

@@ -42,7 +42,7 @@ export async function versionsScene(files: Readonly<Record<string, string>>, giv
     const { access } = portsOf(scene.world, scene.world.process("diff"), {});
     const planning = planChanges(
       { cluster, files: memoryFiles(files), selectors: ["all"], command: "diff all", ...request },
-      { openAccess: async () => ({ ...access, stores: [] }), isPublished: true },
+      { openAccess: async () => ({ ...access, stores: [] }), isPosted: true },
       { signal: new AbortController().signal },
     );
     return (await planning).safe;

@@ -91,7 +91,9 @@ export interface PreparePorts {
   readonly factory?: ImageFactory;
   /** A push, a merge or the schedule starts the operation, and no person's command. */
   readonly isUnattended?: boolean;
-  /** As `PlanPorts.isPublished`. */
+  /** As `PlanPorts.isPosted`. */
+  readonly isPosted?: boolean;
+  /** Anyone can read the reports, so they quote no log of a pod. */
   readonly isPublished?: boolean;
   /** As `SecretScope.onVisible`. */
   readonly onVisible?: (text: string) => void;
