@@ -39,6 +39,22 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     },
   );
 
+  it.each([
+    { name: "offline", hasTalosconfig: false, shown: "force push" },
+    { name: "live", hasTalosconfig: true, shown: "<not in Git>" },
+  ])("shows no value that a force push has removed, $name", async ({ hasTalosconfig, shown }) => {
+    const scene = await start({ drift: { "talos-m02": { edits: [['"8192"', "zebra"]] } } });
+    const clean = scene.repository.branches.get("main") ?? "";
+    const path = "talos/machineconfig.yaml.j2";
+    const text = String(scene.repository.objects.files(clean)[path]?.content);
+    const before = scene.world.push(scene.repository, "main", { [path]: text.replace('"8192"', "zebra") });
+    scene.world.forcePush(scene.repository, "main", clean, "alice");
+
+    const run = await scene.run(pushEvent(scene.from, { branch: "main", before }), { hasTalosconfig });
+    expect(run.summary).toContain(shown);
+    expect(everything(scene, run)).not.toContain("zebra");
+  });
+
   it("takes the settings from the default branch for other branches", async () => {
     const scene = await start();
     scene.world.push(scene.repository, "evil", { [settings]: "clusters: { stolen: {} }\n" });

@@ -58,6 +58,8 @@ export interface Target {
   readonly otherBase?: string;
   /** Commands on a merged pull request or on an issue use the default branch. */
   readonly isMerged?: boolean;
+  /** The push has removed commits from the default branch. `readBase` names none of them. */
+  readonly isForcePush?: boolean;
   /** False for forks, which never reach secrets or nodes. */
   readonly trusted: boolean;
   /** The commit that an offline diff compares with. */

@@ -1,6 +1,6 @@
 /** Posts a diff for each cluster: on a push, a pull request, a schedule, or for `/talos diff`. */
 
-import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
+import { listChangedFiles, readDefaultBranch, readKeptCommit, readMergeBase } from "../../adapters/github/commits.ts";
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -117,7 +117,7 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
     return { kind: "answered" };
   }
 
-  // A comparison leaves out what a force push has taken off the default branch.
+  // A comparison leaves out what a force push has taken off the default branch, and the check has to say so.
   const isPlain =
     !onDefaultBranch || (await readMergeBase(github, { base: baseSha, head: headSha }, { signal })) === baseSha;
   return isPlain ? screenChanges({ baseSha, headSha }, job) : { kind: "needs-diff" };
@@ -155,13 +155,16 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
   const settingsSha = isDefaultHead ? task.sha : (defaultSha ?? (await readDefaultBranch(github, { signal })).sha);
   if (task.kind === "pull-request") return pullRequestTarget(task, settingsSha, repository);
 
-  const readBase = async () => {
-    if (isDefaultHead) return task.before;
+  const { sha, before } = task;
+  const target = { sha, settingsSha, trusted: true };
+  if (!isDefaultHead) {
     // A branch gets the diff that its pull request would get, because a branch rule takes either check.
-    return readMergeBase(github, { base: settingsSha, head: task.sha }, { signal });
-  };
+    return { ...target, readBase: () => readMergeBase(github, { base: settingsSha, head: sha }, { signal }) };
+  }
 
-  return { sha: task.sha, settingsSha, trusted: true, readBase };
+  // A force push may remove a password that was committed by mistake, so the commits that it removes aren't read.
+  const base = before && (await readKeptCommit(github, { before, after: sha }, { signal }));
+  return { ...target, isForcePush: base !== before, readBase: async () => base };
 }
 
 /** Chooses where to show a diff. Without a cluster: where to report that no cluster could be planned. */
@@ -199,7 +202,8 @@ async function openDiffs(selection: Selection, job: Job) {
       const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
       const result = await diffCluster(request, repository, connector, publisher.log);
       const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
-      const noted = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
+      const forced = noteForcePush(selection.target, result, publisher.log);
+      const noted = { ...result.safe, notes: [...base, ...forced, ...result.safe.notes, ...notes] };
       const safe = completeHints(noted, aboutCluster(cluster), inComment);
 
       const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
@@ -257,6 +261,14 @@ async function prepareReview(diff: PlanResult, request: ForecastRequest, job: Jo
     findMissingChanges(target, cluster, job.repository),
   ]);
   return { forecast, isBehind: missing.length > 0 };
+}
+
+function noteForcePush({ isForcePush }: Target, { safe }: PlanResult, { redactor }: RunLog) {
+  if (!isForcePush || safe.mode === "live") return [];
+
+  const message =
+    "This diff leaves out the commits that the force push has removed. The nodes may still have their changes.";
+  return [{ code: "force_push", severity: "warning", message: redactor.text(message) } as const];
 }
 
 function noteDetectedSettings({ baseClusters }: Selection, { settingsPath }: JobRepository, log: RunLog) {

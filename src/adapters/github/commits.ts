@@ -41,6 +41,21 @@ export async function readMergeBase(github: GitHub, commits: Commits, options: G
   return (await compareCommits(github, commits, options)).mergeBase;
 }
 
+/**
+ * Finds the latest commit from before a push that the branch still has. Only after a force push, that isn't `before`.
+ *
+ * @returns `after` if the push has replaced the whole history
+ */
+export async function readKeptCommit(
+  github: GitHub,
+  { before, after }: Readonly<Record<"before" | "after", string>>,
+  options: GitHubCallOptions,
+): Promise<string> {
+  const { mergeBase, changed } = await compareCommits(github, { base: before, head: after }, options);
+  // Without a list of files, the histories may have no common commit.
+  return changed ? mergeBase : readMergeBase(github, { base: after, head: before }, options);
+}
+
 interface Commits {
   readonly base: string;
   readonly head: string;
