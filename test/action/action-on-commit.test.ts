@@ -78,6 +78,22 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     ]);
   });
 
+  it.each([
+    { name: "another run's failure", earlier: { externalId: "live", conclusion: "failure" }, checks: 1 },
+    { name: "a running diff", earlier: { externalId: "live", status: "in_progress", conclusion: null }, checks: 1 },
+    { name: "a cancelled diff", earlier: { externalId: "live", conclusion: "cancelled" }, checks: 2 },
+    { name: "its own failure", earlier: { conclusion: "failure" }, checks: 2 },
+  ])("has $checks checks if an offline diff follows $name", async ({ earlier, checks }) => {
+    const scene = await start();
+    const before = scene.repository.branches.get("main") ?? "";
+    scene.world.push(scene.repository, "main", { [node]: mtu1500(scene) });
+    const push = () => scene.run(pushEvent(scene.from, { branch: "main", before }), { hasTalosconfig: false });
+    await push();
+    for (const check of scene.repository.checkRuns.values()) Object.assign(check, earlier);
+
+    expect([(await push()).exitCode, scene.repository.checkRuns.size]).toEqual([0, checks]);
+  });
+
   it("gives no check to an unrelated push, or to one that gets it as a pull request", async () => {
     const { from, repository, run, world } = await start();
     const before = repository.branches.get("main") ?? "";

@@ -69,6 +69,7 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   const placesOf = (cluster?: string) => ({
     ...defaultPlaces(target, cluster, { ...inputs, isDrift }),
     isUnasked: true,
+    isOfflinePush: task.kind === "commit" && isOfflinePush(task, job),
     // Only the live diff of the push itself shows all that the commit does to the nodes.
     keepsCheck: task.kind === "commit" && !isDrift && (task.trigger !== "push" || isOfflinePush(task, job)),
   });

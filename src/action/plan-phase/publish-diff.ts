@@ -1,7 +1,7 @@
 /** Shows a diff in a check run or a comment. */
 
 import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
-import { beginCheckRun, finishCheckRun, listCheckRuns } from "../../adapters/github/check-run.ts";
+import { beginCheckRun, finishCheckRun, readCheckRuns } from "../../adapters/github/check-run.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
 import { saysMoreThanGit } from "../../report/plan/summarize-plan.ts";
@@ -15,6 +15,8 @@ export interface DiffPlaces {
   readonly comment?: CommentPlace;
   /** If the commit has a diff in this check already, that one stays. After a sync, a new one would be empty. */
   readonly keepsCheck?: boolean;
+  /** The diff reads no node, so it must not cover what a live diff of the same push finds. */
+  readonly isOfflinePush?: boolean;
   /** No command asked for this diff. */
   readonly isUnasked?: boolean;
   /** It is the scheduled diff, which reports drift. */
@@ -42,7 +44,7 @@ export async function publishDiff(
     const { runUrl } = publisher.links;
     const check = places.check && { ...places.check, detailsUrl: runUrl, externalId: runUrl };
     started = publisher.post(async () => {
-      if (check && places.keepsCheck && (await hasDiff(github, check, signal))) return undefined;
+      if (check && places.keepsCheck && (await hasCheckToKeep(github, check, places, signal))) return undefined;
 
       const run = check && (await beginCheckRun(github, check, { signal }));
       saveOpenDiff({ ...places, started: run });
@@ -70,8 +72,17 @@ export async function publishDiff(
   }
 }
 
-async function hasDiff(github: GitHub, check: NonNullable<DiffPlaces["check"]>, signal: AbortSignal): Promise<boolean> {
-  return (await listCheckRuns(github, check, { signal })).some(({ conclusion }) => conclusion === "success");
+/** GitHub shows only the latest check of a name. Only a live diff, or a re-run of the same run, may replace a failure. */
+async function hasCheckToKeep(
+  github: GitHub,
+  check: NonNullable<DiffPlaces["check"]> & { readonly externalId: string },
+  { isOfflinePush }: DiffPlaces,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return (await readCheckRuns(github, check, { signal })).some(({ conclusion, external_id: id }) => {
+    const mayBeLive = id !== check.externalId && conclusion !== "cancelled";
+    return conclusion === "success" || (isOfflinePush && mayBeLive);
+  });
 }
 
 /**

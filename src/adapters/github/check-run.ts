@@ -151,7 +151,8 @@ export async function findRunningCheck(
   return found && { id: found.id, url: found.html_url ?? "" };
 }
 
-async function readCheckRuns(github: GitHub, { name, sha }: CheckPlace, options: GitHubCallOptions) {
+/** Lists the commit's check runs with this name as GitHub has them, also the unfinished ones. */
+export async function readCheckRuns(github: GitHub, { name, sha }: CheckPlace, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, check_name: name, filter: "all", per_page: 100 });
   return awaitApi(call, "read the check runs", "checks: read");
