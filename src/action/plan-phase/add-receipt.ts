@@ -1,13 +1,21 @@
+import type { JobSetting } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { absentCode } from "../../diff/note-absent.ts";
 import type { SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
-import { formatReceipt, listShown, openSigner } from "../../operations/on-merge/signatures.ts";
+import { formatReceipt, jobsId, listShown, openSigner } from "../../operations/on-merge/signatures.ts";
 import { isInvalid } from "../../report/plan/plan-facts.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import type { Target } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
 /** Adds a receipt to a diff's check run, so that a merge can approve it, if it shows the changes of every node. */
-export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly string[] = []): ClusterDiff {
+export function addReceipt(
+  diff: ClusterDiff,
+  target: Target,
+  jobs: readonly JobSetting[],
+  writeIds: readonly string[] = [],
+): ClusterDiff {
   const { pullRequest, sha: headSha } = target;
   if (diff.kind !== "planned" || pullRequest === undefined) return diff;
 
@@ -17,8 +25,25 @@ export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly
   if (!signer) return diff;
 
   const subject = { cluster: safe.cluster, pullRequest, headSha };
-  const receipt = formatReceipt({ at: Date.now(), ids: [...listShown(configs, signer), ...writeIds] }, subject, signer);
+  const receipt = formatReceipt(
+    { at: Date.now(), ids: [...listShown(configs, signer), ...writeIds, jobsId(jobs, signer)] },
+    subject,
+    signer,
+  );
   return { ...diff, check: { ...diff.check, summary: `${diff.check.summary}\n${receipt}` } };
+}
+
+/** Returns the default branch's Jobs, with the pull request's own changes to their manifests, which its plan shows. */
+export function readMergedJobs(
+  jobs: readonly JobSetting[],
+  { files, changedPaths }: { readonly files: RepositoryFiles; readonly changedPaths: readonly string[] },
+  signal: AbortSignal,
+): Promise<readonly JobSetting[]> {
+  const withChange = async (job: JobSetting) => ({
+    ...job,
+    text: await files.read(job.file, { signal }).catch(ignoreUserError),
+  });
+  return Promise.all(jobs.map((job) => (changedPaths.includes(job.file) ? withChange(job) : job)));
 }
 
 /**

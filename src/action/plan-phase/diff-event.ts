@@ -212,8 +212,9 @@ async function openDiffs(selection: Selection, job: Job) {
       const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
       if (cluster.onMerge !== "sync" || isBranchApproval(cluster) || !isPlanComment) return shown;
 
-      const { addReceipt } = await import("./add-receipt.ts");
-      return addReceipt(shown, selection.target, review.forecast?.writeIds);
+      const { addReceipt, readMergedJobs } = await import("./add-receipt.ts");
+      const jobs = await readMergedJobs(cluster.jobs ?? [], request, repository.signal);
+      return addReceipt(shown, selection.target, jobs, review.forecast?.writeIds);
     } catch (error) {
       repository.signal.throwIfAborted();
       return presentFailure(error, publisher, cluster.name);

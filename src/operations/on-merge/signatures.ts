@@ -1,5 +1,6 @@
 /** Hashes the desired state with the cluster's key, and signs the receipt of a plan with it. */
 import { timingSafeEqual } from "node:crypto";
+import type { JobSetting } from "../../desired/cluster/cluster.ts";
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import { digestPlan, type NodeConfigs, secretValues } from "../../diff/digest-plan.ts";
 import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
@@ -79,6 +80,11 @@ export function listShown(configs: readonly NodeConfigs[], signer: Signer): read
 
   const pending = new Set(changes.filter(({ isPending }) => isPending).map(({ field }) => field));
   return [...new Set(changes.filter(({ field }) => !pending.has(field)).flatMap((own) => shownIds(own, signer)))];
+}
+
+/** Returns the id that a receipt needs for the cluster's Kubernetes Jobs, with their manifests. */
+export function jobsId(jobs: readonly JobSetting[] | undefined, { sign }: Signer): string {
+  return sign("jobs", jobs ?? []).slice(0, 24);
 }
 
 /** Returns the ids that a receipt needs for one change. The value needs none, because the desired state is signed. */

@@ -8,7 +8,7 @@ import { writeIds } from "../state/object-change.ts";
 import { findApprover, type People } from "./find-approver.ts";
 import { lastRefusal } from "./find-push.ts";
 import type { SyncContext } from "./merge-ports.ts";
-import { openSigner, readReceipt, shownIds } from "./signatures.ts";
+import { jobsId, openSigner, readReceipt, shownIds } from "./signatures.ts";
 
 /**
  * Compares a sync with the receipt of the pull request's plan, and finds who has approved that plan.
@@ -43,9 +43,12 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
     return "The sync would write Kubernetes objects that the plan didn't list";
   }
 
+  const withJobs = matching.filter(({ ids }) => ids.includes(jobsId(cluster.jobs, signer)));
+  if (!withJobs.includes(last)) return "The Kubernetes Jobs have changed since the plan";
+
   // A stacked branch contains the changes of the branch below it, which a reviewer may have rejected since.
   const refusedAt = lastRefusal(context.recent.slice(1), stored ?? {});
-  const first = matching.find((receipt) => receipt.at > refusedAt && unseenIn(receipt).length === 0);
+  const first = withJobs.find((receipt) => receipt.at > refusedAt && unseenIn(receipt).length === 0);
   if (first === undefined) return "The plan is older than a change that hasn't reached the nodes";
   return findApprover({ ...push, pull }, first.at, context);
 }

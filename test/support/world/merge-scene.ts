@@ -17,7 +17,7 @@ import type {
 } from "../../../src/operations/on-merge/merge-ports.ts";
 import { checkedSha, type Recipient } from "../../../src/operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
-import { formatReceipt, listShown, openSigner, withDesired } from "../../../src/operations/on-merge/signatures.ts";
+import { formatReceipt, jobsId, listShown, openSigner, withDesired } from "../../../src/operations/on-merge/signatures.ts";
 import {
   type ApprovedPlan,
   continueOperation,
@@ -220,7 +220,7 @@ export class MergeScene {
     const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: String(pull.number) };
     const receipt = {
       at: world.time.now(),
-      ids: [...(signer ? listShown(configs, signer) : []), ...writeIds(objects)],
+      ids: [...(signer ? [...listShown(configs, signer), jobsId(cluster.jobs, signer)] : []), ...writeIds(objects)],
     };
     pull.plans = signer ? [formatReceipt(receipt, subject, signer)] : [];
     return pull;
