@@ -3,7 +3,7 @@
 import { changeFlags } from "../chatops/change-flags.ts";
 import type { Command } from "../chatops/command.ts";
 import type { CommandSpec } from "../chatops/command-spec.ts";
-import { findCommandOfLine, selectorsOf } from "../chatops/command-table.ts";
+import { findCommandOfLine, installsMachines, riskOf, selectorsOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
@@ -63,7 +63,8 @@ export function completeHint<Text extends string>(hint: Text, subject: HintSubje
     if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
     if (code === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
 
-    const line = completeCommand(code, subject, reader);
+    const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code);
+    const line = completeCommand(code, subject, needsTerminal ? inTerminal : reader);
     return line === undefined ? span : `\`${line}\``;
   });
   return completed as Text; // only the brand of redacted text is restored
@@ -118,6 +119,15 @@ function repeatCommand(code: string, subject: HintSubject, reader: Reader): stri
 function withOwnOptions(reader: Reader): Reader {
   if (reader.kind === "comment") return reader;
   return { kind: "terminal", options: [...(reader.ownOptions ?? []), ...reader.options] };
+}
+
+/**
+ * Without a reviewer, a comment with `join` starts at once, and sends the cluster's keys to any machine at that address.
+ * The CLI shows the machine's fingerprint first. A destructive command always has an approver, who sees it too.
+ */
+function maySendKeysUnseen(line: string): boolean {
+  const command = readLine(line);
+  return command !== undefined && installsMachines(command) && riskOf(command) !== "destroy";
 }
 
 function hasOpenQuote(code: string): boolean {

@@ -250,7 +250,7 @@ test("added and removed nodes are named, and a removed node's config isn't shown
   const removed = await diff(topf({ nodes: nodes.slice(0, 2) }));
 
   expect(added.check.title).toBe("1 new node");
-  expect(added.comment).toMatch(/- \*\*New node\*\*: `garden-fig-03`.*`\/talos join garden-fig-03`/);
+  expect(added.comment).toMatch(/- \*\*New node\*\*: `garden-fig-03`.*`join garden-fig-03`/);
   expect(added.comment).toContain("```diff");
   expect(removed.check.title).toBe("1 node removed");
   expect(removed.comment).toContain("- **Removed from the repository**: `garden-pea-01`.");
