@@ -15,6 +15,7 @@ import { differs } from "../../report/plan/plan-facts.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import { UserError } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
+import { listEarlier } from "../job/list-earlier.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
 import type { CommandContext } from "./command-context.ts";
@@ -31,6 +32,7 @@ export async function specOf(
     cluster,
     files: filesAt(sha),
     defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
+    listEarlier: () => listEarlier(cluster, settingsSha, context.repository),
     otherBase,
     command,
     // Hints repeat this text, and the id of a plan is void once a node has changed.

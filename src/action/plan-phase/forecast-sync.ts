@@ -19,6 +19,7 @@ import { withConsents, withPlanId } from "../../report/complete-hint.ts";
 import type { SyncForecast } from "../../report/plan/compose-forecast.ts";
 import { isBlocking } from "../../report/render-findings.ts";
 import { UserError } from "../../shared/errors.ts";
+import { listEarlier } from "../job/list-earlier.ts";
 import type { Job } from "../job/open-job.ts";
 import type { Selection } from "../job/repository.ts";
 import { findUncompared } from "./add-receipt.ts";
@@ -64,6 +65,7 @@ export async function forecastSync(
     cluster,
     files,
     defaultBranch,
+    listEarlier: () => listEarlier(cluster, target.settingsSha, job.repository),
     command,
     commandText,
     requester: "",

@@ -34,7 +34,7 @@ const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
 const officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
 
 /** Recognises switches and other releases of a known image. A number may be a PIN or a private port. */
-function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undefined): boolean {
+export function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undefined): boolean {
   if (value === null || /^(true|false|v1alpha1)$/.test(text)) return true;
   if (!imageRelease.test(text)) return false;
 

@@ -19,6 +19,7 @@ import { withHeldApproval } from "./held-approval.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";
 import { bind, planFromRepository } from "./planning/bind-plan.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
+import { mayGuessReplaced } from "./planning/may-guess-replaced.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
@@ -50,7 +51,7 @@ export async function prepare(
   const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...configs.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
-  const takeover = { found: inputs.found, isUnattended: ports.isUnattended };
+  const takeover = { found: inputs.found, failedValues: inputs.failedValues, isUnattended: ports.isUnattended };
   const draft = withBatches(withTakeover(await definition.plan(spec, inputs, ports, abortable), spec, takeover), spec);
   const plan = withTime(draft, spec, {
     timeLimitSeconds: ports.timeLimitSeconds,
@@ -104,9 +105,12 @@ async function readInputs(
   const ordered = orderNodes(present, observation, place, repairable);
   const shown = bindAbsent(limitDiffs(definition, bound), absences);
   const found = "record" in lock ? lock.record : undefined;
+  const failed = findFailedValues(spec, found);
+  const configs = traits.appliesConfig ? [...bound.configs.values()] : [];
+  const mayGuess = failed && (await mayGuessReplaced(spec, { configs, failed }, ports, signal));
   return {
     found,
-    failedValues: findFailedValues(spec, found),
+    failedValues: mayGuess ? undefined : failed,
     traits,
     revision,
     nodes,

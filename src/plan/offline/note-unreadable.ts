@@ -42,7 +42,8 @@ function listEncrypted(nodes: readonly DesiredNode[]) {
   return found;
 }
 
-async function readCiphertext({ file, steps }: SopsPlace, files: RepositoryFiles, signal: AbortSignal) {
+/** Reads the encrypted value at a place of a SOPS file, or else the whole file. Undefined if the file is missing. */
+export async function readCiphertext({ file, steps }: SopsPlace, files: RepositoryFiles, signal: AbortSignal) {
   const text = await files
     .read(file, { signal })
     .catch((error: unknown) => (isAboutFiles(error) ? "" : Promise.reject(error)));

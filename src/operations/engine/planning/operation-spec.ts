@@ -42,6 +42,8 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   readonly files: RepositoryFiles;
   /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
   readonly defaultBranch?: RepositoryFiles;
+  /** Earlier revisions of `defaultBranch`, newest first. They show whether a pull request is a Git revert. */
+  readonly listEarlier?: () => AsyncIterable<RepositoryFiles>;
   /** The base branch of the pull request, if it isn't the default branch. */
   readonly otherBase?: string;
   readonly command: Command;

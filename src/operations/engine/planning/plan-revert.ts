@@ -34,9 +34,12 @@ export function findFailedValues({ previous }: OperationSpec, found: OperationRe
 }
 
 /** Names the nodes that get previous values back. Only a sync can split those from the other changes of a commit. */
-export function findReverts(plan: ExecutablePlan, found: OperationRecord | undefined): readonly string[] {
-  const failed = failedChangeOf(found)?.values;
-  if (found === undefined || failed === undefined) return [];
+export function findReverts(
+  plan: ExecutablePlan,
+  found: OperationRecord,
+  failed: ChangedValues | undefined,
+): readonly string[] {
+  if (failed === undefined) return [];
   if (plan.rounds) return [...new Set(plan.rounds.flatMap(({ reverts, nodes }) => (reverts ? nodes : [])))];
 
   return listWork(plan).flatMap((planned) => (onlyReverts(planned, plan, found, failed) ? planned.node.name : []));

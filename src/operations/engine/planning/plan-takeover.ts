@@ -1,6 +1,7 @@
 /** Decides what the harm of an unfinished operation means for the one that takes over. */
 
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
+import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import { hasStarted, isSameHash, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
 import { bindParts } from "./bind-plan.ts";
@@ -12,6 +13,7 @@ import { findReverts } from "./plan-revert.ts";
 interface Takeover {
   /** The journal of the unfinished operation. */
   readonly found: OperationRecord | undefined;
+  readonly failedValues: ChangedValues | undefined;
   readonly isUnattended: boolean | undefined;
 }
 
@@ -24,7 +26,7 @@ export function withTakeover(plan: ExecutablePlan, spec: OperationSpec, takeover
   }
   if (found === undefined) return plan;
 
-  const reverts = findReverts(plan, found);
+  const reverts = findReverts(plan, found, takeover.failedValues);
   return {
     ...plan,
     prepared: reverts.length > 0 ? bindParts(plan.prepared, [[revertsPart, reverts.toSorted().join()]]) : plan.prepared,
