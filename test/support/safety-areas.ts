@@ -23,7 +23,7 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     guards: ["src/{action,bot}/**/*{approval,verify}*.ts"],
     sources: [
       "src/chatops/{authorize-command,decide-approval,decide-permission}.ts",
-      "src/operations/{on-merge/verify-merge,rules/last-applied,rules/stopped-changes,state/approval}.ts",
+      "src/operations/{on-merge/verify-merge,rules/last-applied,rules/failed-changes,state/approval}.ts",
     ],
     tests: ["test/{action/command,action/operate-phase,bot/commands,chatops,operations/on-merge}/**/*.test.ts"],
   },

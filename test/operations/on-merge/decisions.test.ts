@@ -74,6 +74,17 @@ describe("after an abort,", () => {
     expect((await follow(scene, { sysctl: 3 })).outcome).toBe(outcome);
   });
 
+  it("a merge waits too, although a reviewer has seen its plan and the check runs are gone", async () => {
+    const scene = await mergeScene(twoNodes);
+    scene.merge(await scene.open({ sysctl: 2 }));
+    await abort(scene);
+    scene.expireChecks();
+
+    const pull = scene.merge(await scene.open({ sysctl: 3 }));
+    await scene.run();
+    expect([pull.outcome, scene.world.log]).toEqual(["suspended", []]);
+  });
+
   it("a commanded sync ends the suspension, although it waits for its window", async () => {
     const scene = await solo({ settings: atNoon });
     await follow(scene, upgrade);

@@ -86,7 +86,7 @@ describe("a merge", () => {
     ["there is no plan", (_, pull) => Object.assign(pull, { plans: [] }), "had no plan"],
     [
       "the plan's receipt was edited",
-      (_, pull) => edit(pull, (text) => text.replace(" 0000", " 1000")),
+      (_, pull) => edit(pull, (text) => text.replace("receipt 1", "receipt 0")),
       "other configs",
     ],
     [
@@ -193,7 +193,7 @@ describe("a merge", () => {
     const pull = scene.merge(await scene.open(upgrade));
     await duringOutage(scene, () => cancelOpenPush("bob", scene.contextOf(scene.process())));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("was aborted"), []]);
+    expect([pull, scene.world.log]).toMatchObject([{ outcome: "suspended" }, []]);
   });
 
   it("doesn't start after an abort that came between its verification and the lock", async () => {
@@ -330,14 +330,6 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
     async (scene, change) => {
       scene.merge(await scene.open(change));
       await cancelOpenPush("bob", scene.contextOf(scene.process()));
-    },
-  ],
-  [
-    "was aborted in a terminal",
-    async (scene, change) => {
-      scene.merge(await scene.open(change));
-      await scene.abort();
-      await scene.world.time.elapse(1000);
     },
   ],
   [
@@ -480,7 +472,7 @@ describe("a sync that waits for its window", () => {
 
     const pull = scene.merge(await scene.open(upgrade));
     await runInNextWindow(scene);
-    expect([pull, upgraded(scene)]).toMatchObject([asked("was aborted"), 1]);
+    expect([pull, upgraded(scene)]).toMatchObject([{ outcome: "suspended" }, 1]);
   });
 });
 

@@ -34,7 +34,7 @@ function signerFor(change?: Parameters<typeof configsFor>[0]) {
 
 describe("the receipt of a plan", () => {
   const subject = { cluster: "main", pullRequest: 1, headSha: "a" };
-  const shown = { at: 1_000, base: "b", ids: ["c", "d"] };
+  const shown = { at: 1_000, ids: ["c", "d"] };
   const text = `Summary\n${formatReceipt(shown, subject, signerFor())}`;
 
   it("survives GitHub's changes to white space", () => {
@@ -54,7 +54,6 @@ describe("the receipt of a plan", () => {
 
   it.each([
     [" 1000 ", " 0 "],
-    [" b ", " e "],
     ["c,d", "c,d,e"],
   ])("doesn't survive an edit from `%s` to `%s`", (from, to) => {
     expect(readReceipt(text.replace(from, to), subject, signerFor())?.matches).toBe(false);
