@@ -21,4 +21,4 @@ export function problemsOf(scene: Scene, about = ""): readonly ShownProblem[] {
 }
 
 /** Returns the sign of the first line that people see: ✋ if they are needed, and ✅ if not. */
-export const verdictOf = ({ body }: Issue): string | undefined => body.split("\n")[1]?.split(" ")[0];
+export const verdictOf = ({ body }: Pick<Issue, "body">): string | undefined => body.split("\n")[1]?.split(" ")[0];

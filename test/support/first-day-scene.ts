@@ -129,11 +129,12 @@ export async function startFirstDay({
       return trigger(commentEvent({ ...from, sender: comment.user }, { issue, comment }), options);
     },
     /** Executes a run that was started through the API. */
-    takeRun(run: WorkflowRun, { laterMs }: Pick<TriggerOptions, "laterMs"> = {}) {
+    takeRun(run: WorkflowRun, { laterMs, review }: Pick<TriggerOptions, "laterMs" | "review"> = {}) {
       const event = dispatchEvent({ ...from, sender: run.actor }, run.inputs, run.path);
       return execute(run.path, textsOf(repository)[run.path] ?? "", event, {
         run,
         actor: run.actor,
+        ...(review && { review }),
         ...withClockAhead(laterMs),
       });
     },

@@ -40,6 +40,7 @@ export const longestFiles = [
   "journeys/merge-approval",
   "journeys/time-limit",
   "journeys/first-day",
+  "journeys/readme",
   "journeys/after",
   "journeys/versions",
   "journeys/dashboard",

@@ -1,20 +1,10 @@
-/** A lone owner's repository with a weekly window and a phone, in which days can pass. Day 1 is next Monday, in UTC. */
-
-import { appendFile } from "node:fs/promises";
-import { join } from "node:path";
 import { expect } from "vitest";
 import { parse, parseDocument } from "yaml";
-import { commentEvent, pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
-import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
+import { commentEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { startHttpService } from "../../simulators/services/start-http-service.ts";
-import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
-import type { Notice } from "../../src/operations/ports/notifier.ts";
-import { storeEnvironment } from "./action-scene.ts";
-import { atEnd } from "./at-end.ts";
 import { dashboardsOf } from "./dashboard.ts";
-import { settings } from "./drive-action.ts";
-import { type FirstDay, startFirstDay } from "./first-day-scene.ts";
+import type { FirstDay } from "./first-day-scene.ts";
+import { editTemplate, startOwner } from "./owner-scene.ts";
 import { textsOf } from "./setup-scene.ts";
 
 export type Month = Awaited<ReturnType<typeof startMonth>>;
@@ -32,33 +22,17 @@ const dayMs = 24 * hourMs;
 /** GitHub starts each scheduled run so much later than its cron entry says. */
 const lateHours = 3;
 
-const template = "talos/machineconfig.yaml.j2";
-
-const ownSettings = `    windows: [{ days: [sat], from: "02:00", to: "05:00", timezone: UTC }]
-    notifications: [{ type: webhook }]
-`;
+const weeklyWindow = '    windows: [{ days: [sat], from: "02:00", to: "05:00", timezone: UTC }]\n';
 
 /** Starts at noon on day 1, when alice has merged the pull request of `setup`. */
 export async function startMonth() {
-  const phone = await startHttpService(() => ({ status: 200 }));
-  atEnd(phone.close);
+  const scene = await startOwner({ moreSettings: weeklyWindow, runner: runMainJobs });
+  const { changeMain, clock, from, repository, trigger, world } = scene;
+  await scene.setup("--reviewers none --on-merge sync --yes", scene.variables);
 
-  const clock = { kind: "clock" as const, offsetMs: 0 };
-  const scene = await setUp(runnerWith(clock), phone.url);
-  const { cluster, from, repository, trigger, world } = scene;
-
-  // GitHub, the Kubernetes API and the action share one date. The machines keep their own, faster clock.
-  Object.assign(world.state, { now: () => new Date(Date.now() + clock.offsetMs) });
-  cluster.kubernetes.addFault(clock);
   const monday = nextMonday(new Date());
   const skipTo = (day: number, hours: number) => {
     clock.offsetMs = Math.round(monday + (day - 1) * dayMs + hours * hourMs) - Date.now();
-  };
-
-  const changeMain = (change: () => unknown, sender = from.sender) => {
-    const before = repository.branches.get("main") ?? "";
-    change();
-    return trigger(pushEvent({ ...from, sender }, { branch: "main", before }));
   };
 
   /** Runs a cron entry for the last of its hours. GitHub has dropped the runs for the others. */
@@ -74,8 +48,6 @@ export async function startMonth() {
   return {
     ...scene,
     skipTo,
-    /** What the phone has got. */
-    messages: (): readonly Notice[] => phone.requests.map(({ text }) => JSON.parse(text)),
     /** Friday's last run is so late that it starts in the window. */
     runInWindow: (saturday: number) => runLate(cronPatterns.friday, saturday - 1),
     async runNightlyJobs(day: number, jobs: readonly NightlyJob[]) {
@@ -91,13 +63,11 @@ export async function startMonth() {
       changeMain(() => world.push(repository, "main", editTemplate(scene, old, now), { author: "alice" })),
     /** Renovate opens a pull request, waits for its live diff, and merges it. */
     async renovate(title: string, old: string, now: string) {
-      const [author, branch] = ["renovate[bot]", `renovate/${now}`];
-      const origin = { ...from, sender: world.addUser(author, { type: "Bot" }) };
-      world.push(repository, branch, editTemplate(scene, old, now), { author });
-      const issue = world.openPullRequest({ base: repository, branch, author, title });
+      const issue = scene.openUpdate(title, old, now);
+      const origin = { ...from, sender: issue.user };
 
       await trigger(workflowRunEvent(origin, issue));
-      await changeMain(() => world.mergePullRequest(issue, author, "squash"), origin.sender);
+      await changeMain(() => world.mergePullRequest(issue, issue.user.login, "squash"), origin.sender);
     },
     /** alice comments on the dashboard. */
     command(body: string) {
@@ -107,40 +77,14 @@ export async function startMonth() {
   };
 }
 
-/** Returns a runner with that clock. To save time, it admits everyone, and skips `admit`, `watch` and the offline diff. */
-function runnerWith(clock: { readonly offsetMs: number }): typeof runWorkflow {
-  return (workflow, event, options) => {
-    const document = parseDocument(workflow.text.replaceAll("needs.admit.outputs.author == 'admitted'", "true"));
-    for (const job of ["admit", "watch", "diff"]) {
-      if (document.hasIn(["jobs", job])) document.setIn(["jobs", job, "if"], "false");
-    }
-
-    const environment = { ...options.environment, ...clockAheadVariables(clock.offsetMs) };
-    return runWorkflow({ ...workflow, text: String(document) }, event, { ...options, environment });
-  };
-}
-
-/** Runs `setup`. The nodes use a simulated image factory, because a plan warns if it can't look up an installer. */
-async function setUp(runner: typeof runWorkflow, phoneUrl: string): Promise<FirstDay> {
-  const factory = await startImageFactory({ versions: ["v1.11.5", "v1.11.6"], schematics: "any" });
-  atEnd(factory.close);
-
-  const edit = ["factory.talos.dev", new URL(factory.url).host] as const;
-  const node = { edits: [edit] };
-  const scene = await startFirstDay({ drift: { "talos-m01": node, "talos-m02": node, "talos-m03": node }, runner });
-  const files = editTemplate(scene, ...edit);
-  scene.world.push(scene.repository, "main", files, { author: "alice" });
-  await scene.write(template, files[template]);
-
-  await appendFile(join(scene.root, settings), `${ownSettings}    factory: ${factory.url}\n`);
-  const secrets = { ...storeEnvironment, TALOS_WEBHOOK_URL: `${phoneUrl}/secret-path` };
-  await scene.setup("--reviewers none --on-merge sync --yes", secrets);
-  return scene;
-}
-
-function editTemplate({ repository }: FirstDay, old: string, now: string) {
-  return { [template]: textsOf(repository)[template]?.replaceAll(old, now) ?? "" };
-}
+/** To save time, this runner admits everyone, and skips `admit`, `watch` and the offline diff. */
+const runMainJobs: typeof runWorkflow = (workflow, event, options) => {
+  const document = parseDocument(workflow.text.replaceAll("needs.admit.outputs.author == 'admitted'", "true"));
+  for (const job of ["admit", "watch", "diff"]) {
+    if (document.hasIn(["jobs", job])) document.setIn(["jobs", job, "if"], "false");
+  }
+  return runWorkflow({ ...workflow, text: String(document) }, event, options);
+};
 
 function nextMonday(now: Date): number {
   const daysSinceMonday = (now.getUTCDay() + 6) % 7;

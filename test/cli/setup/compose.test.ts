@@ -1,4 +1,4 @@
-/** deploy/compose, without Docker. test/journeys/bot-service.test.ts runs the bot's service. */
+/** deploy/compose, without Docker. test/journeys/readme.test.ts runs the bot's service. */
 import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { chmod, readFile, symlink } from "node:fs/promises";
