@@ -162,6 +162,19 @@ describe("a person who goes on without the named apps", () => {
     expect(outcomeOf(await operate("sync"))).toBe("succeeded");
   });
 
+  it("also gets past an app whose controller can't be read", async () => {
+    const { world, operate } = await losing([]);
+    world.apps.replace = () => [];
+    world.resources = ({ name }) => {
+      if (name === "web-m2") throw new UserError("its conversion webhook is down", { code: "kubernetes_failed" });
+      return [];
+    };
+    expect(outcomeOf(await operate("sync"))).toBe("waiting");
+
+    abort(world);
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+  });
+
   it("is still stopped by another app", async () => {
     const { world, operate } = await losing(["web-m2", "web-m3"]);
     await operate("sync");

@@ -15,7 +15,7 @@ export interface AppStatus {
   /**
    * - `ready`: as many pods are ready as before the drain.
    * - `excused`: it has a new version, needs fewer pods, or is bound to a node that is out of service.
-   * - `unknown`: Kubernetes hasn't answered.
+   * - `unknown`: Kubernetes hasn't listed its pods.
    */
   readonly state: "ready" | "excused" | "missing" | "unknown";
   /** A pod that isn't ready. A missing app has none if its controller can't create one. */
@@ -74,9 +74,9 @@ async function readStatus(
   const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
   if (pod !== undefined) return { state: "missing", pod };
 
+  // The pods are known to be gone. A controller that can't be read doesn't excuse that.
   const replicas = await readReplicas(app, source).catch(ignoreUserError);
-  if (replicas === undefined) return { state: "unknown" };
-  return { state: replicas > accounted ? "missing" : "excused" };
+  return { state: replicas !== undefined && replicas <= accounted ? "excused" : "missing" };
 }
 
 /**
