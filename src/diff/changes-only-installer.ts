@@ -1,11 +1,16 @@
 import { withBothForms } from "../talos/forms/spellings.ts";
-import { formatPath } from "../talos/tree/config-node.ts";
-import type { DocumentDiff } from "./node-diff.ts";
+import { type ConfigPath, formatPath } from "../talos/tree/config-node.ts";
+
+/** What the diff of a document has before and after redaction. */
+interface ChangedPaths {
+  readonly id: { readonly kind?: string };
+  readonly changes: readonly { readonly path: ConfigPath }[];
+}
 
 const { fields } = withBothForms({ fields: ["machine.install.image"] });
 
 /** Checks whether a diff changes the installer image and nothing else. Nothing that runs depends on that image. */
-export function changesOnlyInstaller(documents: readonly DocumentDiff[]): boolean {
+export function changesOnlyInstaller(documents: readonly ChangedPaths[]): boolean {
   const paths = documents.flatMap(({ id: { kind }, changes }) =>
     changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path])),
   );

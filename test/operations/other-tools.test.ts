@@ -4,6 +4,7 @@ import { gateCluster } from "../../src/health/gates/gate-cluster.ts";
 import type { Upgrader } from "../../src/health/observation.ts";
 import { describePreparation } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { atStep } from "../support/world/at-step.ts";
 import { mergeScene } from "../support/world/merge-scene.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
@@ -119,6 +120,14 @@ describe("another upgrader that is idle", () => {
 
     expect(comment.split("> [!")[1]).toContain("`kubectl annotate talosupgrade cluster ");
     expect((await scene.operate(upgrade))?.progress.state).toBe("succeeded");
+  });
+
+  it("isn't repeated once the operation is done", async () => {
+    const scene = await operateScene();
+    addTuppr(scene.world);
+    const { progress } = (await scene.operate(upgrade)) ?? expect.fail("the operation has no result");
+
+    expect(renderProgress(progress, { now: 0 })).not.toContain("tuppr");
   });
 
   it.each([

@@ -1,4 +1,5 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
+import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { createSchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
@@ -39,8 +40,8 @@ function withoutConfig(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
   if (node.kind !== "changed") return node;
 
   const { documents, reboot: _reboot, ...rest } = node;
-  // Only the Kubernetes version differs, which has a note of its own.
-  if (documents.length === 0) return { ...rest, kind: "unchanged" };
+  // Without documents, only the Kubernetes version differs, which has a note of its own.
+  if (documents.length === 0 || changesOnlyInstaller(documents)) return { ...rest, kind: "unchanged" };
 
   const message = "upgrade doesn't apply the config, so it will still differ from the repository";
   return {

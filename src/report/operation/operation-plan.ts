@@ -171,18 +171,14 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
 }
 
 function describeSafeguard(
-  plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "testPod" | "verification">,
+  plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "verification">,
   nodes: readonly PlannedNode[],
 ) {
   // The order of pulls and canaries matters only if several nodes change.
   const isRollout = nodes.filter(({ unchanged }) => !unchanged).length !== 1;
   const order = isRollout ? [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)] : [];
   const revert = describeRevert(plan, isRollout ? "a node" : "the node");
-  return [...order, describeTestPod(plan), revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
-}
-
-function describeTestPod({ testPod }: Pick<UnredactedPlan, "testPod">): string | undefined {
-  return testPod && `Short-lived test pods run in the namespace ${testPod.namespace}, before and after each change.`;
+  return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
 }
 
 function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): string | undefined {
@@ -244,6 +240,14 @@ export function listAlerts(operation: OperationPlanView, write: (name: SafeText)
   return [...operation.findings, ...notes]
     .filter(isAlert)
     .map(({ code, message, evidence }) => ({ code, message, where: shortList(evidence.map(write), 6) }));
+}
+
+/** Lists the writes that nearly every plan has, for its footer. `write` escapes a name for the output format. */
+export function listRoutineWrites(
+  { testPod }: OperationPlanView,
+  write: (name: SafeText) => string,
+): readonly string[] {
+  return testPod ? [`test pods in ${write(testPod.namespace)}`] : [];
 }
 
 /** Chooses the heading above the consequences, by the command's risk. */

@@ -117,6 +117,9 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
   return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
 }
 
+/** These warnings of a plan say what could get in the way of the operation. */
+const forecastCodes: readonly string[] = ["budget_blocks_drain", "upgrader_conflict"];
+
 /**
  * Removes what the operation's own reason says already: the failed node's reason, the forecast of a blocked drain,
  * and what a pause waits for. Of a refusal, the errors stay instead, because they have the evidence.
@@ -132,7 +135,7 @@ export function withoutRepeats(progress: Safe<OperationProgress>): Safe<Operatio
   const isPausedFor = (text: string) => state === "paused" && reason?.message.startsWith(text);
   const findings = progress.findings
     .filter(({ severity }) => severity !== "info")
-    .filter(({ code }) => !(isOver && code === "budget_blocks_drain"))
+    .filter(({ code }) => !(isOver && forecastCodes.includes(code)))
     .filter(({ message }) => !isPausedFor(message));
   const steps = progress.steps.filter(({ detail }) => !(detail && isPausedFor(detail)));
 

@@ -22,7 +22,13 @@ import { commandTitle, commentApprovalText, openStates, planMarker, reviewText }
 import { composeUpgrades } from "./compose-upgrades.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { describeJobs } from "./describe-jobs.ts";
-import { consequencesTitle, describeScope, listAlerts, type OperationPlanView } from "./operation-plan.ts";
+import {
+  consequencesTitle,
+  describeScope,
+  listAlerts,
+  listRoutineWrites,
+  type OperationPlanView,
+} from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
 
@@ -56,11 +62,12 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     ...composeUpgrades(operation, context),
     ...composeDiffs(plan, context),
   ];
+  const ids = [`Revision ${revision}`, `plan id ${codeSpan(plan.digest.slice(0, 12))}`];
   return paginate(pieces, {
     ...limits,
     title: commandTitle({ command, cluster: plan.cluster }),
     state: next.kind === "notice" ? next.state : states[next.kind],
-    footer: footerLine([`Revision ${revision}`, `plan id ${codeSpan(plan.digest.slice(0, 12))}`], context),
+    footer: footerLine([...ids, ...listRoutineWrites(operation, codeSpan)], context),
     fullText: link("the job summary", context.runUrl),
   });
 }
@@ -127,8 +134,7 @@ function composeOrder(operation: OperationPlanView): readonly Piece[] {
   const notes = [
     resumes,
     batches && describeBatches(batches),
-    describeTime(operation),
-    safeguard,
+    [describeTime(operation), safeguard].filter(Boolean).join(" ") || undefined,
     ...describeJobs(operation.kubernetesJobs),
   ].filter((note) => note !== undefined);
   return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];

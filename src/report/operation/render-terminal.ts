@@ -24,7 +24,13 @@ import {
 } from "../text/terminal.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { describeJobs } from "./describe-jobs.ts";
-import { consequencesTitle, describeScope, listAlerts, type OperationPlanView } from "./operation-plan.ts";
+import {
+  consequencesTitle,
+  describeScope,
+  listAlerts,
+  listRoutineWrites,
+  type OperationPlanView,
+} from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
@@ -53,7 +59,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
     terminalObjects(operation.objects ?? [], options),
     ...terminalFindings(findings.rest, options),
     consequenceText(operation, options),
-    paint(footerText(plan), "dim", options),
+    paint([footerText(plan), ...listRoutineWrites(operation, logText)].join(" · "), "dim", options),
   ]);
 }
 

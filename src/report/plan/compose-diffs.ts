@@ -52,11 +52,14 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
 /** Diffs are collapsed after about one screen. */
 const maxOpenLines = 50;
 
-/** A highlight says the same in one line. */
+/** A highlight says the same in one line, unless all nodes of the group run the new version already. */
 function isOnlyVersions({ nodes, documents }: ChangeGroup, plan: SafePlan): boolean {
-  const node = plan.nodes.find(({ name }) => name === nodes[0]);
+  const names = new Set(nodes);
+  const members = plan.nodes.filter(({ name }) => names.has(name));
   const isNamed = ({ id, hunks }: DocumentHunks) =>
-    hunks.flatMap(({ changes }) => changes).every((change) => node && isExplained(id.kind, change, node));
+    hunks
+      .flatMap(({ changes }) => changes)
+      .every((change) => members.some((node) => isExplained(id.kind, change, node)));
   return documents.every(isNamed);
 }
 

@@ -355,6 +355,7 @@ it.each([
   ["apply w1", "image_not_installed"],
   ["upgrade w1", "config_not_applied"],
 ])("%s says what it leaves to sync", async (line, code) => {
-  const { safe } = await (await operateScene(patchUpgrade)).prepare(line);
+  const both = syncing({}, { talos: "v1.13.9", machine: "  nodeLabels: { a: b }\n" });
+  const { safe } = await (await operateScene(both)).prepare(line);
   expect(safe.nodes[0]?.notes).toContainEqual(expect.objectContaining({ code, hint: expect.stringContaining("sync") }));
 });
