@@ -43,6 +43,8 @@ const meanings = {
   scheduled: { phrase: "is scheduled", event: "started", sign: "⏳" },
   waits: { phrase: "hasn't started yet", sign: "⏳" },
   trial: { phrase: "isn't merged", sign: "🧪" },
+  /** A node runs what Git says. Only the installer image in its config is older, as after `upgrade`. */
+  upgraded: { phrase: "", sign: "🟢" },
   /** A person has stopped an operation. */
   ended: { phrase: "", sign: "🛑" },
   /** A person has stopped the nodes on their way to Git. */

@@ -27,7 +27,7 @@ export interface PendingPush {
 /** Why a node differs from Git. `isNews`: nobody has been told, and no sync removes the difference by itself. */
 export type Difference =
   | { readonly node: string; readonly status: "trial" | "abandoned"; readonly trial: Trial }
-  | { readonly node: string; readonly status: "drifted" | "behind"; readonly isNews: boolean };
+  | { readonly node: string; readonly status: "drifted" | "behind" | "upgraded"; readonly isNews: boolean };
 
 export interface PendingOperation {
   readonly record: OperationRecord;

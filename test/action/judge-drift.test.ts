@@ -23,6 +23,7 @@ const onM2 = (cause: Conflict["cause"]) => [{ cause, node: "m2", field: "machine
 
 it.each<[string, Partial<Explanations>, string, string]>([
   ["nothing", {}, "m1 m2 m3", "m1 m2 m3"],
+  ["an upgrade without its config", { upgraded: ["m1", "m2"] }, "m3", "m1 m2 m3"],
   ["a failure", { operation: operation("stuck") }, "m3", "m2 m3"],
   ["a failed reboot", { operation: operation("stuck", "reboot all") }, "m1 m2 m3", "m2 m3"],
   ["a failure and a change by hand", { operation: operation("stuck"), conflicts: onM2("by_hand") }, "m2 m3", "m2 m3"],

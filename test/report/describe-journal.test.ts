@@ -41,7 +41,13 @@ test.each<[string, Partial<OperationRecord>, Partial<JournalContext>, string]>([
   ["a sync from the CLI", { approval: undefined }, {}, forPerson],
   ["an approval that has expired", { approval: { ...approval, at: 0 } }, {}, forPerson],
   ["a running operation", { state: "running", nodes: changing }, { isRunning: true }, "running: running on node-1"],
-  ["a killed process", { state: "running", nodes: changing }, {}, "stopped: interrupted on node-1"],
+  [
+    "a killed process",
+    { state: "running", nodes: changing },
+    {},
+    "waiting: interrupted on node-1, continues with the next scheduled run",
+  ],
+  ["a killed CLI", { state: "running", nodes: changing, approval: undefined }, {}, "stopped: interrupted on node-1"],
   ["a failure", { state: "failed", nodes: changing }, {}, "stopped: failed on node-1"],
 ])("describeJournal() describes %s", (_, record, context, expected) => {
   const cluster = { onMerge: "sync", windows } as const;

@@ -24,6 +24,8 @@ import {
 
 export interface Explanations extends Pick<SyncState, "push" | "isAborted">, Pick<Comparison, "conflicts" | "changes"> {
   readonly operation?: PendingOperation;
+  /** The nodes that differ only in the installer image of their configs. */
+  readonly upgraded?: readonly string[];
   /** The unmerged pull requests of the trials, by number. */
   readonly pulls: ReadonlyMap<number, "trial" | "abandoned">;
 }
@@ -70,6 +72,7 @@ function explainRest(node: string, conflicts: readonly Conflict[], known: Explan
   const isForeign = ({ cause, id }: Conflict) =>
     cause === "by_hand" ? !record?.undoes?.includes(id) : cause === "not_from_git" && !isCommanded;
   if (conflicts.some(isForeign)) return { node, status: "drifted", isNews: true };
+  if (known.upgraded?.includes(node)) return { node, status: "upgraded", isNews: false };
 
   const startsByItself = push?.state === "waits" && conflicts.length === 0;
   return { node, status: "behind", isNews: !(isPlanned || isAborted || push?.state === "failed" || startsByItself) };

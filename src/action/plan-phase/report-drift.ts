@@ -11,7 +11,7 @@ import { aboutCluster } from "../../report/complete-hint.ts";
 import { isTold } from "../../report/dashboard/render-dashboard.ts";
 import { describeSilence, renderDrift } from "../../report/notice/describe-drift.ts";
 import { beforeChanges } from "../../report/notice/read-aftermath.ts";
-import { hasDrifted, isMatch, isMissing, isSettled } from "../../report/plan/plan-facts.ts";
+import { hasDrifted, isMatch, isMissing, isSettled, lacksOnlyInstaller } from "../../report/plan/plan-facts.ts";
 import { type Difference, endsWithMatch, groupDifferences } from "../../report/sync-state.ts";
 import { link } from "../../report/text/markdown.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
@@ -165,7 +165,7 @@ async function readExplanations(
     const { open, defaultSince } = await readThread(repository.github, number, repository);
     if (!defaultSince) pulls.set(number, open ? "trial" : "abandoned");
   }
-  return { ...known, pulls };
+  return { ...known, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
 }
 
 /** Plans the sync, because only its observation says whether the cluster serves without these nodes. */

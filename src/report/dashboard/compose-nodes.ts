@@ -6,6 +6,7 @@ import { isAbsence } from "../../health/absent-workers.ts";
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
 import { suspensionText } from "../../operations/state/approval.ts";
 import { shortList } from "../../shared/plain-text.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
 import { timeText } from "../describe-time.ts";
 import { nodeTable } from "../health/compose-health.ts";
@@ -49,7 +50,11 @@ const columns: readonly Column<Safe<NodeReport>>[] = [
 /** A node can report any text as its version. */
 function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<NodeReport>): string {
   const plain = (text = "") => /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/.exec(text)?.[0] ?? "?";
-  const next = version && desiredVersion && desiredVersion !== version ? ` → ${desiredVersion}` : "";
+  // An arrow to an older version would announce a downgrade, although the node may only run an open pull request.
+  const next =
+    version && desiredVersion && desiredVersion !== version && !atLeast(version, desiredVersion)
+      ? ` → ${desiredVersion}`
+      : "";
   return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;
 }
 

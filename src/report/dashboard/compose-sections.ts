@@ -66,15 +66,23 @@ function describeComparison({ plan: { nodes }, drift, differences }: GitComparis
   return [statusLine("unknown", `The last comparison with ${branch} was incomplete.`)];
 }
 
+const differenceEndings = {
+  behind: ".",
+  drifted: ". No commit explains that.",
+  upgraded: " only in the config's installer image, which nothing that runs depends on. The next sync updates it.",
+};
+
 /** Writes one line for each reason. */
 export function describeDifferences(differences: readonly Difference[], branch: string): readonly string[] {
   return groupDifferences(differences).map(({ first, nodes }) => {
     if ("trial" in first)
       return statusLine(first.status, `${describeTrial(nodes, first.trial.pullRequest, first.status)}.`);
 
-    const cause = first.status === "drifted" ? " No commit explains that." : "";
     const verb = nodes.length > 1 ? "differ" : "differs";
-    return statusLine(first.status, `${escapeMarkdown(shortList(nodes, 4))} ${verb} from ${branch}.${cause}`);
+    return statusLine(
+      first.status,
+      `${escapeMarkdown(shortList(nodes, 4))} ${verb} from ${branch}${differenceEndings[first.status]}`,
+    );
   });
 }
 

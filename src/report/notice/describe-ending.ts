@@ -89,10 +89,8 @@ function statusOf(ending: Ending, reader: Reader): Status {
     case "refused":
       return withdrawals.includes(code) ? "ended" : state;
     case "paused":
-      if (isInTerminal && !reason?.isScheduled) return "stuck";
-      // It takes the place of the notice for the start.
-      if (code === "outside_window") return "scheduled";
-      return plannedPauses.includes(code) ? "waits" : "stuck";
+      if (reason?.isScheduled) return "scheduled";
+      return !isInTerminal && plannedPauses.includes(code) ? "waits" : "stuck";
     case "handed-over":
       // It has a reason if no run could take over.
       return reason ? "stuck" : "waits";

@@ -1,5 +1,6 @@
 /** The facts about a plan that all output formats share. */
 
+import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
 import { absentCode } from "../../diff/note-absent.ts";
 import type {
   SafeChange,
@@ -180,6 +181,11 @@ function versionText(tag = ""): string {
 export function hasDrifted(node: SafeNodeDiff): boolean {
   const isInEffect = node.notes.every(({ code }) => code !== "config_not_in_effect");
   return node.kind === "changed" || node.kind === "withheld" || needsUpgrade(node) || !isInEffect;
+}
+
+/** Checks whether a node runs what Git says, and only its config names another installer, which `upgrade` leaves so. */
+export function lacksOnlyInstaller(node: SafeNodeDiff): boolean {
+  return node.kind === "changed" && changesOnlyInstaller(node.documents) && !hasDrifted({ ...node, kind: "unchanged" });
 }
 
 /** Names the fields that change on a node, without those that only repeat a new version. */
