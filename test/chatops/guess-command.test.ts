@@ -163,7 +163,7 @@ describe("the name of a just recipe", () => {
 
     expect(`${inComments} `).toMatch(new RegExp(`^(/talos|${prefixOf(command)}) ${command} `));
     expect(`${inTerminals} `).toMatch(`talos-chatops ${command} `);
-    expect(parseCommand(inComments.replace("<node>", "m02")).kind).not.toBe("problem");
+    expect(parseCommand(inComments.replace(/^talos-chatops /, "").replace("<node>", "m02")).kind).not.toBe("problem");
   });
 
   test.each(recipes.filter(({ command }) => !command))("$typed in the guide gets advice", ({ typed }) => {

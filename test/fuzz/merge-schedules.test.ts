@@ -12,7 +12,10 @@ const rareCases = [76, 147];
 // The window closes during a test pod.
 const closingWindow = 503;
 
-it.each([...seeds, closingWindow])("the merge schedule with seed %i breaks no invariant", async (seed) => {
+// A sync is overtaken by a merge that has to ask, and the check that says so expires.
+const lostCheck = 273;
+
+it.each([...seeds, closingWindow, lostCheck])("the merge schedule with seed %i breaks no invariant", async (seed) => {
   expect((await runMergeSchedule(seed)).failure).toBeUndefined();
 });
 

@@ -61,13 +61,15 @@ function hasAbort({ cluster, sha }: StoredBranch, lock: LockState, { stored, rec
 
 async function readPush(
   { cluster, history }: StoredBranch,
-  { open, recent: [push], lock, now }: Pushes & { readonly lock: LockState; readonly now: number },
+  { open, recent: [push], stored, lock, now }: Pushes & { readonly lock: LockState; readonly now: number },
 ): Promise<PendingPush | undefined> {
   if (push === undefined || isAborted(push.at, lock.abortedAt)) return undefined;
 
   const subject = { name: nameOf(push), sha: checkedSha(push) };
-  const shown = await history.readShown(push);
   const record = journalOf(lock);
+  // GitHub deletes old checks. The journal that this push has overtaken would then seem to go on.
+  const wasRefused = record !== undefined && stored?.handled?.refusedAt === push.at;
+  const shown = (await history.readShown(push)) ?? (wasRefused ? { state: "asked", at: push.at } : undefined);
   if (shown && record && isAnswer(record, shown.at)) return undefined;
   if (shown?.state === "asked") return { ...subject, state: "asks" };
   if (shown?.state === "failed") return { ...subject, state: "failed" };

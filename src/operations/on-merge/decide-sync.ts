@@ -128,7 +128,7 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
 
 /** Decides whether a new sync starts, is blocked, has nothing to do, or has to ask. */
 async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
-  const { cluster, journal, open, sha, stored, suspendedAt } = context;
+  const { cluster, journal, open, sha } = context;
   const errors = errorsOf(plan.findings);
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
@@ -138,22 +138,35 @@ async function decidePlan(plan: OperationPlan, comparison: Comparison, context: 
     return tell(open, absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent }, plan);
   }
 
-  if (suspendedAt !== undefined)
-    return tell(open, { kind: "suspended", isFirst: (stored?.handled?.suspendedAt ?? 0) < suspendedAt }, plan);
-  if (errors.some(({ consent }) => !consent)) return tell(open, { kind: "blocked" }, plan);
-  if (errors.length > 0) {
-    const reason =
-      describeConflicts(
-        comparison.conflicts.filter(({ cause }) => cause !== "no_record"),
-        plan,
-      ) || undefined;
-    return tell(open, { kind: "blocked", needsConsent: true, reason }, plan);
-  }
+  const obstacle = whyStopped(plan, comparison, context);
+  if (obstacle) return tell(open, obstacle, plan);
 
   const origin = await findApproval(plan, comparison, context);
   if (typeof origin === "string")
     return tell(open, { kind: "asked", reason: origin, mode: requiredMode(cluster, "change") }, plan);
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
+}
+
+/** Finds what no approval of this plan would change. */
+function whyStopped(
+  plan: OperationPlan,
+  { changes, conflicts }: Comparison,
+  { stored, suspendedAt }: SyncContext,
+): MergeNotice | undefined {
+  if (suspendedAt !== undefined)
+    return { kind: "suspended", isFirst: (stored?.handled?.suspendedAt ?? 0) < suspendedAt };
+
+  const errors = errorsOf(plan.findings);
+  if (errors.some(({ consent }) => !consent)) return { kind: "blocked" };
+
+  const known = conflicts.filter(({ cause }) => cause !== "no_record");
+  const reason = describeConflicts(known, plan) || undefined;
+  // The nodes lack nothing of this push, so it is no reason to end an open trial.
+  const isOnlyTrial = [...changes].every(
+    ([name, count]) => known.filter(({ node, trial }) => trial && node === name).length === count,
+  );
+  if (reason && isOnlyTrial) return { kind: "waiting", reason };
+  return errors.length > 0 ? { kind: "blocked", needsConsent: true, reason } : undefined;
 }
 
 const workflow = { login: "github-actions[bot]", id: 0 };

@@ -18,5 +18,9 @@ export function explainPause(
 
   const isScheduled = describeJournal(record, { ...context, isRunning: false }).kind === "waiting";
   if (!isScheduled) return { ...reason, hint: `Run \`continue\` in that window. ${toStartEarlier}` };
-  return { ...reason, isScheduled, hint: `The sync runs by itself in that window. ${toStartEarlier}` };
+  return {
+    ...reason,
+    isScheduled,
+    hint: `The sync runs by itself in that window, with the config changes that wait too. ${toStartEarlier}`,
+  };
 }

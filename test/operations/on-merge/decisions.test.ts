@@ -238,6 +238,19 @@ describe("a push that weakens the approval", () => {
   });
 });
 
+it("a push calls the owner of a trial only if the nodes lack something of that push", async () => {
+  const scene = await solo();
+  await scene.comment("upgrade w1", upgrade);
+  const idle = (await follow(scene, { files: { "talos/notes.md": "A note" } })).notice;
+  expect([idle?.kind, (await readDashboard(scene)).needsYou]).toEqual(["waiting", false]);
+
+  const { notice } = await follow(scene, { sysctl: 2 });
+  expect([notice, await readDashboard(scene)]).toMatchObject([
+    { reason: expect.stringContaining("#99") },
+    { needsYou: true },
+  ]);
+});
+
 describe.each(["plan", "sync"] as const)("with onMerge: %s, a node that runs a pull request", (onMerge) => {
   async function tried() {
     const scene = await solo();

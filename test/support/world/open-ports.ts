@@ -761,6 +761,9 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
       read(() => {
         world.abortedAt = world.time.now();
         world.lease?.abort.abort(by);
+        // Without its permit, a journal that waits counts as cancelled.
+        if (!world.lease && world.record && world.record.state !== "failed")
+          world.record = { ...world.record, state: "cancelled" };
         return world.lease !== undefined;
       }),
   };
