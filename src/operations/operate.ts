@@ -57,7 +57,11 @@ export async function prepareOperation(
 function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
   const command: Command = spec.command;
   // The consent that the line adds can change what happens to an object, so only the names count.
-  const others = [plan.digest.parts[jobsPart], plan.objects?.map(objectTitle).sort()];
+  const others = [
+    plan.digest.parts[jobsPart],
+    plan.objects?.map(objectTitle).sort(),
+    ...(plan.handChanges ?? []).map(({ id }) => id),
+  ];
   const id = planIdOf(plan.configs, others, spec.defaultBranch && spec.files.revision);
   if (id !== undefined) plan.redactor.allow(id);
   if (command.planId === undefined || command.planId === id) return { ...plan, id };

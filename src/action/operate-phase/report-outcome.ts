@@ -72,7 +72,7 @@ export async function reportResult(
     risk: riskOf(prepared.command),
     next: { kind: "changed" },
   });
-  if (reason?.code === "plan_changed") {
+  if (state === "refused" && reason?.code === "plan_changed") {
     // The command's comment keeps the plan that was approved.
     const place = replyPlace(context, "new plan", operation.number);
     await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);

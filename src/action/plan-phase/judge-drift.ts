@@ -56,7 +56,8 @@ export function explainDifferences(nodes: readonly string[], known: Explanations
       return status ? [{ node, status, trial }] : [];
     });
 
-    const isOnlyTrial = trials.length > 0 && trials.length === known.changes.get(node);
+    const isOnlyTrial =
+      known.changes.get(node) === "trial" && trials.length === conflicts.filter(({ trial }) => trial).length;
     return isOnlyTrial ? trials : [...trials, explainRest(node, conflicts, known)];
   });
 }

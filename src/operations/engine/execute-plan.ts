@@ -146,7 +146,7 @@ export async function executePlan(
     pausedFor: previous?.pausedFor,
     hasLock: held !== undefined,
   });
-  return executeAndClose(context, createExecution(context, held));
+  return executeAndClose({ ...context, found: held?.previous }, createExecution(context, held));
 }
 
 /** Opens the journal, and collects what the steps of the operation share. */
@@ -276,7 +276,10 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
 }
 
 /** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
-async function executeAndClose(context: OperationContext, execution: Execution): Promise<OperationResult> {
+async function executeAndClose(
+  context: OperationContext & { readonly found: OperationRecord | undefined },
+  execution: Execution,
+): Promise<OperationResult> {
   const { plan, progress } = context;
   const changed = await recordApplied(context, execution, async () =>
     unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),

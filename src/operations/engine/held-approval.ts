@@ -1,6 +1,6 @@
 /** The one operation that is approved under a held mode says so in its plan, and records the new mode. */
 
-import { riskOf } from "../../chatops/command-table.ts";
+import { riskOf, syncsAll } from "../../chatops/command-table.ts";
 import { describeWeakening, modeOf } from "../../desired/cluster/approval-mode.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
@@ -25,13 +25,20 @@ export function withHeldApproval(plan: ExecutablePlan, spec: OperationSpec): Exe
 /**
  * Records the mode of the settings, if the operation's plan has had that warning.
  *
+ * A push that has asked may have been rejected. The approval of a `reboot` must not let the schedule apply that push,
+ * so the earlier mode then holds until a sync of all nodes.
+ *
  * @throws UserError `kubernetes_unreachable`
  */
 export async function releaseApproval(spec: OperationSpec, lock: ClusterLock, abortable: Abortable): Promise<void> {
   const risk = findHeldRisk(spec);
-  const recorded = risk && (await lock.readMerges(abortable)).approvals;
-  if (risk && recorded)
-    await lock.saveMerges({ approvals: { ...recorded, [risk]: modeOf(spec.cluster, risk) } }, abortable);
+  if (risk === undefined) return;
+
+  const { approvals, handled } = await lock.readMerges(abortable);
+  const hasAsked =
+    risk === "change" && handled !== undefined && (handled.off === undefined || handled.refusedAt === handled.push.at);
+  if (approvals === undefined || (hasAsked && !syncsAll(spec.command))) return;
+  await lock.saveMerges({ approvals: { ...approvals, [risk]: modeOf(spec.cluster, risk) } }, abortable);
 }
 
 /** A resumed operation may run under an older approval. */

@@ -14,11 +14,13 @@ import { bugOf, type Execution, type ExecutionResult } from "../execution/execut
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { withFailed, withoutCommanded } from "../rules/failed-changes.ts";
-import { recordFor, withDeliveries, withLeft, withSent } from "../rules/last-applied.ts";
+import { findDeliveries } from "../rules/interrupted-change.ts";
+import { recordFor, withArrivals, withDeliveries, withLeft, withSent } from "../rules/last-applied.ts";
 import { withCancel, withResumption } from "../rules/suspension.ts";
 import { withoutMerged, withTrial } from "../rules/trials.ts";
 import { isFromGit } from "../state/approval.ts";
 import type { LastApplied } from "../state/merge-schema.ts";
+import { hasStarted, isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
 import { changedNodes } from "./planning/compare-digests.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
@@ -27,6 +29,8 @@ import { readKey } from "./read-key.ts";
 interface Subject {
   readonly spec: OperationSpec;
   readonly plan: ExecutablePlan;
+  /** The journal that the operation has found in the Lease. */
+  readonly found: OperationRecord | undefined;
   readonly ports: Pick<OperatePorts, "isUnattended" | "write">;
 }
 
@@ -50,12 +54,31 @@ export async function recordApplied(
   const keepBug = (error: unknown): undefined => {
     bug ??= bugOf(error, execution.signal);
   };
+  if (followsGit) await recordTakeover(subject, execution).catch(keepBug);
+
   const attempt = await describeAttempt(subject, execution).catch(keepBug);
   if (attempt) await recordStart(attempt, execution).catch(keepBug);
 
   const result = await work();
   if (attempt && followsGit) await recordEnd(attempt, result, execution).catch(keepBug);
   return { ...result, bug: result.bug ?? bug };
+}
+
+/** After a lost runner, only its journal shows which nodes have got the change, and this operation replaces that journal. */
+async function recordTakeover({ found, plan, ports }: Subject, execution: Execution): Promise<void> {
+  const mayBeLost = found?.state === "running" || found?.state === "cancelled";
+  if (!mayBeLost || found.id === execution.id) return;
+
+  const isReached = (entry: NodeRecord) =>
+    isDone(entry) || (entry.phase.kind === "changing" && hasStarted(entry, "confirm"));
+  const reached = found.nodes.filter(isReached).map(({ name }) => name);
+  const unread = plan.nodes.filter(({ name }) => reached.includes(name) && !plan.prepared.deliveries?.has(name));
+  if (unread.length === 0) return;
+
+  const { lock } = ports.write;
+  const { applied } = await lock.readMerges(execution);
+  const addresses = unread.map(({ address }) => address);
+  if (applied) await lock.saveMerges({ applied: withArrivals(applied, addresses) }, execution);
 }
 
 interface Attempt extends Subject {
@@ -136,14 +159,21 @@ function commandedAt({ spec }: Attempt, { journal }: Execution): number {
 }
 
 async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution: Execution): Promise<void> {
-  const after = await readAgain(attempt, execution);
+  const configs = await readAgain(attempt, execution);
+  const after = compareFields(configs, attempt.hash, { limitsGuesses: false });
+  const kept = configs.filter(({ name }) => !listReverted(execution).includes(name));
+  const deliveries = findDeliveries(execution.journal.current(), kept);
   const failed = state === "failed" ? listFailed(attempt, after, execution) : [];
   const wasInGit = attempt.ports.isUnattended && !isTrial(attempt);
   const isCancelled = state === "cancelled" && execution.journal.abortedBy() === undefined;
 
   const save = () =>
     update(attempt, execution, (applied) => {
-      const left = withLeft(applied, recordable(after, applied, attempt), judgeNewValues(attempt, execution));
+      const left = withLeft(
+        withDeliveries(applied, after, deliveries),
+        recordable(after, applied, attempt),
+        judgeNewValues(attempt, execution),
+      );
       const ended = { ...left, failures: withFailed(applied.failures, failed, { wasInGit }) };
       return isCancelled ? withCancel(ended, execution.clock.now()) : ended;
     });
@@ -151,9 +181,9 @@ async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution
 }
 
 /** Reads the nodes that the operation has changed. One that doesn't answer is left out. */
-async function readAgain({ plan, hash }: Attempt, { journal, ports, signal }: Execution) {
+function readAgain({ plan }: Attempt, { journal, ports, signal }: Execution) {
   const changed = changedNodes(journal.nodes());
-  const configs = await pMap(
+  return pMap(
     plan.prepared.configs,
     async (configs) => {
       if (!configs.desired || !changed.has(configs.name)) return configs;
@@ -162,7 +192,6 @@ async function readAgain({ plan, hash }: Attempt, { journal, ports, signal }: Ex
     },
     { concurrency },
   );
-  return compareFields(configs, hash, { limitsGuesses: false });
 }
 
 const roundParts = {
@@ -192,15 +221,21 @@ function listFailed({ plan, tried }: Attempt, after: readonly NodeFields[], { jo
 }
 
 /** An unplanned value is ours if it is a version on the way, or comes from our revert. A person may have set any other. */
-function judgeNewValues({ before }: Attempt, { progress }: Execution) {
+function judgeNewValues({ before }: Attempt, execution: Execution) {
   const byName = new Map(before.map(({ node, fields }) => [node.name, fields]));
-  const reverted = progress.current().nodes.filter(({ steps }) => steps.some(({ name }) => name === "revert"));
+  const reverted = listReverted(execution);
 
   return (node: string, { id, part }: ComparedField, value: string) => {
     const old = byName.get(node)?.find((field) => field.id === id);
     const isOnTheWay = part !== "config" && old !== undefined && isChange(old);
-    return !old?.live.includes(value) && (isOnTheWay || reverted.some(({ name }) => name === node));
+    return !old?.live.includes(value) && (isOnTheWay || reverted.includes(node));
   };
+}
+
+function listReverted({ progress }: Execution): readonly string[] {
+  return progress
+    .current()
+    .nodes.flatMap(({ name, steps }) => (steps.some((step) => step.name === "revert") ? name : []));
 }
 
 /** The first record of a node says what the default branch wants. A trial can't know that. */

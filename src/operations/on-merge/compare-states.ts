@@ -1,6 +1,6 @@
 /** Compares the default branch and the nodes with what the cluster remembers, and keeps that record up to date. */
 
-import { compareFields, isChange } from "../../diff/compare-fields.ts";
+import { type ComparedField, compareFields, isChange, isOfSystem, type NodeFields } from "../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../diff/keyed-hash.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { type Conflict, findConflicts, recordFor, withDeliveries, withGit } from "../rules/last-applied.ts";
@@ -11,8 +11,8 @@ export interface Comparison {
   /** The record, with what this comparison has found. Undefined if no control plane node has given the key. */
   readonly applied: LastApplied | undefined;
   readonly conflicts: readonly Conflict[];
-  /** How many fields differ from Git, by the name of each node that has any. */
-  readonly changes: ReadonlyMap<string, number>;
+  /** The nodes that differ from Git, by name. `trial`: only because they run pull requests. */
+  readonly changes: ReadonlyMap<string, "trial" | "other">;
   /** Every node was compared, and none differs. */
   readonly isEqual: boolean;
 }
@@ -32,9 +32,18 @@ export function compareStates(
   const idle = new Set(planned.flatMap(({ node, unchanged }) => (unchanged ? node.name : [])));
   const conflicts = findConflicts(applied, nodes, deliveries).filter(({ node }) => !idle.has(node));
 
-  const counts = nodes.map(({ node, fields }) => [node.name, fields.filter(isChange).length] as const);
-  const changes = new Map(counts.filter(([, count]) => count > 0));
+  const differing = nodes.filter(({ fields }) => fields.some(isChange));
+  const changes = new Map(
+    differing.map((one) => [one.node.name, isOnlyTrial(one, conflicts) ? "trial" : "other"] as const),
+  );
   return { applied, conflicts, changes, isEqual: changes.size === 0 && nodes.length === configs.length };
+}
+
+/** An earlier `upgrade` may have left an old installer image in the config, which changes nothing that runs. */
+function isOnlyTrial({ node, fields }: NodeFields, conflicts: readonly Conflict[]): boolean {
+  const tried = conflicts.flatMap((conflict) => (conflict.node === node.name && conflict.trial ? conflict.field : []));
+  const isInstaller = (field: ComparedField) => field.part === "talos" && !isOfSystem(field);
+  return tried.length > 0 && fields.filter(isChange).every((field) => tried.includes(field.name) || isInstaller(field));
 }
 
 /** Compares the plan of the default branch with the cluster's record, and stores the result. */

@@ -162,9 +162,7 @@ function whyStopped(
   const known = conflicts.filter(({ cause }) => cause !== "no_record");
   const reason = describeConflicts(known, plan) || undefined;
   // The nodes lack nothing of this push, so it is no reason to end an open trial.
-  const isOnlyTrial = [...changes].every(
-    ([name, count]) => known.filter(({ node, trial }) => trial && node === name).length === count,
-  );
+  const isOnlyTrial = [...changes.values()].every((cause) => cause === "trial");
   if (reason && isOnlyTrial) return { kind: "waiting", reason };
   return errors.length > 0 ? { kind: "blocked", needsConsent: true, reason } : undefined;
 }

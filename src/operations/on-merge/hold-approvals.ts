@@ -38,7 +38,7 @@ export async function holdApprovals(stored: MergeState | undefined, subject: Sub
   return { ...cluster, heldApprovals: { change, destroy } };
 }
 
-/** Without a record, as in an outage or after a push that moves `lockNamespace`, the earlier settings stand in for it. */
+/** Without a record, as in an outage, the earlier settings stand in for it. */
 async function findStricter(risk: ApprovalRisk, recorded: ApprovalMode | undefined, subject: Subject) {
   const current = modeOf(subject.cluster, risk);
   if (isSameMode(current, recorded)) return undefined;

@@ -2,7 +2,9 @@
 
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../diff/keyed-hash.ts";
+import { isAbsence } from "../../health/absent-workers.ts";
 import { recordedCommand } from "../continue-operation.ts";
+import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { matchFailures, withFailed } from "../rules/failed-changes.ts";
 import { recordFor } from "../rules/last-applied.ts";
 import { suspendedSince, withCancel, withResumption } from "../rules/suspension.ts";
@@ -11,7 +13,7 @@ import type { LastApplied, Push } from "../state/merge-schema.ts";
 import { isStopped } from "../state/operation-record.ts";
 import { definitionOf } from "../table.ts";
 import { compareStates } from "./compare-states.ts";
-import { listOutcomes } from "./find-push.ts";
+import { lastRefusal, listOutcomes } from "./find-push.ts";
 import type { SyncContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 
@@ -99,14 +101,40 @@ async function resumeIfEqual(since: number, context: SyncContext): Promise<boole
 
   for (const sha of isHead ? [...earlier, context.sha] : earlier) {
     const plan = await tryPlanSync({ ...context, sha });
-    const hash = plan && compareStates(plan, undefined).isEqual && openKeyedHash(plan.configs);
-    if (!hash || plan.nodes.some(({ unchanged }) => !unchanged)) continue;
+    const hash = plan && isEqual(plan) && openKeyedHash(plan.configs);
+    if (!hash) continue;
 
-    const applied = recordFor((await lock.readMerges(context)).applied, hash);
+    const applied = withoutUnread(recordFor((await lock.readMerges(context)).applied, hash), plan, since, context);
     await lock.saveMerges({ applied: withResumption(applied, Math.min(since, ports.clock.now())) }, context);
     return true;
   }
   return false;
+}
+
+/** Checks that a plan has nothing to do, and has compared all nodes but the workers that may be absent. */
+function isEqual(plan: OperationPlan): boolean {
+  const absent = plan.findings.filter(isAbsence).map(({ node }) => node);
+  const isCompared = plan.configs.every(({ name, desired, live }) => desired && (live || absent.includes(name)));
+  return (
+    isCompared && plan.nodes.every(({ unchanged }) => unchanged) && compareStates(plan, undefined).changes.size === 0
+  );
+}
+
+/** Nobody knows what an aborted push has for a worker that is off. Without its record, the sync of that worker asks. */
+function withoutUnread(
+  applied: LastApplied,
+  { configs }: OperationPlan,
+  since: number,
+  context: SyncContext,
+): LastApplied {
+  const earlier = context.recent.filter(({ at }) => at <= since);
+  if (lastRefusal(earlier, context.stored ?? {}) <= (applied.resumedAt ?? 0)) return applied;
+
+  const unread = configs.flatMap(({ desired, live }) => (live ? [] : desired?.node.address));
+  return {
+    ...applied,
+    nodes: Object.fromEntries(Object.entries(applied.nodes).filter(([address]) => !unread.includes(address))),
+  };
 }
 
 /** Without a record, every sync asks anyway. */

@@ -107,6 +107,19 @@ export function withDeliveries(
   });
 }
 
+/** Takes all that was sent to these nodes as arrived. It is for a journal that is replaced before anyone has compared them. */
+export function withArrivals(applied: LastApplied, addresses: readonly string[]): LastApplied {
+  const nodes = Object.entries(applied.nodes)
+    .filter(([address]) => addresses.includes(address))
+    .map(([address, fields]) => {
+      const settled = Object.entries(fields).map(
+        ([id, known]) => [id, { ...known, left: known.left.slice(-1) }] as const,
+      );
+      return [address, Object.fromEntries(settled)] as const;
+    });
+  return { ...applied, nodes: { ...applied.nodes, ...Object.fromEntries(nodes) } };
+}
+
 function deliveryOf(field: ComparedField, node: string, deliveries: Deliveries | undefined): Delivery | undefined {
   return deliveries?.get(node)?.[isOfSystem(field) ? "system" : "config"];
 }
@@ -150,7 +163,7 @@ export function withLeft(
     if (!isChange(field)) return { ...known, left: [field.wanted], isDue: known.isDue && known.git !== field.written };
 
     const ours = field.live.filter((value) => known.left.includes(value) || isOurs(node, field, value));
-    return { ...known, left: ours.length > 0 ? ours : known.left.filter((value) => value !== field.wanted) };
+    return { ...known, left: ours.length > 0 ? ours : known.left.slice(0, 1) };
   });
 }
 

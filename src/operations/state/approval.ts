@@ -65,4 +65,4 @@ export function rulesOf({ approvals, environment = "" }: ApprovalFacts["cluster"
 
 /** What an abort means for a cluster with `onMerge: sync`. The last sentence has no period. */
 export const suspensionText =
-  "While the nodes differ from Git, nothing syncs by itself, not even a later commit. To go on, run `sync`, or revert what the nodes lack";
+  "While the nodes differ from Git, nothing syncs by itself, not even a later commit. To go on, revert what you don't want, then run `sync`";

@@ -188,7 +188,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
       return [`${person}The errors below block the sync. The next scheduled run checks again. ${cancel}`];
     case "suspended":
       return [
-        `${person}${abortedEarlier}. The plan below has all that the nodes lack, also what was aborted. Revert what you don't want, or sync all of it with:`,
+        `${person}${abortedEarlier}. The plan below has all that the nodes lack, also what was aborted. ${advise("If you don't want a part, revert it and then comment `sync`.")} To sync all of it, comment:`,
         command,
       ];
     case "outdated":

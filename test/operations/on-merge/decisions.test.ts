@@ -95,6 +95,18 @@ describe("after an abort,", () => {
     expect((await follow(scene, { talos: "v1.13.10" })).outcome).toBe("succeeded");
   });
 
+  it("a revert ends the suspension, although a worker is off", async () => {
+    const scene = await solo({ settings: "    operations: { mayBeOff: [w1] }\n" });
+    scene.world.goDown(scene.world.at("w1"), "off");
+    await scene.world.time.elapse(hourMs);
+    scene.push({ sysctl: 2 });
+    await abort(scene);
+
+    await follow(scene, { sysctl: 1 });
+    await follow(scene, { sysctl: 3 });
+    expect(sysctls(scene)).toEqual(["3", "3", "3", "1"]);
+  });
+
   it("a run for an older commit doesn't take the nodes for equal to Git", async () => {
     const scene = await solo();
     const older = scene.contextOf(scene.process());
@@ -166,6 +178,38 @@ describe("a change by hand", () => {
     },
   );
 
+  it("is remembered when a reboot replaces the journal of the lost runner", async () => {
+    const scene = await solo();
+    const { config } = scene.world.at("w1");
+    const push = scene.push({ sysctl: 2 });
+    await loseRunner(scene, "apply-try m2");
+    saveConfig(scene.world, scene.world.at("w1"), config);
+
+    expect(await scene.comment("reboot w1")).toBe("succeeded");
+    await scene.run();
+    expect([push.outcome, sysctls(scene)]).toEqual(["asked", ["1", "1"]]);
+  });
+
+  it("isn't accepted by the id of a plan that hasn't named it", async () => {
+    const scene = await solo();
+    scene.drift("w1");
+    const { id } = await scene.plan("upgrade all");
+    expect(await codesOf(scene, `sync @plan-${id}`)).toEqual(["plan_outdated"]);
+  });
+
+  it("doesn't become ours if it takes back a node that the running sync has finished", async () => {
+    const scene = await solo({});
+    const { runs } = scene.world.at("w1");
+    scene.push(upgrade);
+    const process = scene.process();
+    process.afterWrite = (what) => void (what.startsWith("cordon m") && Object.assign(scene.world.at("w1"), { runs }));
+    await scene.run(process);
+
+    expect((await follow(scene, { talos: "v1.13.10" })).notice).toMatchObject({
+      reason: expect.stringContaining("by hand"),
+    });
+  });
+
   it("is a rollback too, after which a resumed run upgrades no further node", async () => {
     const scene = await solo({});
     const { runs } = scene.world.at("w1");
@@ -219,10 +263,14 @@ describe("a push that weakens the approval", () => {
     expect([push.notice, scene.world.log]).toMatchObject([{ kind: "asked", mode: { kind } }, []]);
   });
 
-  it("is shown in one plan, whose operation accepts it", async () => {
+  it("is accepted by the approval of its sync, and not by that of a reboot", async () => {
     const scene = await reviewed("environment");
     await follow(scene, weaker, "bot");
     expect((await scene.plan("sync")).findings[0]?.code).toBe("approval_weakened");
+
+    expect(await scene.comment("reboot w1")).toBe("succeeded");
+    await scene.run();
+    expect(sysctls(scene)).toEqual(["1", "1"]);
 
     await scene.comment("sync");
     expect((await follow(scene, { sysctl: 3 }, "bot")).outcome).toBe("succeeded");
@@ -265,6 +313,14 @@ describe.each(["plan", "sync"] as const)("with onMerge: %s, a node that runs a p
       { needsYou: false, reason: { text: "w1 runs #99, which isn't merged." } },
       { needsYou: true, reason: { status: "abandoned" } },
     ]);
+  });
+
+  it("has no other difference if its config has the installer from before the last upgrade", async () => {
+    const scene = await tried();
+    await follow(scene, upgrade);
+    await scene.comment("upgrade w1", { talos: "v1.13.10" });
+    const { differences } = await readDashboard(scene);
+    expect(differences.filter(({ node }) => node === "w1")).toMatchObject([{ status: "trial" }]);
   });
 
   it("doesn't hide a change by hand", async () => {

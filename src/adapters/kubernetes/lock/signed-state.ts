@@ -60,6 +60,13 @@ export function verifyMergeState({ applied, approvals, handled, soak }: Checkpoi
   };
 }
 
+/** Picks the latest of these annotations that is an authentic record of approvals. */
+export function latestApprovals(annotations: readonly string[], signer: ClusterSigner): MergeState["approvals"] {
+  const timeOf = (annotation: string) => readAnnotation(annotation, signedSchema)?.at ?? 0;
+  const sorted = annotations.toSorted((a, b) => timeOf(b) - timeOf(a));
+  return sorted.map((approvals) => verifyMergeState({ approvals }, signer).approvals).find(Boolean);
+}
+
 /** Serializes and signs the bad changes. Without any, it removes the field. */
 export function signBadChanges(changes: readonly BadChange[], at: number, signer: ClusterSigner) {
   return { badChanges: changes.length === 0 ? null : sign(changes, "bad-changes", at, signer) };
