@@ -45,7 +45,7 @@ describe.concurrent("the plan comment", () => {
 
     expect(own).toContain("may change | `Deployment kube-system/coredns`");
     expect(own).toContain("<summary>⚠️ talos-m01 ");
-    expect(check?.output.summary).toMatch(/receipt \d+ \S+ \w{64} (\w{12},)*\w{16}(,\w{16})+(,\w{12})* -->/);
+    expect(check?.output.summary).toMatch(/receipt \d+ \w{64} (\w{12},)*\w{16}(,\w{16})+(,\w{12})*,\w{24} -->/);
   });
 
   it("starts with an upgrader that the cluster has", async () => {

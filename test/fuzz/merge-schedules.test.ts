@@ -14,10 +14,17 @@ const closingWindow = 503;
 
 // A sync is overtaken by a merge that has to ask, and the check that says so expires.
 const lostCheck = 273;
+// A push without a review reverts a sync that waits.
+const plainRevert = 5001;
+// Killed before a config that the journal has noted. That is no change by hand.
+const neverSent = 5014;
 
-it.each([...seeds, closingWindow, lostCheck])("the merge schedule with seed %i breaks no invariant", async (seed) => {
-  expect((await runMergeSchedule(seed)).failure).toBeUndefined();
-});
+it.each([...seeds, closingWindow, lostCheck, plainRevert, neverSent])(
+  "the merge schedule with seed %i breaks no invariant",
+  async (seed) => {
+    expect((await runMergeSchedule(seed)).failure).toBeUndefined();
+  },
+);
 
 it.each([...pastFailures, ...rareCases])("the basic merge schedule with seed %i breaks no invariant", async (seed) => {
   expect((await runMergeSchedule(seed, basicEvents)).failure).toBeUndefined();

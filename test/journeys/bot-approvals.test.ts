@@ -76,7 +76,7 @@ describe.concurrent("approvals", () => {
     expect((await scene.notesOf(second)).at(-1)).toMatchObject({ phase: "operate", outcome: "refused" });
     const said = await scene.answered(word);
     expect(statesIn(said)).toContain("plan-changed");
-    expect(said).toMatch(/^-\s*mtu: "?1492/m);
+    expect(said).toMatch(/^\+\s*mtu: 1500/m);
     await scene.settled();
     expect(reboots(scene)).toBe(0);
     scene.expectNoSecrets();

@@ -135,6 +135,6 @@ describe.concurrent("Renovate's pull request", () => {
     expect(own?.body).toMatch(/^## [^\n]*⏸️.*`superseded`/ms);
     expect(own?.body).toContain(approvalBy("bob"));
     expect(versions()).toContain("v1.11.4");
-    expect(statesIn(waiting?.body)).toEqual(["stopped"]);
+    expect(statesIn(waiting?.body)).toEqual(["replaced"]);
   });
 });

@@ -16,6 +16,7 @@ const statesBySign: Readonly<Record<string, string>> = {
   "🗓️": "scheduled",
   "🤝": "handed-over",
   "🛑": "stopped",
+  "⏭️": "replaced",
   "❌": "failed",
   "✅": "done",
 };

@@ -10,6 +10,7 @@ import { apps, resources } from "../../health/abilities/pods.ts";
 import { parseAbilities } from "../../health/abilities/probe-node.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isRevertOf } from "../rules/board.ts";
+import { listArrived } from "../rules/interrupted-change.ts";
 import {
   type Baseline,
   hasRebootedFor,
@@ -31,13 +32,13 @@ type Start = Pick<OperationRecord, "nodes" | "knownFailures" | "firstRestartAt" 
  * After a failure, it forgets which boot each node was verified with. For example, Alice reboots m01 while she looks
  * for the cause, and then runs `continue`. `blameRestart` must not count her reboot as a crash.
  */
-export function resumeNodes({ intent }: ExecutablePlan, record: OperationRecord): Start {
+export function resumeNodes({ intent, prepared }: ExecutablePlan, record: OperationRecord): Start {
   const forgets = record.state === "failed";
   const forgotten = forgets ? { verifiedBoot: undefined, restarted: undefined } : {};
   const entries = new Map(intent.nodes.map(({ node: { name } }) => [name, pending(name)]));
   for (const entry of record.nodes) {
     const phase = entry.phase.kind === "unchanged" ? pending(entry.name).phase : entry.phase;
-    entries.set(entry.name, { ...entry, phase, ...forgotten });
+    entries.set(entry.name, { ...entry, phase, sent: listArrived(entry, prepared.configs), ...forgotten });
   }
   return {
     nodes: [...entries.values()],

@@ -21,6 +21,7 @@ import {
   type JournalApproval,
   type OperationRecord,
   statesIn,
+  unverifiedOf,
   wasCordoned,
 } from "../state/operation-record.ts";
 import { type Comparison, compareStates, recordComparison } from "./compare-states.ts";
@@ -183,7 +184,7 @@ async function findApproval(
 
   const [push] = recent;
   const common = { push: push?.id, pullRequest: push?.pull?.number, rules: rulesOf(cluster) };
-  if (isBranchApproval(cluster))
+  if (isBranchApproval(cluster) || onlyEndsJournal(plan, context))
     return { ...common, kind: "branch", at: startedAt, requester: push?.by ?? workflow, approvedBy: [] };
   if (open === undefined) return nothingWaits;
 
@@ -192,6 +193,12 @@ async function findApproval(
 
   const approval = { ...common, ...people, kind: "merge", at: open.at } as const;
   return (await whyLapsed({ approval, command: "sync" }, context)) ?? approval;
+}
+
+/** After the revert of a sync that has only waited, the new sync writes to no node, so there is nothing to review. */
+function onlyEndsJournal({ nodes, objects, kubernetesJobs }: OperationPlan, { journal }: SyncContext): boolean {
+  const isUntouched = journal?.nodes.every((node) => !wasCordoned(node) && !unverifiedOf(node)) === true;
+  return isUntouched && nodes.every(({ unchanged }) => unchanged) && !objects?.length && !kubernetesJobs?.length;
 }
 
 type SignedJournal = OperationRecord & { readonly approval: JournalApproval };

@@ -49,16 +49,25 @@ export function findDeliveries(
   return new Map(deliveries);
 }
 
+/** Returns a node's `sent` for a resumed run, without a last config that the lost runner has noted but not delivered. */
+export function listArrived({ name, phase, sent }: NodeRecord, configs: readonly NodeConfigs[]): NodeRecord["sent"] {
+  const live = configs.find((node) => node.name === name)?.live;
+  if (phase.kind !== "changing" || live === undefined || sent === undefined) return sent;
+  return hasOneOf(sent.slice(-1), live) ? sent : sent.slice(0, -1);
+}
+
+function hasOneOf(hashes: readonly string[], { config, persistentConfig = config }: LiveNode): boolean {
+  return [sha256(config), sha256(persistentConfig)].some((own) => hashes.some((hash) => isSameHash(own, hash)));
+}
+
 function judgeConfig(
   entry: NodeRecord,
-  { config, persistentConfig = config, lastSave }: LiveNode & Pick<NodeRecord, "lastSave">,
+  { lastSave, ...live }: LiveNode & Pick<NodeRecord, "lastSave">,
   journal: OperationRecord,
 ): Delivery {
   const { sent = [], phase } = entry;
   const isOpen = phase.kind === "changing" || mayBeReverted(entry, journal);
-  const expected = isOpen ? sent : sent.slice(-1);
-  const hashes = [sha256(config), sha256(persistentConfig)];
-  if (expected.some((one) => hashes.some((hash) => isSameHash(one, hash)))) return "own";
+  if (hasOneOf(isOpen ? sent : sent.slice(-1), live)) return "own";
 
   const wasSent = sent.length > 0 || hasStarted(entry, "apply");
   if (!wasSent || mayBeReverted(entry, journal)) return "unknown";

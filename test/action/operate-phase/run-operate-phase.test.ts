@@ -103,6 +103,18 @@ it("executeCommand() doesn't release another lock than the approved one", async 
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "plan_changed" });
 });
 
+it("verifyOperation() requires the recorded reviewer, although the settings have none any more", async () => {
+  const reboot = { command: "reboot talos-m02" };
+  const { job, operation, event, lock } = await openOperateJob(reboot, { settings: "approvals: { change: none }" });
+  const mode = { kind: "environment", environment: "talos-main" } as const;
+  await lock.saveMerges({ approvals: { change: mode, destroy: mode } }, calm);
+  const verify = (environment: string) =>
+    verifyOperation({ ...operation, environment }, () => openCommand(event, job.repository), job.connector);
+
+  await expect(verify("")).rejects.toMatchObject({ code: "plan_changed" });
+  await expect(verify("talos-main")).rejects.toMatchObject({ code: "approval_missing" });
+});
+
 describe("after queueing for the lock,", () => {
   it("executeCommand() refuses a requester who has lost permission", async () => {
     const reboot = { command: "reboot talos-m02", environment: "" };
