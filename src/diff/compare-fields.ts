@@ -120,7 +120,9 @@ function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedFi
   const image = compareImages(desired, live);
   const { upgrade, desiredVersion = live.version, liveSchematic = unset, desiredSchematic = liveSchematic } = image;
   const install = pendingInstall(live);
-  const staged = install && !isInstallOf(install, desired) ? [install.version] : [];
+  // The desired version counts too while it is staged. A later commit must not take it for a change by hand.
+  const isStaged = install && (!isInstallOf(install, desired) || upgrade.startsWith("version"));
+  const staged = isStaged ? [install.version] : [];
 
   const version = versionField("Talos", desiredVersion, [live.version, ...staged]);
   const name = schematicName;

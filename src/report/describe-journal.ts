@@ -2,8 +2,8 @@
 
 import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
-import { isLostAgain } from "../operations/rules/lost-runs.ts";
 import { expiryOf } from "../operations/state/approval.ts";
+import { isLostAgain } from "../operations/state/lost-runs.ts";
 import {
   awaitsNextRun,
   isScheduled,

@@ -38,8 +38,10 @@ it.each(seedsUpTo(10))("the merge schedule with seed %i breaks no invariant with
 const overtakenTwice = 355208819;
 // Killed just before the first node gets its new API server.
 const killedBeforeApiServer = 611946394;
+// Killed twice at the install of a bad release. The next release must not boot that install unasked.
+const killedTwice = 7126;
 
-it.each([...seeds, overtakenTwice, killedBeforeApiServer])(
+it.each([...seeds, overtakenTwice, killedBeforeApiServer, killedTwice])(
   "the pushes of one owner with seed %i break no invariant",
   async (seed) => {
     expect((await runSoloSchedule(seed)).failure).toBeUndefined();

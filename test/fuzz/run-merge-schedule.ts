@@ -399,8 +399,15 @@ function awaitsConsent({ notice }: Shown, scene: MergeScene): boolean {
   return isDowngrade && notice?.kind === "blocked" && notice.needsConsent === true;
 }
 
-function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: Model): readonly string[] {
+function checkEnd(model: Model): readonly string[] {
+  const { scene, hasLostChecks, running } = model;
   const { pulls, pushes, world } = scene;
+  // Only killed runs are left in `running`. Two of them at one step fail a sync, whose leftovers wait for a person.
+  const isLost = ({ notice }: Shown) =>
+    running.size > 1 && notice?.kind === "failed" && /lost twice/.test(notice.reason ?? "");
+  const hasLost = [...pulls, ...pushes].some(isLost);
+  const wasStopped = model.wasStopped || hasLost;
+  const approved = hasLost ? undefined : model.mustSucceed;
   const merged = [...pulls, ...pushes].filter((pull) => pull.merge && !awaitsConsent(pull, scene));
   const isBad = ({ merge }: Shown) => scene.configAt(merge?.sha ?? "").includes(badRelease);
   // A config that went to a node together with the bad release has failed with it.
@@ -410,7 +417,8 @@ function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: M
   const mustSucceed = merged.find((pull) => pull === approved && !isBad(pull) && !sharesFailure(pull));
   const forgotten = merged.filter(
     (pull) =>
-      (pull.outcome === undefined && !hasLostChecks && !wasStopped) || (pull.outcome === "failed" && !isBad(pull)),
+      (pull.outcome === undefined && !hasLostChecks && !wasStopped) ||
+      (pull.outcome === "failed" && !isBad(pull) && !isLost(pull)),
   );
   const behind = mustSucceed ? findBehind(scene.configAt(scene.head), scene) : [];
   return [

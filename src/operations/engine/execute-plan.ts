@@ -13,7 +13,7 @@ import { type Journal, openJournal, releaseUnused } from "../execution/journal.t
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/board.ts";
-import { isLostAgain, listLosses } from "../rules/lost-runs.ts";
+import { isLostAgain, listLosses } from "../state/lost-runs.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   hasStarted,
@@ -264,6 +264,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     fixes: plan.fixes,
     undoes: undoes.length > 0 ? undoes : undefined,
     losses: previous && listLosses(previous),
+    isResuming: previous?.state === "running" || undefined,
     evictedApps: plan.evictedApps,
     owesAfterJobs: plan.owesAfterJobs || undefined,
     hook: (previous ?? found)?.hook,

@@ -124,15 +124,10 @@ function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
     if (execution.cluster.onMerge !== "sync") return applied;
 
     const nodes = recordable(before, applied, attempt);
-    const sent = withSent(
-      withDeliveries(applied, nodes, plan.prepared.deliveries),
-      nodes,
-      plan.intent.traits.setsParts ?? [],
-    );
-    return withResumption(
-      { ...sent, failures: withoutCommanded(applied.failures, tried) },
-      commandedAt(attempt, execution),
-    );
+    const settled = withDeliveries(applied, nodes, plan.prepared.deliveries);
+    const sent = withSent(settled, nodes, plan.intent.traits.setsParts ?? []);
+    const failures = withoutCommanded(applied.failures, tried);
+    return withResumption({ ...sent, failures }, commandedAt(attempt, execution));
   });
 }
 
@@ -161,7 +156,8 @@ function commandedAt({ spec }: Attempt, { journal }: Execution): number {
 async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution: Execution): Promise<void> {
   const configs = await readAgain(attempt, execution);
   const after = compareFields(configs, attempt.hash, { limitsGuesses: false });
-  const kept = configs.filter(({ name }) => !listReverted(execution).includes(name));
+  const reverted = listReverted(execution);
+  const kept = configs.filter(({ name }) => !reverted.includes(name));
   const deliveries = findDeliveries(execution.journal.current(), kept);
   const failed = state === "failed" ? listFailed(attempt, after, execution) : [];
   const wasInGit = attempt.ports.isUnattended && !isTrial(attempt);

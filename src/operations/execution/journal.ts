@@ -270,6 +270,7 @@ export function openJournal(
     write: async (node, change, abortable) => {
       await hold(abortable);
       note(node, change);
+      if (change.step) record = { ...record, isResuming: undefined };
       await save(abortable);
     },
     check,

@@ -3,6 +3,7 @@
 import { describeWeakening, requiredMode } from "../../desired/cluster/approval-mode.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
+import { describePending, isInstallOf, pendingInstall } from "../../diff/install-record.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
@@ -182,6 +183,9 @@ async function findApproval(
   if (applied === undefined) return "No control plane node has given the key that signs an approval";
   if (conflicts.length > 0) return describeConflicts(conflicts, plan);
 
+  const [install] = describeOtherInstalls(plan);
+  if (install !== undefined) return install;
+
   const [push] = recent;
   const common = { push: push?.id, pullRequest: push?.pull?.number, rules: rulesOf(cluster) };
   if (isBranchApproval(cluster) || onlyEndsJournal(plan, context))
@@ -193,6 +197,15 @@ async function findApproval(
 
   const approval = { ...common, ...people, kind: "merge", at: open.at } as const;
   return (await whyLapsed({ approval, command: "sync" }, context)) ?? approval;
+}
+
+/** An install with an unknown result can't be discarded, so the sync could boot a release that Git no longer wants. */
+function describeOtherInstalls({ configs }: OperationPlan): readonly string[] {
+  return configs.flatMap(({ name, desired, live }) => {
+    const install = live && pendingInstall(live);
+    const isOther = install && desired && install.state !== "installed" && !isInstallOf(install, desired);
+    return isOther ? describePending(name, install) : [];
+  });
 }
 
 /** After the revert of a sync that has only waited, the new sync writes to no node, so there is nothing to review. */

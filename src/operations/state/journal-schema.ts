@@ -193,6 +193,8 @@ export const journalSchema = storedObject({
   undoes: z.optional(texts),
   /** Hashes of the steps at which it has lost its runner. */
   losses: z.optional(texts),
+  /** The run that has resumed it after a loss has started no step yet, so the steps are still those of the lost run. */
+  isResuming: z.optional(z.boolean()),
   /** Who has given it up with `abort`. What it has left no longer blocks other commands. */
   givenUpBy: z.optional(z.string()),
   /** The code of the reason, while the state is `paused`. */

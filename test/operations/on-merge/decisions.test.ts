@@ -190,6 +190,15 @@ describe("a change by hand", () => {
     expect([push.outcome, sysctls(scene)]).toEqual(["asked", ["1", "1"]]);
   });
 
+  it("isn't an upgrade that we have staged", async () => {
+    const scene = await solo();
+    scene.push(upgrade);
+    expect(await scene.comment("upgrade w1 --stage")).toBe("succeeded");
+
+    scene.push({ talos: "v1.13.10" });
+    expect(await codesOf(scene, "upgrade w1")).not.toContain("changed_by_hand");
+  });
+
   it("isn't accepted by the id of a plan that hasn't named it", async () => {
     const scene = await solo();
     scene.drift("w1");

@@ -17,7 +17,13 @@ import type {
 } from "../../../src/operations/on-merge/merge-ports.ts";
 import { checkedSha, type Recipient } from "../../../src/operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
-import { formatReceipt, jobsId, listShown, openSigner, withDesired } from "../../../src/operations/on-merge/signatures.ts";
+import {
+  formatReceipt,
+  jobsId,
+  listShown,
+  openSigner,
+  withDesired,
+} from "../../../src/operations/on-merge/signatures.ts";
 import {
   type ApprovedPlan,
   continueOperation,

@@ -6,19 +6,19 @@
  */
 
 import { sha256 } from "../../diff/digest-plan.ts";
-import { isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+import { isFinished, type OperationRecord, openChangeOf } from "./operation-record.ts";
 
 const maxLosses = 20;
 
 /** Lists where an operation has lost its runner, up to and including this journal, which no process is writing. */
 export function listLosses(record: OperationRecord): readonly string[] | undefined {
-  if (record.state !== "running") return record.losses;
+  if (record.state !== "running" || record.isResuming) return record.losses;
   return [...(record.losses ?? []), positionOf(record)].slice(-maxLosses);
 }
 
 /** Checks whether a journal that no process is writing has stopped at the step of an earlier loss. */
 export function isLostAgain(record: OperationRecord): boolean {
-  return record.state === "running" && record.losses?.includes(positionOf(record)) === true;
+  return record.state === "running" && !record.isResuming && record.losses?.includes(positionOf(record)) === true;
 }
 
 function positionOf({ rounds, nodes }: OperationRecord): string {
