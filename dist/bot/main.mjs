@@ -3765,6 +3765,9 @@ function isApprovable(command2) {
 function isCredentialCommand(command2) {
   return command2.name in credentialCommands;
 }
+function installsMachines({ name: name3 }) {
+  return entries[name3].installsMachines === true;
+}
 function selectorsOf(command2) {
   if ("nodes" in command2) return command2.nodes;
   return "node" in command2 && command2.node !== void 0 ? [command2.node] : [];
@@ -11519,7 +11522,7 @@ var init_settings_schema = __esm({
           accessId: optional2(string2(), "Access ID (default: $AKEYLESS_ACCESS_ID)."),
           accessType: optional2(
             _enum(["api_key", "github"]),
-            "Use github to sign in with the job's OIDC token (default: api_key if the key is set, otherwise github)."
+            "Use github to sign in with the job's OIDC token. The role must then require the default branch and the environment (default: api_key if the key is set, otherwise github)."
           ),
           audience: optional2(string2(), "Audience of the job's OIDC token (default: set by GitHub).")
         }),
@@ -39862,8 +39865,8 @@ function spellsSubcommand(typed2, name3) {
   return subcommand !== void 0 && (typed2.startsWith(name3) || typed2.startsWith(subcommand));
 }
 var reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 };
-function reachOf({ name: name3, risk = "read", changesAllNodes, installsMachines }) {
-  if (risk === "destroy" || installsMachines) return reaches.data;
+function reachOf({ name: name3, risk = "read", changesAllNodes, installsMachines: installsMachines2 }) {
+  if (risk === "destroy" || installsMachines2) return reaches.data;
   if (changesAllNodes || name3 === "sync") return reaches.cluster;
   const changesNothing = risk === "read" || risk === "none" || name3 === "etcd snapshot";
   return changesNothing ? reaches.nothing : reaches.nodes;
@@ -44249,8 +44252,8 @@ function redactLocation({ file, line, column }, text3) {
 }
 
 // src/diff/redaction/create-redactor.ts
-function createRedactor({ isPublished = false, onVisible } = {}) {
-  const secrets2 = new KnownSecrets(isPublished, onVisible);
+function createRedactor({ isPosted = false, onVisible } = {}) {
+  const secrets2 = new KnownSecrets(isPosted, onVisible);
   const { text: text3 } = secrets2;
   return {
     addSource(config5, source) {
@@ -44650,6 +44653,42 @@ function durationSeconds(text3) {
 // src/chatops/select-nodes.ts
 init_errors();
 init_nearest_name();
+
+// src/shared/plain-text.ts
+function visibleText(text3) {
+  return text3.replaceAll("\r\n", "\n").toWellFormed().replace(hidden, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+}
+var hidden = new RegExp("[\\p{Cf}\\u2028\\u2029\\u115f\\u1160\\u3164\\uffa0]|(?![\\n\\t])\\p{Cc}", "gu");
+function singleLine(text3) {
+  return text3.replace(/\s+/g, " ").trim();
+}
+function cutText(text3, maxLength3) {
+  if (text3.length <= maxLength3) return text3;
+  return `${text3.slice(0, maxLength3).toWellFormed()} \u2026 (${text3.length - maxLength3} more characters)`;
+}
+function firstFew(items, max) {
+  return items.length > max + 1 ? items.slice(0, max) : items;
+}
+function shortList(items, max, separator = ", ") {
+  const shown3 = firstFew(items, max);
+  return shown3.join(separator) + (shown3.length < items.length ? ` and ${items.length - shown3.length} more` : "");
+}
+var around = { before: 40, total: 100 };
+function underlineWord(line, { offset, length }) {
+  const start = offset > around.total - around.before ? offset - around.before : 0;
+  const cut = line.slice(start, start + around.total);
+  const before = `${start > 0 ? "\u2026" : ""}${shown2(line.slice(start, offset))}`;
+  const word3 = shown2(line.slice(offset, Math.min(offset + length, start + around.total)));
+  const after = shown2(cut.slice(offset + length - start));
+  const more = start + around.total < line.length ? "\u2026" : "";
+  const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word3].length));
+  return [`${before}${word3}${after}${more}`.trimEnd(), mark2].join("\n");
+}
+function shown2(text3) {
+  return visibleText(text3).replace(/[\n\t]/g, " ");
+}
+
+// src/chatops/select-nodes.ts
 var groups2 = ["all", "controlplane", "workers"];
 function selectNodes(clusterName, nodes3, selectors) {
   const words2 = selectors.flatMap((selector2) => selector2.split(",")).filter((word3) => word3 !== "");
@@ -44697,8 +44736,7 @@ function unknownNodeError(clusterName, nodes3, selector2) {
   });
 }
 function listSome(names3) {
-  const shown3 = names3.slice(0, 10).join(", ");
-  return names3.length > 10 ? `${shown3} and ${names3.length - 10} more` : shown3;
+  return shortList(names3, 10);
 }
 function matchGlob(glob, name3) {
   let globIndex = 0;
@@ -45713,9 +45751,8 @@ var newNodeHint = "Commit the node's file first. If your settings list their nod
 function suggest(text3, known2, groups4 = []) {
   const nearest = nearestName(text3, [...known2.map(({ name: name3 }) => name3), ...groups4]);
   if (nearest !== void 0) return { nearest };
-  const names3 = known2.slice(0, 10).map(({ name: name3 }) => name3);
-  const more = known2.length > names3.length ? ` and ${known2.length - names3.length} more` : "";
-  return { hint: `There are ${names3.join(", ")}${more}.` };
+  const names3 = known2.map(({ name: name3 }) => name3);
+  return { hint: `There are ${shortList(names3, 10)}.` };
 }
 
 // src/chatops/explain-permission.ts
@@ -45756,36 +45793,6 @@ function answerRights(cluster3, { person, rules }, redactor) {
     rights: redactor.data(describeRights(person, { ...cluster3, rules })),
     isBranchApproval: isBranchApproval(cluster3)
   };
-}
-
-// src/shared/plain-text.ts
-function visibleText(text3) {
-  return text3.replaceAll("\r\n", "\n").toWellFormed().replace(hidden, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
-}
-var hidden = new RegExp("[\\p{Cf}\\u2028\\u2029\\u115f\\u1160\\u3164\\uffa0]|(?![\\n\\t])\\p{Cc}", "gu");
-function singleLine(text3) {
-  return text3.replace(/\s+/g, " ").trim();
-}
-function cutText(text3, maxLength3) {
-  if (text3.length <= maxLength3) return text3;
-  return `${text3.slice(0, maxLength3).toWellFormed()} \u2026 (${text3.length - maxLength3} more characters)`;
-}
-function shortList(items, max, separator = ", ") {
-  return items.slice(0, max).join(separator) + (items.length > max ? ` and ${items.length - max} more` : "");
-}
-var around = { before: 40, total: 100 };
-function underlineWord(line, { offset, length }) {
-  const start = offset > around.total - around.before ? offset - around.before : 0;
-  const cut = line.slice(start, start + around.total);
-  const before = `${start > 0 ? "\u2026" : ""}${shown2(line.slice(start, offset))}`;
-  const word3 = shown2(line.slice(offset, Math.min(offset + length, start + around.total)));
-  const after = shown2(cut.slice(offset + length - start));
-  const more = start + around.total < line.length ? "\u2026" : "";
-  const mark2 = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word3].length));
-  return [`${before}${word3}${after}${more}`.trimEnd(), mark2].join("\n");
-}
-function shown2(text3) {
-  return visibleText(text3).replace(/[\n\t]/g, " ");
 }
 
 // src/chatops/change-flags.ts
@@ -45988,12 +45995,14 @@ function shellQuote(text3) {
 
 // src/report/complete-hint.ts
 var inComment = { kind: "comment" };
+var inTerminal = { kind: "terminal", options: [] };
 function completeHint(hint, subject, reader) {
   const completed = hint.replace(/`([^`]+)`/g, (span, code2) => {
     if (hasOpenQuote(code2)) return span;
     if (code2.startsWith("<command>")) return repeatCommand(code2, subject, reader);
     if (code2 === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
-    const line = completeCommand(code2, subject, reader);
+    const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code2);
+    const line = completeCommand(code2, subject, needsTerminal ? inTerminal : reader);
     return line === void 0 ? span : `\`${line}\``;
   });
   return completed;
@@ -46011,7 +46020,7 @@ function completeCommand(text3, subject, reader) {
   const isComment = text3 !== line || reader.kind === "comment" || !spec.sources.includes("cli");
   if (isComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
   const options2 = reader.kind === "terminal" ? reader.options : [];
-  const words2 = splitWords(scoped).filter(({ text: text4, quoted }) => quoted || !text4.startsWith("@"));
+  const words2 = splitWords(scoped).filter(({ text: text4, quoted }) => quoted || !/^@(?!plan-)/.test(text4));
   return shellLine([...words2.map(({ text: text4 }) => text4), ...options2]);
 }
 function repeatCommand(code2, subject, reader) {
@@ -46026,6 +46035,10 @@ function repeatCommand(code2, subject, reader) {
 function withOwnOptions(reader) {
   if (reader.kind === "comment") return reader;
   return { kind: "terminal", options: [...reader.ownOptions ?? [], ...reader.options] };
+}
+function maySendKeysUnseen(line) {
+  const command2 = readLine(line);
+  return command2 !== void 0 && installsMachines(command2) && riskOf(command2) !== "destroy";
 }
 function hasOpenQuote(code2) {
   const parsed = parseCommand(code2);
@@ -52436,8 +52449,7 @@ function screenEvent(event, { access, pull }, activity, now) {
   if (mismatch === "forged" || earlier > limit.commands) return "silent";
   if (earlier + event.lines.length > limit.commands) return tooMany();
   if (access === "denied") return notAllowedAnything();
-  const takesIt = pull.open || pull.defaultSince !== void 0 && event.commentId !== void 0;
-  if (!takesIt) return threadClosed(pull.number);
+  if (!pull.open && !pull.defaultSince) return threadClosed(pull.number);
   if (mismatch !== void 0) return mismatch;
   const ageMs = now - Date.parse(event.requestedAt);
   return ageMs > maxAgeMinutes * 6e4 ? tooOld() : void 0;
@@ -53414,6 +53426,20 @@ var nodeCodes = {
     when: "the command ends with `@plan-\u2026`, and Git or a node has changed since that plan",
     fix: "Read the new plan, and comment the command that it offers."
   },
+  changed_by_hand: {
+    areas: [],
+    text: "the plan undoes a change by hand",
+    severity: "error; warning if a person approves this plan, or the command ends with its `@plan-\u2026`",
+    when: "the plan replaces a value that talos-chatops [hasn't put on the node](sync-rules.md#what-the-cluster-remembers)",
+    fix: "Commit the node's value, or run the command that the plan offers."
+  },
+  approval_weakened: {
+    areas: [],
+    text: "a commit has weakened the approval",
+    severity: "warning",
+    when: "`approvals` or `environment` are [weaker than the cluster has recorded](sync-rules.md#weaker-approvals)",
+    fix: "Approve the plan to accept the new setting, or revert the setting."
+  },
   node_keeps_bad_change: {
     areas: ["nodes"],
     text: "a node has a change that has failed on another one",
@@ -53809,7 +53835,7 @@ function isUnderway({ run: run3, approval }) {
 }
 var maxNames = 6;
 function nameAll(names3, write = (name3) => name3) {
-  const shown3 = names3.slice(0, maxNames).map(write);
+  const shown3 = firstFew(names3, maxNames).map(write);
   const more = names3.length - shown3.length;
   const all = more > 0 ? [...shown3, `${more} more`] : shown3;
   const last = all.at(-1) ?? "";
