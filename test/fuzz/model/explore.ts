@@ -227,7 +227,7 @@ function restart(how: "continue" | "take over", model: Model, state: State): voi
   // These functions read no more of a plan and a journal than this.
   const plan = {
     intent: rolloutOf(model, state.process).intent,
-    prepared: { observation: observe(model, state) },
+    prepared: { configs: [], observation: observe(model, state) },
   } as ExecutablePlan;
   const stored = state.stored as OperationRecord;
   const cluster = { checks: [{ onFailure: model.onFailure }] } as unknown as Cluster;
