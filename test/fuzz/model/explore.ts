@@ -228,7 +228,7 @@ function restart(how: "continue" | "take over", model: Model, state: State): voi
   const plan = {
     intent: rolloutOf(model, state.process).intent,
     prepared: { configs: [], observation: observe(model, state) },
-  } as ExecutablePlan;
+  } as unknown as ExecutablePlan;
   const stored = state.stored as OperationRecord;
   const cluster = { checks: [{ onFailure: model.onFailure }] } as unknown as Cluster;
   state.journal =
