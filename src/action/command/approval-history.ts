@@ -9,7 +9,7 @@ import type { ApprovalHistory } from "../../operations/on-merge/merge-ports.ts";
 import { ignoreUserError, isAboutFiles, UserError } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Job } from "../job/open-job.ts";
-import type { JobRepository } from "../job/repository.ts";
+import { branchOf, type JobRepository } from "../job/repository.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 
 /**
@@ -33,7 +33,7 @@ export function withHeldApprovals(
 /** Reads how a cluster's approvals have changed. The run must be on the default branch. */
 export function openApprovalHistory(cluster: Cluster, repository: JobRepository): ApprovalHistory {
   const { github, run, settingsPath, signal } = repository;
-  const search = { name: run.ref.replace("refs/heads/", ""), paths: [settingsPath], warn: refuseGap };
+  const search = { name: branchOf(run), paths: [settingsPath], warn: refuseGap };
   const listFrom = memoize(async (sha) => {
     const pushes = [];
     for await (const push of listPushes(github, { ...search, sha }, { signal })) pushes.push(push);

@@ -20,7 +20,7 @@ import {
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { CurrentRun, JobRepository } from "../job/repository.ts";
+import { branchOf, type JobRepository } from "../job/repository.ts";
 import { openApprovalHistory } from "./approval-history.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
@@ -107,8 +107,6 @@ export function openMergeHistory(
     notify: (to, notice, plan) => postMergeNotice({ cluster, to, notice, plan, offersReview }, repository, publisher),
   };
 }
-
-const branchOf = ({ ref }: CurrentRun) => ref.replace("refs/heads/", "");
 
 async function* readPushes(sha: string, cluster: Cluster, repository: JobRepository, { log }: Publisher) {
   const { github, filesAt, settingsPath, run, signal } = repository;

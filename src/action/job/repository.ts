@@ -36,6 +36,9 @@ export interface CurrentRun {
   readonly action?: string;
 }
 
+/** Names the branch that the workflow runs on. */
+export const branchOf = ({ ref }: CurrentRun): string => ref.replace("refs/heads/", "");
+
 export interface JobRepository extends RepositoryAccess {
   readonly settingsPath: string;
   /** For work on a pull request's files that changes nothing. */

@@ -2,8 +2,6 @@
 
 import type { ApprovalMode, Cluster } from "./cluster.ts";
 
-export type { ApprovalMode };
-
 export type ApprovalRisk = keyof Cluster["approvals"];
 
 export type ApprovalSettings = Pick<Cluster, "approvals" | "environment" | "heldApprovals">;

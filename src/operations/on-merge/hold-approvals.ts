@@ -8,8 +8,8 @@
  * mode only until an admin's own push or merge replaces it.
  */
 
-import { type ApprovalMode, type ApprovalRisk, isSameMode, modeOf } from "../../desired/cluster/approval-mode.ts";
-import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { type ApprovalRisk, isSameMode, modeOf } from "../../desired/cluster/approval-mode.ts";
+import type { ApprovalMode, Cluster } from "../../desired/cluster/cluster.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import type { MergeState } from "../state/merge-schema.ts";
 import type { ApprovalHistory, StoredBranch } from "./merge-ports.ts";

@@ -1,4 +1,4 @@
-import type { ApprovalMode } from "../../desired/cluster/approval-mode.ts";
+import type { ApprovalMode } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";

@@ -12,14 +12,16 @@ const maxLosses = 20;
 
 /** Lists where an operation has lost its runner, up to and including this journal, which no process is writing. */
 export function listLosses(record: OperationRecord): readonly string[] | undefined {
-  if (record.state !== "running" || record.isResuming) return record.losses;
+  if (!isLostAtStep(record)) return record.losses;
   return [...(record.losses ?? []), positionOf(record)].slice(-maxLosses);
 }
 
 /** Checks whether a journal that no process is writing has stopped at the step of an earlier loss. */
 export function isLostAgain(record: OperationRecord): boolean {
-  return record.state === "running" && !record.isResuming && record.losses?.includes(positionOf(record)) === true;
+  return isLostAtStep(record) && record.losses?.includes(positionOf(record)) === true;
 }
+
+const isLostAtStep = ({ state, isResuming }: OperationRecord) => state === "running" && !isResuming;
 
 function positionOf({ rounds, nodes }: OperationRecord): string {
   const begun = nodes.filter((node) => node.step !== undefined);

@@ -51,10 +51,7 @@ const columns: readonly Column<Safe<NodeReport>>[] = [
 function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<NodeReport>): string {
   const plain = (text = "") => /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/.exec(text)?.[0] ?? "?";
   // An arrow to an older version would announce a downgrade, although the node may only run an open pull request.
-  const next =
-    version && desiredVersion && desiredVersion !== version && !atLeast(version, desiredVersion)
-      ? ` → ${desiredVersion}`
-      : "";
+  const next = version && desiredVersion && !atLeast(version, desiredVersion) ? ` → ${desiredVersion}` : "";
   return `${plain(version)}${next}, ${plain(kubernetesVersion)}`;
 }
 
