@@ -221,6 +221,8 @@ export class World {
   readonly snapshotFiles = new Map<string, Uint8Array>();
   /** APIs that run but can't be reached: `kubernetes`, or names of nodes. */
   readonly unreachable = new Set<string>();
+  /** The name of the node in each reboot. */
+  readonly reboots: string[] = [];
   /** The mode of each reboot and upgrade call. */
   readonly rebootModes: string[] = [];
   /** The objects applied to Kubernetes, by kind and name. */
@@ -457,6 +459,7 @@ export class World {
 
   /** Reboots a node, unless a fault prevents it from returning. */
   reboot(one: WorldNode, boots: System = defaultEntry(one)): void {
+    this.reboots.push(one.node.name);
     this.takeDown(one, "down");
     this.boot(one, boots);
   }
