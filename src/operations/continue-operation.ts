@@ -5,11 +5,9 @@ import { parseCommand } from "../chatops/parse-command.ts";
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
-import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
 import { extendDigest } from "../diff/digest-plan.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
 import { asWarning } from "../health/gate.ts";
-import { isSettled } from "../health/node-state.ts";
 import type { Abortable } from "../health/probes.ts";
 import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
@@ -23,7 +21,7 @@ import {
 } from "./engine/execute-plan.ts";
 import { invalidJournal } from "./engine/gates/gate-lock.ts";
 import { changedParts, changedSince, planChanged, withCurrentJobs } from "./engine/planning/compare-digests.ts";
-import { type ExecutablePlan, replaceFindings } from "./engine/planning/executable-plan.ts";
+import { type ExecutablePlan, isNode, replaceFindings } from "./engine/planning/executable-plan.ts";
 import type {
   ApprovedPlan,
   OperateOptions,
@@ -34,13 +32,12 @@ import type {
   PreparePorts,
 } from "./engine/planning/operation-spec.ts";
 import { prepare } from "./engine/prepare.ts";
+import { awaitSettled } from "./engine/resume.ts";
 import { releaseUnused } from "./execution/journal.ts";
-import { poll } from "./execution/poll.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
 import type { Reason } from "./state/operation.ts";
 import {
   baselineOf,
-  bootSecondsLeft,
   isDone,
   isFinished,
   isStopped,
@@ -98,20 +95,15 @@ export async function prepareResume(
 
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
-  const nodes = prepared.nodes.map((planned) => withProgress(planned, record, plan));
+  const nodes = prepared.nodes.map((planned) => withProgress(planned, record));
   return { ...prepared, digest, safe, nodes, resumes: record };
 }
 
 /** Adds what only the journal shows: that a node has been processed, or that its change may still be reverted. */
-function withProgress(
-  planned: OperationPlan["nodes"][number],
-  { nodes }: OperationRecord,
-  { rounds, passes }: ExecutablePlan,
-) {
+function withProgress(planned: OperationPlan["nodes"][number], { nodes }: OperationRecord) {
   const entry = nodes.find(({ name }) => name === planned.node.name);
 
-  // In a sync or a Kubernetes upgrade, `done` is only about the current round or component.
-  if (isDone(entry) && rounds === undefined && !passes?.[0]?.isKubernetes) {
+  if (isDone(entry) && entry?.phase.work === "command") {
     return { ...planned, summary: "already done", disruptive: false, unchanged: true };
   }
 
@@ -231,7 +223,7 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
     isReviewed: request.isReviewed || request.approval !== undefined,
   };
 
-  await waitForBoots(record, spec, ports, options);
+  await awaitNodes(record, spec, ports, options);
   // The lock and the journal are this operation's own.
   const plan = await prepare(definitionOf(spec.command), spec, ports, {
     signal: options.signal,
@@ -264,25 +256,20 @@ function unplanned(name: string): Reason {
   return { code: "gate_refused", message: `Cannot resume: no upgrade can be planned for ${name}`, hint };
 }
 
-/** Waits for the nodes that the operation took down. A booting node can't be compared with the plan. */
-async function waitForBoots(
+/** Waits for the nodes whose work was interrupted. A booting node can't be compared with the plan. */
+async function awaitNodes(
   { nodes }: OperationRecord,
   { cluster, files, command }: OperationSpec,
   { access, clock, factory }: ResumePorts,
   { signal }: Abortable,
 ): Promise<void> {
-  const disrupted = nodes.filter((entry) => !isFinished(entry) && entry.disruptedAt);
-  const started = new Map(disrupted.map((entry) => [entry.name, entry]));
+  const open = nodes.filter((entry) => !isFinished(entry) && entry.attempt?.hasChanged);
+  const started = new Map(open.map((entry) => [entry.name, entry]));
   if (started.size === 0 || definitionOf(command).traits.nodesMayStayDown) return;
 
   const revision = await openRevision(cluster, files, { factory }, signal);
-  const settle = async (node: IdentifiedNode) => {
-    if ("error" in node || !started.has(node.name)) return;
-    const seconds = bootSecondsLeft(started.get(node.name), cluster.operations, clock.now());
-    const hasBooted = async () => isSettled(await access.nodes.observe(node, { signal })) || undefined;
-    await poll(hasBooted, { clock, signal }, seconds);
-  };
-  await Promise.all(revision.nodes.map(settle));
+  const options = { probe: access.nodes, limits: cluster.operations, clock, signal };
+  await Promise.all(revision.nodes.filter(isNode).map((node) => awaitSettled(node, started.get(node.name), options)));
 }
 
 function heldBy(name: string): UserError {

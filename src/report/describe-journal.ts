@@ -4,6 +4,7 @@ import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
 import { expiryOf } from "../operations/state/approval.ts";
 import { isLostAgain } from "../operations/state/lost-runs.ts";
+import { wasTouched } from "../operations/state/node-attempt.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -73,7 +74,7 @@ function describePause(record: OperationRecord, { cluster, now }: JournalContext
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
   }
 
-  const hasBegun = nodes.some(({ steps = [], changedEarlier }) => steps.length > 0 || changedEarlier);
+  const hasBegun = nodes.some(wasTouched);
   const verb = hasBegun ? "continues" : "starts";
   if (window) return { kind: "waiting", text: `scheduled, ${verb} ${openingText(window)}` };
   if (pausedFor === "outside_window") return { kind: "waiting", text: `scheduled, ${verb} with the next run` };

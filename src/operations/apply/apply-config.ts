@@ -1,17 +1,11 @@
 /** Applies the desired config to one node. */
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
-import type { Abortable } from "../../health/probes.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
 import { UserError } from "../../shared/errors.ts";
 import { hasFeature } from "../../talos/releases.ts";
-import {
-  type ExecutionPorts,
-  factsOf,
-  type NodeContext,
-  type NodeTask,
-  type NodeView,
-} from "../execution/node-task.ts";
+import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
-import { hasStarted } from "../state/operation-record.ts";
+import { readOwnConfig } from "../steps/read-own-config.ts";
 import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
@@ -33,8 +27,9 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
   const isActivated = !change.unchanged && options.mode !== "staged";
-  /** What is left of the change, as `status` has last seen it. */
-  let rest = change;
+  // The node's config may mean the same as the desired one, and differ in its bytes.
+  const target = change.unchanged ? change.live : change.config;
+
   return {
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer },
     unchanged: change.unchanged && !change.unsaved,
@@ -47,12 +42,12 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {
-      rest = await readRest(view, change, ports, abortable);
-      if (isUnconfirmed(view, rest)) return "started";
-      return rest.unchanged ? "done" : "pending";
+      const live = await readOwnConfig({ ...view, ports, ...abortable }, sha256(change.live));
+      if (Buffer.compare(live.config, target) !== 0) return "pending";
+      return isUnconfirmed(view, change) ? "started" : "done";
     },
-    run: async (context) => {
-      if (isUnconfirmed(context, rest)) return resumeTry(context, rest);
+    run: async (context, status) => {
+      if (status === "started") return resumeTry(context, target);
       if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(context, change, "staged");
 
@@ -67,24 +62,6 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       await context.verify({ config: change.config });
     },
   };
-}
-
-/**
- * Reads what is left of the change. The node may have got the config before the connection was lost.
- * @throws as `checkLive`
- */
-async function readRest(
-  { node, started }: NodeView,
-  change: ConfigChange,
-  ports: ExecutionPorts,
-  abortable: Abortable,
-) {
-  const active = await readActive(node, ports, abortable);
-  if (Buffer.compare(active, change.live) === 0) return change;
-
-  const isOwnWrite = hasStarted(started, "apply") && Buffer.compare(active, change.config) === 0;
-  if (!isOwnWrite) throw changedSincePlan(node);
-  return { ...change, live: active, unchanged: true };
 }
 
 /** Checks whether the planned reboot is needed. The forecast stands if the node can't be asked. */
@@ -107,35 +84,6 @@ function summarize(
   if (mode === "try")
     return `${what}, in try mode: kept if the node stays healthy, else reverted after ${revertAfterSeconds} seconds plus the stabilization time`;
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
-}
-
-/**
- * Reads the node's config, and requires it to be the one that the change was planned against.
- * @throws UserError `unreachable`, `plan_changed`
- */
-export async function checkLive(
-  node: Node,
-  { live }: ConfigChange,
-  ports: ExecutionPorts,
-  abortable: Abortable,
-): Promise<void> {
-  if (Buffer.compare(await readActive(node, ports, abortable), live) !== 0) throw changedSincePlan(node);
-}
-
-async function readActive(node: Node, ports: ExecutionPorts, { signal }: Abortable): Promise<Uint8Array> {
-  const reading = await ports.liveNodes.read(node, { signal });
-  if (reading.kind === "problem") {
-    const { message, hint } = reading.problem;
-    throw new UserError(`Cannot apply to ${node.name}: ${message}`, { code: "unreachable", hint });
-  }
-  return reading.live.config;
-}
-
-function changedSincePlan(node: Node): UserError {
-  return new UserError(`Cannot apply to ${node.name}: its config has changed since the plan`, {
-    code: "plan_changed",
-    hint: "Run `<command>` and approve the new plan.",
-  });
 }
 
 async function refuseReboot(context: NodeContext, change: ConfigChange): Promise<void> {
@@ -167,7 +115,7 @@ async function dryRun(context: NodeContext, { config }: ConfigChange) {
 
 /**
  * Sends the config to the node, unless its live config has changed since the plan.
- * @throws as `checkLive`
+ * @throws as `readOwnConfig`
  */
 export async function applyWith(
   context: NodeContext,
@@ -175,8 +123,8 @@ export async function applyWith(
   mode: "no-reboot" | "staged",
 ): Promise<void> {
   const { ports, signal, node } = context;
-  await retryNode(() => checkLive(node, change, ports, { signal }), context);
-  await context.write("apply", async (detail) => {
+  await retryNode(() => readOwnConfig(context, sha256(change.live)), context);
+  await context.write({ step: "apply", config: change.config }, async (detail) => {
     const { warnings } = await ports.nodeControl.apply(node, { config: change.config, mode }, { signal });
     if (warnings.length > 0) detail(warnings.join("; "));
   });

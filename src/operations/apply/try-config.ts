@@ -1,12 +1,12 @@
 /** Mode try: the config is active immediately, and the node reverts it unless it is confirmed in time. */
 
 import { UserError } from "../../shared/errors.ts";
-import { factsOf, type NodeContext, type NodeView } from "../execution/node-task.ts";
+import { factsOf, type NodeContext, type NodeView, type StepContext } from "../execution/node-task.ts";
 import { apiSeconds, poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { limitOf } from "../rules/obstacles.ts";
 import { confirmsFirst } from "../rules/way-back.ts";
-import { hasStarted } from "../state/operation-record.ts";
+import { hasSentConfig } from "../state/node-attempt.ts";
 import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
 import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
 import { restartStages, unhealthy, watchSeconds } from "../steps/verify-node.ts";
@@ -43,8 +43,7 @@ export async function tryConfig(
   const revertsAt = clock.now() + revertAfterSeconds * 1000;
   const endsAt = clock.now() + verifySeconds * 1000;
 
-  context.noteTry(revertsAt);
-  await context.write("apply", async (detail) => {
+  await context.write({ step: "apply", config, revertsAt }, async (detail) => {
     const warnings = await sendTry(context, config, { revertAfterSeconds, endsAt });
     detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
   });
@@ -64,7 +63,7 @@ export async function tryConfig(
   await confirm(context, config, revertsAt);
 }
 
-async function requireWayIn(context: NodeContext): Promise<void> {
+async function requireWayIn(context: StepContext): Promise<void> {
   const isOpen = async () => ((await isLockedOut(context)) ? undefined : true);
   if (!(await poll(isOpen, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
 }
@@ -76,7 +75,7 @@ async function requireWayIn(context: NodeContext): Promise<void> {
  * @throws UserError `unreachable` or `timeout` if the node answers again before `endsAt`, and has never got the config
  */
 async function sendTry(
-  context: NodeContext,
+  context: StepContext,
   config: Uint8Array,
   { revertAfterSeconds, endsAt }: { readonly revertAfterSeconds: number; readonly endsAt: number },
 ): Promise<readonly string[]> {
@@ -95,31 +94,29 @@ async function sendTry(
 }
 
 /**
- * Checks whether the desired config is active, but still has to be saved.
+ * Checks whether the active config, which is the desired one, still has to be saved.
  *
  * After an interrupted try, the node has the desired config, but is going to revert it.
  */
-export function isUnconfirmed({ reading, started }: NodeView, { unchanged, unsaved }: ConfigChange): boolean {
-  if (!unchanged) return false;
-
-  const mayBeUnsaved = unsaved || hasStarted(started, "apply", "confirm");
+export function isUnconfirmed({ reading, entry }: NodeView, { unsaved }: ConfigChange): boolean {
+  const mayBeUnsaved = unsaved || hasSentConfig(entry);
   return mayBeUnsaved && reading.kind === "read" && reading.facts.stagedConfig;
 }
 
 /** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
-export async function resumeTry(context: NodeContext, { live }: ConfigChange): Promise<void> {
-  await context.verify({ config: live });
+export async function resumeTry(context: NodeContext, config: Uint8Array): Promise<void> {
+  await context.verify({ config });
   await requireGates(context);
-  await confirm(context, live);
+  await confirm(context, config);
 }
 
 /**
  * Makes the tried config permanent.
  * @param endsAt when the node reverts it, in milliseconds by `clock.now()`
  */
-async function confirm(context: NodeContext, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
+async function confirm(context: StepContext, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
   const { node, ports, signal } = context;
-  await context.write("confirm", async () => {
+  await context.write({ step: "confirm", config }, async () => {
     const seconds = Math.min(answerSeconds, (endsAt - context.clock.now()) / 1000);
     const active = await poll(() => compareActive(context, config), context, seconds);
     // Confirming a config that the node has reverted would apply it again, permanently.
@@ -128,7 +125,6 @@ async function confirm(context: NodeContext, config: Uint8Array, endsAt = Number
 
     await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
   });
-  context.noteTry(undefined);
 }
 
 /** Runs the gates before the config is confirmed. A config can harm other nodes while its own stays healthy. */

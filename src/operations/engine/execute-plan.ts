@@ -16,7 +16,6 @@ import { ownedBy } from "../rules/board.ts";
 import { isLostAgain, listLosses } from "../state/lost-runs.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
-  hasStarted,
   type NodeRecord,
   noNextRunCode,
   type OperationRecord,
@@ -25,7 +24,7 @@ import {
   waitingCode,
   wasCordoned,
 } from "../state/operation-record.ts";
-import { withRevertHint } from "../state/revert-hint.ts";
+import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
 import { workedMs } from "../state/worked-time.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
@@ -45,6 +44,7 @@ import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
+import { withReconnect } from "./resume.ts";
 import { inheritNodes, resumeNodes } from "./start-journal.ts";
 import { reasonToChangeRuns } from "./time-limit.ts";
 
@@ -192,7 +192,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     journal,
     observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
     underWay: new Set(),
-    waysBack: new Map(),
+    previousStates: new Map(),
     maxWaitSeconds: (ports.timeLimitSeconds ?? Number.POSITIVE_INFINITY) / 2,
     pulled: new Set(),
     jobs: plan.jobs ?? [],
@@ -228,7 +228,9 @@ export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord |
   if (previous === undefined) return errors;
 
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
-  const hasBegunRemoval = previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset"));
+  const hasBegunRemoval = previous.nodes.some(
+    ({ attempt }) => attempt?.etcd === "left" || attempt?.disruption?.by === "reset",
+  );
   if (plan.intent.traits.removesNode && hasBegunRemoval) return [];
 
   // The canary was chosen at the start.
@@ -308,7 +310,11 @@ async function executeAndClose(
   };
 }
 
-function withWayBack(reason: Reason, { state }: ExecutionResult, { journal }: Execution): Reason {
+function withWayBack(reason: Reason, { state }: ExecutionResult, { journal, progress }: Execution): Reason {
+  const affected = progress.current().nodes.flatMap((node) => (node.state === "keeps-bad-change" ? node.name : []));
+  if (affected.length > 0)
+    return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };
+
   const hasTriedRevert = isFinal(reason) || reason.code === "canary_not_reverted";
   const isStuck = (state === "failed" && !hasTriedRevert) || reason.code === waitingCode;
   return isStuck ? { ...reason, hint: withRevertHint(reason.hint, journal.current()) } : reason;
@@ -338,7 +344,7 @@ async function changeNodes(
   execution: Execution,
 ): Promise<ExecutionResult> {
   try {
-    await execution.journal.open(execution);
+    await withReconnect(() => execution.journal.open(execution), execution);
     if (ports.isUnattended && previous && isLostAgain(previous)) throw lostAgain(previous);
     // If this fails, the next operation asks once more.
     await releaseApproval(spec, ports.write.lock, execution).catch(ignoreUserError);
@@ -351,8 +357,8 @@ async function changeNodes(
 }
 
 function lostAgain({ nodes }: OperationRecord): UserError {
-  const current = nodes.find(({ phase, step }) => phase.kind === "changing" && step);
-  const step = current ? `the step ${current.step} on ${current.name}` : "the same step";
+  const current = nodes.find(({ phase, attempt }) => phase.kind === "changing" && attempt);
+  const step = current ? `the step ${current.attempt?.step} on ${current.name}` : "the same step";
   return new UserError(`The runner was lost twice at ${step}, so the change itself may be the cause`, {
     code: "node_failed",
     hint: "Check the runner, and the cluster with `status`. To try again, run `continue`.",

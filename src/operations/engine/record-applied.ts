@@ -20,7 +20,7 @@ import { withCancel, withResumption } from "../rules/suspension.ts";
 import { withoutMerged, withTrial } from "../rules/trials.ts";
 import { isFromGit } from "../state/approval.ts";
 import type { LastApplied } from "../state/merge-schema.ts";
-import { hasStarted, isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import { isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
 import { changedNodes } from "./planning/compare-digests.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
@@ -70,7 +70,7 @@ async function recordTakeover({ found, plan, ports }: Subject, execution: Execut
   if (!mayBeLost || found.id === execution.id) return;
 
   const isReached = (entry: NodeRecord) =>
-    isDone(entry) || (entry.phase.kind === "changing" && hasStarted(entry, "confirm"));
+    isDone(entry) || (entry.phase.kind === "changing" && entry.attempt?.config === "confirmed");
   const reached = found.nodes.filter(isReached).map(({ name }) => name);
   const unread = plan.nodes.filter(({ name }) => reached.includes(name) && !plan.prepared.deliveries?.has(name));
   if (unread.length === 0) return;

@@ -11,41 +11,39 @@ import { parseAbilities } from "../../health/abilities/probe-node.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isRevertOf } from "../rules/board.ts";
 import { listArrived } from "../rules/interrupted-change.ts";
+import { hasRebootedFor, hasSentComponent } from "../state/node-attempt.ts";
+import type { NodeEvent } from "../state/node-lifecycle.ts";
+import { newEntry, transition } from "../state/node-lifecycle.ts";
+import type { WorkName } from "../state/operation.ts";
 import {
   type Baseline,
-  hasRebootedFor,
-  hasStarted,
   isSameHash,
   type NodeRecord,
   type OperationRecord,
   type Round,
   unverifiedOf,
+  workOf,
 } from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import { findAccepted } from "./planning/plan-repair.ts";
 
 type Start = Pick<OperationRecord, "nodes" | "knownFailures" | "firstRestartAt" | "formerHosts" | "doubts">;
 
-/**
- * Goes on where the operation's own journal has stopped. A node that needed no change is looked at again.
- *
- * After a failure, it forgets which boot each node was verified with. For example, Alice reboots m01 while she looks
- * for the cause, and then runs `continue`. `blameRestart` must not count her reboot as a crash.
- */
-export function resumeNodes({ intent, prepared }: ExecutablePlan, record: OperationRecord): Start {
-  const forgets = record.state === "failed";
-  const forgotten = forgets ? { verifiedBoot: undefined, restarted: undefined } : {};
-  const entries = new Map(intent.nodes.map(({ node: { name } }) => [name, pending(name)]));
+/** Goes on where the operation's own journal has stopped. */
+export function resumeNodes(plan: ExecutablePlan, record: OperationRecord): Start {
+  const afterFailure = record.state === "failed";
+  const entries = newEntries(plan, workOf(record.rounds));
   for (const entry of record.nodes) {
-    const phase = entry.phase.kind === "unchanged" ? pending(entry.name).phase : entry.phase;
-    entries.set(entry.name, { ...entry, phase, sent: listArrived(entry, prepared.configs), ...forgotten });
+    const sent = listArrived(entry, plan.prepared.configs);
+    entries.set(entry.name, transition(entry, { kind: "resume", afterFailure, sent }));
   }
+
   return {
     nodes: [...entries.values()],
     knownFailures: record.knownFailures,
     formerHosts: record.formerHosts,
     doubts: record.doubts,
-    firstRestartAt: forgets ? undefined : record.firstRestartAt,
+    firstRestartAt: afterFailure ? undefined : record.firstRestartAt,
   };
 }
 
@@ -60,7 +58,8 @@ export function resumeNodes({ intent, prepared }: ExecutablePlan, record: Operat
  * @param found the journal of the unfinished operation, if there is one
  */
 export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | undefined): Start {
-  const entries = new Map(plan.intent.nodes.map(({ node: { name } }) => [name, pending(name)]));
+  const work = workOf(plan.rounds);
+  const entries = newEntries(plan, work);
   if (found === undefined) return { nodes: [...entries.values()], knownFailures: plan.knownFailures };
 
   const accepted = findAccepted(plan);
@@ -70,7 +69,8 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
     const before = unverifiedOf(entry);
     if (before === undefined || accepted.includes(name) || !(entries.has(name) || watchable.has(name))) continue;
 
-    entries.set(name, inheritNode(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan));
+    const event = inheritNode(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan);
+    entries.set(name, transition(newEntry(name, work), event));
   }
 
   const { formerHosts, doubts } = found.givenUpBy === undefined ? found : {};
@@ -82,14 +82,14 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
  *
  * For example, m02 has lost its pod network, and gets it back only when m01 has its previous MTU too.
  */
-function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): NodeRecord {
+function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): NodeEvent {
   const { reverts = [], rounds = [] } = plan;
   const steps = rounds.filter((round) => round.reverts);
   const isOnlyStep = reverts.every((one) => one === name) && steps.length <= 1 && steps[0]?.kind !== "kubernetes";
-  if (reverts.length === 0 || (isOnlyStep && onlyReverts(plan))) return { name, phase: { kind: "changing", before } };
+  if (reverts.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
 
   const meanwhile = { ...before, abilities: undefined, mustLead: undefined };
-  return { name, phase: { kind: "changing", before: meanwhile }, deferred: { ...before, mustLead: undefined } };
+  return { kind: "inherit", before: meanwhile, deferred: { ...before, mustLead: undefined } };
 }
 
 /**
@@ -132,7 +132,7 @@ function hasWork(name: string, { passes = [] }: ExecutablePlan): boolean {
 function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: ExecutablePlan, found: OperationRecord) {
   const part = `desired/${entry.name}`;
   const isSameState = isSameHash(found.digestParts[part], prepared.digest.parts[part]);
-  if (isSameState || !hasStarted(entry, "kubelet", "static-pods")) return false;
+  if (isSameState || !hasSentComponent(entry)) return false;
 
   const versionsIn = (some: readonly Round[]) =>
     some.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
@@ -151,6 +151,6 @@ function findWatchable({ passes, prepared: { observation } }: ExecutablePlan): R
   return new Set(passes === undefined ? [] : healthy.map(({ node }) => node.name));
 }
 
-function pending(name: string): NodeRecord {
-  return { name, phase: { kind: "pending" } };
+function newEntries({ intent }: ExecutablePlan, work: WorkName): Map<string, NodeRecord> {
+  return new Map(intent.nodes.map(({ node: { name } }) => [name, newEntry(name, work)]));
 }

@@ -3,7 +3,7 @@ import { etcdOf, whyUnhealthy } from "../../health/etcd-members.ts";
 import { sizeText, withoutSpaceAlarm } from "../../health/etcd-space.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { NodeContext, NodeTask } from "../execution/node-task.ts";
+import type { NodeContext, NodeTask, StepContext } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
@@ -45,7 +45,7 @@ async function defragment(context: NodeContext): Promise<void> {
  *
  * @throws UserError `node_timeout`
  */
-async function awaitMember(context: NodeContext, detail: Detail): Promise<EtcdFacts> {
+async function awaitMember(context: StepContext, detail: Detail): Promise<EtcdFacts> {
   const { node, ports, limits, signal } = context;
   let committed: bigint | undefined;
   let problem: string | undefined;

@@ -3,7 +3,6 @@ import { isOutOfSpace } from "../../health/etcd-space.ts";
 import { gateEtcdHealth } from "../../health/gates/gate-etcd-health.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
-import { guardedWrite } from "../execution/guarded-write.ts";
 import { waitWhile, watchFor } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
@@ -18,7 +17,8 @@ export async function disarmAlarm(execution: Execution): Promise<void> {
 
   await progress.step(undefined, "disarm", async (detail) => {
     const via = await findMember(execution);
-    await guardedWrite(execution, undefined, () => ports.nodeControl.disarmAlarms(via, { signal }));
+    execution.journal.check();
+    await ports.nodeControl.disarmAlarms(via, { signal });
 
     if (await watchFor(findAlarm, execution, cluster.operations.stabilizationSeconds)) throw stillFull();
     await awaitHealthy(execution, detail);

@@ -2,14 +2,13 @@
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
-import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import { isOnlyLate } from "../rules/judge-failure.ts";
 import { tooLong } from "../rules/wait-or-pause.ts";
-import type { NodeState, OperationState, Reason, StepName } from "../state/operation.ts";
-import { type Baseline, isFinished, mayBeCordoned, openChangeOf } from "../state/operation-record.ts";
+import type { NodeState, OperationState, Reason } from "../state/operation.ts";
+import { type Baseline, mayBeCordoned } from "../state/operation-record.ts";
 import type { Observer } from "./create-observer.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
@@ -33,8 +32,8 @@ export interface Execution extends Timing {
   readonly observer: Observer;
   /** The nodes that are changing now. */
   readonly underWay: Set<string>;
-  /** By node: how to undo the last change that this process has made there. */
-  readonly waysBack: Map<string, WayBack>;
+  /** By node: how it was before the last change that this process has made there. */
+  readonly previousStates: Map<string, PreviousState>;
   /** No check is waited for longer, so that the wait leaves a run time for the work. */
   readonly maxWaitSeconds: number;
   /** The images that this process has pulled ahead, each with its node. */
@@ -56,19 +55,14 @@ export interface Execution extends Timing {
   snapshot?: KeptSnapshot;
 }
 
-/** A config has secrets, so the way back stays in memory. */
-export interface WayBack {
-  readonly task: NodeTask;
-  /** The config before the change. Undefined if the task can't be reverted. */
+/** What a revert can use, but the journal can't hold. It is the only state of a node that a new process lacks. */
+export interface PreviousState {
+  /** It has secrets. Undefined if the task can't be reverted. */
   readonly config: Uint8Array | undefined;
-  /** Set once the change is verified, if it stays safe to undo after other nodes have got it. */
-  readonly late?: {
-    readonly before: Baseline;
-    readonly steps: readonly StepName[];
-    /** The node before the change, and as the change has left it. */
-    readonly from: LiveNode;
-    readonly to: LiveNode;
-  };
+  /** With the results of the probes. */
+  readonly before: Baseline;
+  /** The task that has changed the node. */
+  readonly task: NodeTask;
 }
 
 export interface NextWork {
@@ -139,11 +133,9 @@ export function setState(
 ): void {
   progress.node(name, state, reason);
 
-  const open = openChangeOf(journal.entry(name));
-  const hasEnded = isFinished(journal.entry(name)) || journal.entry(name)?.phase.kind === "reverting";
-  if (state === "done" || state === "unchanged") journal.note(name, { phase: { kind: state } });
-  if (state === "failed" && !hasEnded) journal.note(name, { phase: { ...open, kind: "failed" } });
-  if (state === "handed-over" && open?.before === undefined) journal.note(name, { phase: { kind: state } });
+  if (state === "done" || state === "unchanged") journal.note(name, { kind: "complete", hasWorked: state === "done" });
+  if (state === "failed") journal.note(name, { kind: "fail" });
+  if (state === "handed-over") journal.note(name, { kind: "hand-over" });
 }
 
 /** Returns a cancelled result if the operation was asked to stop. */

@@ -6,8 +6,13 @@ import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
+import type { NodeEvent, Write } from "../state/node-lifecycle.ts";
+import { transition } from "../state/node-lifecycle.ts";
 import type { NodeRecord, OperationRecord, Round } from "../state/operation-record.ts";
+import { workOf } from "../state/operation-record.ts";
 import { retry, retryKubernetes } from "./poll.ts";
+
+export type StepRecord = Omit<Write, "kind" | "at">;
 
 export interface Journal {
   /** Stores the record as it is. */
@@ -28,12 +33,14 @@ export interface Journal {
   entry(node: string): NodeRecord | undefined;
   nodes(): readonly NodeRecord[];
   current(): OperationRecord;
-  /** Forgets the steps of the round or component that has ended. The next `write` or `close` stores that. */
-  startRound(remaining: readonly Round[] | undefined): void;
-  /** Updates a node's entry and waits until it is stored. Start the step only after that. */
-  write(node: string, change: Partial<NodeRecord>, abortable: Abortable): Promise<void>;
-  /** Updates a node's entry in memory. The next `write` or `close` stores it. */
-  note(node: string, change: Partial<NodeRecord>): void;
+  /** Ends the current round of a sync. The next `write` or `close` stores that. */
+  startRound(remaining: readonly Round[]): void;
+  /** Records a step, and waits until it is stored. Start the step only after that. */
+  write(node: string, write: StepRecord, abortable: Abortable): Promise<void>;
+  /** Applies `transition` to a node's entry, in memory. The next `write` or `close` stores it. */
+  note(node: string, event: NodeEvent): void;
+  /** As `note`, for every node. */
+  noteAll(event: NodeEvent): void;
   /** Notes a node that takes pods before its change. */
   noteHost(node: string): void;
   /** Notes that a node's try has ended without showing whose fault the problem was. */
@@ -42,12 +49,10 @@ export interface Journal {
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
   settle(nodes: readonly string[], knownFailures: readonly string[]): void;
-  /** Makes the deferred verification of these nodes due. */
-  reopen(nodes: readonly string[]): void;
   /** Changes the apps that the operation waits for. The next `write` or `close` stores them. */
   updateApps(change: (apps: readonly EvictedApp[]) => readonly EvictedApp[]): void;
-  /** Notes a verified node that has rebooted by itself. */
-  noteRestart(node: string, bootTime: number | undefined): void;
+  /** Notes when a verified node has rebooted by itself. */
+  noteRestart(bootTime: number | undefined): void;
   /** Notes whether the Jobs with `when: after` are due. As long as they are, `close` keeps the record. */
   oweAfterJobs(isDue: boolean): void;
   /** Notes the hook whose pod may run, or that there is none. `open` stores it. */
@@ -100,8 +105,14 @@ export function openJournal(
   /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
   let outageSeenAt: number | undefined;
 
-  const note = (node: string, change: Partial<NodeRecord>) => {
-    record = { ...record, nodes: record.nodes.map((entry) => (entry.name === node ? updated(entry, change) : entry)) };
+  const note = (node: string, event: NodeEvent) => {
+    record = {
+      ...record,
+      nodes: record.nodes.map((entry) => (entry.name === node ? transition(entry, event) : entry)),
+    };
+  };
+  const noteAll = (event: NodeEvent) => {
+    record = { ...record, nodes: record.nodes.map((entry) => transition(entry, event)) };
   };
 
   /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
@@ -207,7 +218,8 @@ export function openJournal(
     nodes: () => record.nodes,
     current: () => record,
     startRound: (rounds) => {
-      record = { ...record, rounds, nodes: record.nodes.map(forNextRound) };
+      record = { ...record, rounds };
+      noteAll({ kind: "advance", work: workOf(rounds) });
     },
     open: async (abortable) => {
       await hold(abortable);
@@ -234,6 +246,7 @@ export function openJournal(
       await releasing;
     },
     note,
+    noteAll,
     noteHost: (node) => {
       record = { ...record, formerHosts: [...new Set([...(record.formerHosts ?? []), node])] };
     },
@@ -245,19 +258,14 @@ export function openJournal(
       record = { ...record, verifiedKinds: { ...verifiedKinds, [kind]: (verifiedKinds[kind] ?? 0) + 1 } };
     },
     settle: (names, knownFailures) => {
-      for (const name of names) note(name, { phase: { kind: "done" } });
+      for (const name of names) note(name, { kind: "checks-passed" });
       record = { ...record, knownFailures };
-    },
-    reopen: (names) => {
-      for (const { name, deferred } of record.nodes.filter((entry) => names.includes(entry.name)))
-        note(name, { phase: { kind: "changing", before: deferred }, deferred: undefined });
     },
     updateApps: (change) => {
       const apps = change(record.evictedApps ?? []);
       record = { ...record, evictedApps: apps.length > 0 ? apps : undefined };
     },
-    noteRestart: (name, bootTime) => {
-      note(name, { restarted: true });
+    noteRestart: (bootTime) => {
       record = { ...record, firstRestartAt: record.firstRestartAt ?? bootTime };
     },
     oweAfterJobs: (isDue) => {
@@ -267,10 +275,10 @@ export function openJournal(
       record = { ...record, hook };
     },
     hold,
-    write: async (node, change, abortable) => {
+    write: async (node, write, abortable) => {
       await hold(abortable);
-      note(node, change);
-      if (change.step) record = { ...record, isResuming: undefined };
+      note(node, { ...write, kind: "write", at: clock.now() });
+      record = { ...record, isResuming: undefined };
       await save(abortable);
     },
     check,
@@ -296,43 +304,6 @@ function asJson(record: OperationRecord | undefined): unknown {
 /** Releases the lock, and keeps the journal that came with it. */
 export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
   await held?.release(held.previous === undefined ? {} : { keep: held.previous });
-}
-
-/** Applies a change to a node's entry, and adds its step to the earlier ones. */
-function updated(node: NodeRecord, change: Partial<NodeRecord>): NodeRecord {
-  const next = { ...node, ...change };
-  if (change.step) {
-    const earlierSteps = change.steps ?? node.steps ?? [];
-    next.steps = [...new Set([...earlierSteps, change.step])];
-  }
-  return next;
-}
-
-/** Resets a node's entry, and keeps only what later rounds need. */
-function forNextRound({
-  name,
-  steps,
-  verified,
-  verifiedBoot,
-  restarted,
-  sent,
-  fields,
-  changedEarlier,
-  podKeys,
-  deferred,
-}: NodeRecord): NodeRecord {
-  return {
-    name,
-    phase: { kind: "pending" },
-    sent,
-    fields,
-    changedEarlier: steps ? true : changedEarlier,
-    verified,
-    verifiedBoot,
-    restarted,
-    podKeys,
-    deferred,
-  };
 }
 
 function whoAborted(held: HeldLock | undefined): string | undefined {

@@ -1,10 +1,8 @@
 /** What an operation does to one node, and the context that this task can use. */
 
 import type { Node, OperationSettings, RebootMode } from "../../desired/cluster/cluster.ts";
-import type { TalosSystem } from "../../diff/install-record.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
-import type { DrainPolicy } from "../../health/intent.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
@@ -15,10 +13,10 @@ import type { Helmfile } from "../ports/helmfile.ts";
 import type { KubernetesControl } from "../ports/kubernetes-control.ts";
 import type { NodeControl } from "../ports/node-control.ts";
 import type { SnapshotStore } from "../ports/snapshot-store.ts";
-import type { StepName } from "../state/operation.ts";
+import type { Write } from "../state/node-lifecycle.ts";
+import type { StepName, WriteStep } from "../state/operation.ts";
 import type { Baseline, NodeRecord } from "../state/operation-record.ts";
 import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";
-import type { PodName } from "./drain-pods.ts";
 import type { Timing } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 
@@ -51,74 +49,82 @@ export interface NodeTask extends PlannedTask {
   readonly pulls?: string;
   /** For the reboot of a revert. */
   readonly rebootMode?: RebootMode;
+  /** As `Baseline.image`. */
+  readonly previousImage?: Baseline["image"];
+  /**
+   * Tells how far the work has come, from the node and its entry in the journal.
+   *
+   * A task remembers nothing, so the answer is the same in a first run, after a lost connection and in a new process.
+   */
   status(view: NodeView, ports: ExecutionPorts, abortable: Abortable): Promise<TaskStatus>;
-  /** @throws UserError that includes the node's state */
-  run(context: NodeContext): Promise<void>;
+  /** Does what is left of the work. @throws UserError that includes the node's state */
+  run(context: NodeContext, status: Exclude<TaskStatus, "done">): Promise<void>;
 }
 
+/** A node at one moment. It doesn't follow later steps. */
 export interface NodeView extends ObservedNode {
   readonly observation: ClusterObservation;
-  /** The journal entry of an interrupted operation that had started on this node. */
-  readonly started: NodeRecord | undefined;
+  /** If it has an `attempt` before the task runs, then the work was interrupted. */
+  readonly entry: NodeRecord | undefined;
 }
 
 /** Picks one node's reading from an observation, which has to include that node. */
-export function viewOf(name: string, observation: ClusterObservation, started: NodeRecord | undefined): NodeView {
+export function viewOf(name: string, observation: ClusterObservation, entry: NodeRecord | undefined): NodeView {
   const found = observation.nodes.find(({ node }) => node.name === name);
   if (found === undefined) throw new Error(`${name} was not observed`);
-  return { ...found, observation, started };
+  return { ...found, observation, entry };
 }
 
-export interface NodeContext extends NodeView, Timing {
-  readonly task: NodeTask;
+/** All that most steps need. It also works for a machine that has no config yet. */
+export interface StepContext extends Timing {
+  readonly node: Node;
   readonly ports: ExecutionPorts;
   readonly limits: OperationSettings;
-  /** Id of the operation. */
-  readonly operation: string;
-  /** Undefined if Kubernetes is unreachable or doesn't know the node. */
-  readonly kubernetesName: string | undefined;
-  /** The runner's pod is never evicted. */
-  readonly runnerPod: PodName | undefined;
-  /** How the node was before the change. */
-  readonly before?: Baseline;
-  /** Notes when Talos ends a try by itself, or that the try is confirmed. The next write stores it. */
-  noteTry(revertsAt: number | undefined): void;
-  /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
-  verify(options?: Verification): Promise<void>;
-  /** Runs the test pod that had no room before the drain. */
-  completeBaseline?(): Promise<void>;
-  /** Lists why a node that is up again can't have its pods back yet. It may start test pods. */
-  whyCordoned?(facts: NodeFacts): Promise<readonly Symptom[]>;
-  /** Anyone can read the reports. */
-  readonly isPublished?: boolean;
-  /** Checks whether `verify` was called. */
-  isVerifying(): boolean;
-  readonly drain?: DrainPolicy;
   /** Runs a read-only step. */
   step<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   /** Records a step in the journal, checks the lock, then runs the step. */
-  write<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
+  write<T>(step: WriteStep | ConfigWrite, run: (detail: Detail) => Promise<T>): Promise<T>;
+  skip(name: StepName, detail: string): void;
   /** Call it before each write of a step that writes more than once. @throws UserError `lock_held` */
   holdLock(): Promise<void>;
-  skip(name: StepName, detail: string): void;
+}
+
+/** A step that sends a config. The journal gets the config's hash, so that `isOwnConfig` knows it even if the answer is lost. */
+export interface ConfigWrite extends Pick<Write, "step" | "revertsAt"> {
+  readonly config: Uint8Array | undefined;
+}
+
+/** For a step that waits for the node, and compares it with how it was. */
+export interface WaitContext extends StepContext {
+  /** From the start of the task. */
+  readonly observation: ClusterObservation;
+  /** Undefined if Kubernetes is unreachable or doesn't know the node. */
+  readonly kubernetesName: string | undefined;
+  readonly before?: Baseline;
+  /** Lists why a node that is up again can't have its pods back yet. It may start test pods. */
+  whyCordoned?(facts: NodeFacts): Promise<readonly Symptom[]>;
+}
+
+/** For a task, which puts the steps in order. The members here need the whole operation. */
+export interface NodeContext extends NodeView, WaitContext {
+  readonly task: NodeTask;
+  /** Takes an etcd snapshot once, before the first control plane node. */
+  snapshot(): Promise<void>;
+  /**
+   * Call it after the slow preparations, and before the node is disturbed. It notes the apps that a drain will move.
+   *
+   * If the decision to start the node has become stale, it throws, and the rollout starts the work again when it may.
+   */
+  endPreparation(): Promise<void>;
+  cordonAndDrain(): Promise<void>;
   /**
    * Waits until the node's gates pass on a new observation.
    * @param seconds default: the reboot timeout
    * @throws UserError `gate_refused`, `waiting`
    */
   gate(seconds?: number): Promise<void>;
-  /**
-   * Call it after the slow preparations, and before the node is disturbed.
-   *
-   * If the decision to start the node has become stale, it throws, and the rollout starts the work again when it may.
-   */
-  endPreparation(): void;
-  /** Notes the apps that are ready on the node, so that the rollout waits for them after its drain. */
-  noteApps(): Promise<void>;
-  /** Waits until the nodes that started with this one are cordoned too, so that no evicted pod moves to one of them. */
-  awaitCordons(): Promise<void>;
-  /** Takes an etcd snapshot once, before the first control plane node. */
-  snapshot(): Promise<void>;
+  /** Waits until the node has stabilized. If the task doesn't call it, it runs after the task. */
+  verify(options?: Verification): Promise<void>;
 }
 
 export interface Verification {
@@ -127,24 +133,6 @@ export interface Verification {
   /** When to give up even if the node makes progress, in milliseconds by `clock.now()`. */
   readonly endsAt?: number;
 }
-
-/** What also works for a node that has no config yet. */
-export type BasicNodeContext = Omit<
-  NodeContext,
-  | "reading"
-  | "started"
-  | "task"
-  | "operation"
-  | "runnerPod"
-  | "gate"
-  | "noteTry"
-  | "verify"
-  | "isVerifying"
-  | "snapshot"
-  | "endPreparation"
-  | "awaitCordons"
-  | "noteApps"
->;
 
 /**
  * Returns the facts of a node that has to be readable.
@@ -163,21 +151,9 @@ export function factsOf(node: Node, reading: NodeReading): NodeFacts {
 }
 
 /** Checks whether the node has rebooted since the journal recorded its boot time. */
-export function rebootedSince({ reading, started }: NodeView): boolean {
-  if (reading.kind !== "read" || started?.bootTime === undefined) return false;
-  return hasRebooted(started.bootTime, reading.facts.bootTime);
-}
-
-/** Formats the version, schematic and boot entry for the journal: `v1.13.8 3765…`. */
-export function bootedSystem({ version, schematicId, entry }: TalosSystem): string {
-  return [version, schematicId, entry].filter((part) => part !== undefined).join(" ");
-}
-
-/** Reads what `bootedSystem` has written. */
-export function parseBootedSystem(text = ""): TalosSystem {
-  const [version = "", ...rest] = text.split(" ");
-  const isEntry = (part: string) => part.endsWith(".efi");
-  return { version, schematicId: rest.find((part) => !isEntry(part)), entry: rest.find(isEntry) };
+export function rebootedSince({ reading, entry }: NodeView): boolean {
+  const start = entry?.attempt?.start;
+  return reading.kind === "read" && start !== undefined && hasRebooted(start.bootTime, reading.facts.bootTime);
 }
 
 /** Creates the error for a node that has changed since the plan, so that it needs more than was approved. */

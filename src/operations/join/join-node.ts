@@ -2,7 +2,7 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { WaitContext } from "../execution/node-task.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import { openNodeContext, passGate, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
 import { memberOf, removeMember } from "../steps/remove-member.ts";
@@ -47,7 +47,7 @@ export async function joinNode(
   setState(node, "done", execution);
 }
 
-async function removeOldNode(context: BasicNodeContext): Promise<void> {
+async function removeOldNode(context: WaitContext): Promise<void> {
   const { node, observation, ports } = context;
   if (node.role === "controlplane") await removeMember(context, memberOf(observation, node));
 

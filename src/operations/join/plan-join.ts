@@ -10,7 +10,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
-import { hasStarted } from "../state/operation-record.ts";
+import { hasSentConfig } from "../state/node-attempt.ts";
 import { memberOf } from "../steps/remove-member.ts";
 import type { Install } from "../steps/send-first-config.ts";
 import { gateJoin, oldNodeObject } from "./gate-join.ts";
@@ -30,7 +30,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
   const [install] = installs;
   const isRead = observed.reading.kind === "read";
   // A machine doesn't answer for a while after it got its config.
-  const wasSent = hasStarted(previous?.nodes[0], "apply") && (isRead || missing.length > 0);
+  const wasSent = hasSentConfig(previous?.nodes[0]) && (isRead || missing.length > 0);
   if (wasSent || (isRead && !replaces)) return planWait(observed, observation);
 
   const removals = replaces && !isRead ? describeRemovals(node, observation) : {};

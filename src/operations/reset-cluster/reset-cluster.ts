@@ -4,7 +4,7 @@ import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import { openNodeContext, stopIfAsked, type Wipe, wipe } from "../steps/recovery-steps.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
@@ -47,14 +47,14 @@ const retrySeconds = 120;
  * The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. Then any
  * error, and even "maintenance mode", can be about the endpoint.
  */
-function startWipe(context: BasicNodeContext, { partitions }: Wipe): Promise<void> {
+function startWipe(context: StepContext, { partitions }: Wipe): Promise<void> {
   const attempt = async () => {
     if (!(await hasWipeStarted(context))) await wipe(context, partitions);
   };
   return retry(attempt, context, retrySeconds);
 }
 
-async function hasWipeStarted(context: BasicNodeContext): Promise<boolean> {
+async function hasWipeStarted(context: StepContext): Promise<boolean> {
   const { node, ports } = context;
   const reading = await ports.probes.nodes.observe(node, context);
   if (reading.kind === "read") return reading.facts.stage === "resetting";
@@ -63,8 +63,8 @@ async function hasWipeStarted(context: BasicNodeContext): Promise<boolean> {
   return machine.kind === "maintenance";
 }
 
-async function waitUntilWiped(contexts: readonly BasicNodeContext[], execution: Execution): Promise<void> {
-  const wait = async (context: BasicNodeContext) => {
+async function waitUntilWiped(contexts: readonly WaitContext[], execution: Execution): Promise<void> {
+  const wait = async (context: StepContext) => {
     await verifyWiped(context, "Then run `<command>`.");
     setState(context.node, "done", execution);
   };

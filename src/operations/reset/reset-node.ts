@@ -5,7 +5,6 @@ import { etcdMembers } from "../../health/etcd-members.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView, rebootedSince } from "../execution/node-task.ts";
 import type { ResetRequest } from "../ports/node-control.ts";
-import { hasStarted } from "../state/operation-record.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import { disruptNode, uncordonCurrentNode } from "../steps/disrupt-node.ts";
 import { memberOf, removeMember } from "../steps/remove-member.ts";
@@ -51,8 +50,8 @@ function summarize({ role }: Node, { partitions, graceful, reboot }: ResetReques
 
 /** Tells how far the reset has come. Relies on the journal, because a node that is off shows nothing. */
 function status(view: NodeView, comesBack: boolean): TaskStatus {
-  const { reading, started } = view;
-  if (!hasStarted(started, "reset")) return "pending";
+  const { reading, entry } = view;
+  if (entry?.attempt?.disruption?.by !== "reset") return "pending";
   // Includes a node that was switched on or set up again since: it must not be wiped twice.
   if (rebootedSince(view)) return "done";
   return comesBack || reading.kind === "read" ? "pending" : "started";

@@ -10,14 +10,14 @@ import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
 import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../ports/snapshot-store.ts";
-import { hasStarted, type OperationRecord } from "../state/operation-record.ts";
+import type { OperationRecord } from "../state/operation-record.ts";
 import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
 
 /** Plans the restore of the named snapshot. The plan has only an error while etcd has a quorum. */
 export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
   const { access, observation, revision, redactor, previous } = source;
-  if (previous?.nodes.some((node) => hasStarted(node, "restore"))) return planRest(previous, source);
+  if (previous?.nodes.some(({ attempt }) => attempt?.etcd === "restored")) return planRest(previous, source);
 
   const refusals = gateRestore(observation);
   if (refusals.length > 0) return { tasks: [], findings: refusals, consequences: [], pending: {}, run: refused };

@@ -10,7 +10,7 @@ import type { ClusterObservation, ObservedNode } from "../../health/observation.
 import { factsIn } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { retry, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
@@ -72,7 +72,7 @@ function seesQuorum(observed: ObservedNode): boolean {
 }
 
 async function setUpMachines({ installs, observation }: RestorePlan, execution: Execution): Promise<void> {
-  const contexts: BasicNodeContext[] = [];
+  const contexts: WaitContext[] = [];
   for (const install of installs) {
     stopIfAsked(execution);
     const context = openNodeContext(install.node, observation, execution);
@@ -126,14 +126,14 @@ function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
     }));
 }
 
-function isSameBoot({ node, observation }: BasicNodeContext, bootTime: number): boolean {
+function isSameBoot({ node, observation }: WaitContext, bootTime: number): boolean {
   const planned = factsIn(observation, node.name);
   return planned !== undefined && !hasRebooted(planned.bootTime, bootTime);
 }
 
 const runAgain = "Check the node's console, then run `<command>`.";
 
-async function waitUntilEmpty(context: BasicNodeContext, step: "install" | "reboot"): Promise<void> {
+async function waitUntilEmpty(context: WaitContext, step: "install" | "reboot"): Promise<void> {
   const { node, ports } = context;
   await waitFor(context, step, async (observed) => {
     const { reading } = observed;
@@ -154,7 +154,7 @@ async function waitUntilEmpty(context: BasicNodeContext, step: "install" | "rebo
 const uploadRetrySeconds = 60;
 
 /** Uploads the snapshot to the node, and bootstraps etcd from it. */
-function recover(context: BasicNodeContext, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
+function recover(context: StepContext, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
   const { node } = context;
   const { nodeControl } = context.ports;
 
@@ -177,7 +177,7 @@ function recover(context: BasicNodeContext, snapshot: VerifiedSnapshot, executio
 }
 
 /** Waits until etcd and Kubernetes answer. Talos has only accepted the snapshot so far. */
-function waitForApi(context: BasicNodeContext): Promise<void> {
+function waitForApi(context: StepContext): Promise<void> {
   return waitFor(context, "verify", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {
       const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
@@ -193,7 +193,7 @@ function waitForApi(context: BasicNodeContext): Promise<void> {
 }
 
 function waitFor(
-  context: BasicNodeContext,
+  context: StepContext,
   step: "install" | "reboot" | "verify",
   findProblem: (observed: ObservedNode) => Promise<string | undefined>,
 ): Promise<void> {

@@ -3,7 +3,7 @@
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
-import { hasStarted, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
 import type { Rollout, Situation } from "./rollout.ts";
 import type { Work } from "./work.ts";
 
@@ -54,7 +54,7 @@ export function toBoard<Seen extends Glance>(plan: Rollout, journal: Journaled, 
     const [entry, observed] = [entries.get(name), readings.get(name)];
     if (entry === undefined || observed === undefined || members.has(name)) return;
     const hasCordon = plan.owned.has(name) && hasOurCordon(observed, seen.cluster);
-    const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || hasStarted(entry, "drain"));
+    const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || entry.attempt?.cordon === "drained");
     members.set(name, { name, entry, observed, work, hasCordon, isDrained });
   };
   for (const work of plan.work) add(work.name, work);

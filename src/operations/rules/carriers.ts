@@ -9,7 +9,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import { describeCarrier } from "../state/bad-changes.ts";
 import type { Reason } from "../state/operation.ts";
-import { hasStarted } from "../state/operation-record.ts";
+import type { NodeRecord } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { Board, Member } from "./board.ts";
 import { findBroken } from "./changed-nodes.ts";
@@ -31,10 +31,10 @@ function findCarriers(failures: Failures, { members }: Board): readonly Member[]
   const isHarm = ({ symptoms, action }: Failure) => symptoms !== undefined || action === "revert";
   const harmed = [...failures].flatMap(([name, failure]) => (isHarm(failure) ? (members.get(name) ?? []) : []));
   // A new Talos may fail on one machine only, which says nothing about the config that came with it.
-  const badFields = new Set(harmed.flatMap(({ entry, work }) => (work?.intent.target ? [] : (entry.fields ?? []))));
+  const badFields = new Set(harmed.flatMap(({ entry, work }) => (work?.intent.target ? [] : entry.fields)));
 
   return [...members.values()].filter(
-    ({ name, entry }) => entry.verified && !failures.has(name) && entry.fields?.some((field) => badFields.has(field)),
+    ({ name, entry }) => entry.verified && !failures.has(name) && entry.fields.some((field) => badFields.has(field)),
   );
 }
 
@@ -47,10 +47,14 @@ function findCarriers(failures: Failures, { members }: Board): readonly Member[]
  * @param isProven the failed nodes have recovered after their reverts
  */
 export function nextToUndo(failures: Failures, board: Board, isProven: boolean): string | undefined {
-  const { plan, seen } = board;
+  const { plan } = board;
   const carriers = plan.settings.autoRevert ? findCarriers(failures, board) : [];
   const broken = findBroken(board);
-  return carriers.findLast(({ name }) => seen.undoable?.has(name) && (isProven || broken.has(name)))?.name;
+  return carriers.findLast(({ name, entry }) => revertsWithoutReboot(entry) && (isProven || broken.has(name)))?.name;
+}
+
+function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
+  return revertible !== undefined && !revertible.disruption && !revertible.before.keptUntilReboot;
 }
 
 /** Gives a reason for each node that keeps the config. */
@@ -62,7 +66,7 @@ export function describeCarriers(failures: Failures, board: Board): ReadonlyMap<
 
 /** Says what has become of the earlier nodes, as sentences without their full stops. */
 export function sumUpCarriers(failures: Failures, board: Board): readonly string[] {
-  const isUndone = ({ name, entry }: Member) => hasStarted(entry, "revert") && !entry.verified && !failures.has(name);
+  const isUndone = ({ entry }: Member) => entry.phase.kind === "reverted";
   const undone = [...board.members.values()].filter(isUndone).map(({ name }) => name);
   const left = findCarriers(failures, board).map(({ name }) => name);
   return [

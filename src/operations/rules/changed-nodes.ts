@@ -3,7 +3,7 @@
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
-import { openChangeOf, shortBootId } from "../state/operation-record.ts";
+import { isUnplannedBoot, openChangeOf, shortBootId } from "../state/operation-record.ts";
 import { type Board, idleMembers, type Member } from "./board.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { waitOrPause } from "./wait-or-pause.ts";
@@ -68,7 +68,7 @@ export function findRestarted(board: Board): readonly Member[] {
 
 function hasNewBoot({ entry, observed: { reading } }: Member): boolean {
   const boot = reading.kind === "read" ? shortBootId(reading.facts) : undefined;
-  return boot !== undefined && entry.verifiedBoot !== undefined && boot !== entry.verifiedBoot;
+  return isUnplannedBoot(entry, boot);
 }
 
 /** Nodes that boot this close to each other have lost power together. Two changed nodes would crash further apart. */
@@ -87,7 +87,7 @@ export function blameRestart(board: Board, now: number): Decision | undefined {
 
   const isLater = ({ observed: { reading } }: Member) =>
     reading.kind === "read" && Math.abs(reading.facts.bootTime - firstRestartAt) > togetherSeconds;
-  const member = findRestarted(board).find((candidate) => candidate.entry.restarted || isLater(candidate));
+  const member = findRestarted(board).find((candidate) => candidate.entry.verified?.hasRestarted || isLater(candidate));
   if (member === undefined) return undefined;
 
   const { name, entry, observed } = member;
@@ -97,7 +97,7 @@ export function blameRestart(board: Board, now: number): Decision | undefined {
     return waitOrPause([{ obstacle: "no_answer", message }], board, now);
   }
 
-  const text = `it has rebooted by itself${entry.restarted ? " twice" : ", as an earlier node did"}`;
+  const text = `it has rebooted by itself${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;
   const hint = "If the change makes nodes crash, revert its commit and run `sync`. Otherwise run `continue`.";
   const failure = { code: "node_failed", message: describeLate(name, text), hint, action: "watch" } as const;
   return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };

@@ -6,17 +6,13 @@
  * put the 10 back.
  */
 
-import { type NodeConfigs, sha256 } from "../../diff/digest-plan.ts";
+import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
-import {
-  hasRebootedFor,
-  hasStarted,
-  isDone,
-  isSameHash,
-  type NodeRecord,
-  type OperationRecord,
-} from "../state/operation-record.ts";
+import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
+import { parseBootedSystem } from "../state/booted-system.ts";
+import { hasRebootedFor, hasSentConfig, wasTouched } from "../state/node-attempt.ts";
+import { isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import { isOwnConfig } from "./own-config.ts";
 
 /**
  * - `own`: whatever the node has now is the operation's work, such as a version on the way.
@@ -36,7 +32,7 @@ export function findDeliveries(
 ): Deliveries {
   const deliveries = configs.flatMap(({ name, live }) => {
     const entry = journal?.nodes.find((node) => node.name === name);
-    if (!journal || !live || !(entry?.steps?.length || entry?.changedEarlier)) return [];
+    if (!journal || !live || !entry || !wasTouched(entry)) return [];
 
     const reading = observation?.nodes.find(({ node }) => node.name === name)?.reading;
     const lastSave = reading?.kind === "read" ? reading.facts.lastSave : undefined;
@@ -52,36 +48,37 @@ export function findDeliveries(
 /** Returns a node's `sent` for a resumed run, without a last config that the lost runner has noted but not delivered. */
 export function listArrived({ name, phase, sent }: NodeRecord, configs: readonly NodeConfigs[]): NodeRecord["sent"] {
   const live = configs.find((node) => node.name === name)?.live;
-  if (phase.kind !== "changing" || live === undefined || sent === undefined) return sent;
+  if (phase.kind !== "changing" || live === undefined) return sent;
   return hasOneOf(sent.slice(-1), live) ? sent : sent.slice(0, -1);
 }
 
 function hasOneOf(hashes: readonly string[], { config, persistentConfig = config }: LiveNode): boolean {
-  return [sha256(config), sha256(persistentConfig)].some((own) => hashes.some((hash) => isSameHash(own, hash)));
+  return isOwnConfig(config, hashes) || isOwnConfig(persistentConfig, hashes);
 }
 
 function judgeConfig(
   entry: NodeRecord,
-  { lastSave, ...live }: LiveNode & Pick<NodeRecord, "lastSave">,
+  { lastSave, ...live }: LiveNode & Pick<NodeFacts, "lastSave">,
   journal: OperationRecord,
 ): Delivery {
-  const { sent = [], phase } = entry;
+  const { sent, phase } = entry;
   const isOpen = phase.kind === "changing" || mayBeReverted(entry, journal);
   if (hasOneOf(isOpen ? sent : sent.slice(-1), live)) return "own";
 
-  const wasSent = sent.length > 0 || hasStarted(entry, "apply");
+  const wasSent = sent.length > 0 || hasSentConfig(entry);
   if (!wasSent || mayBeReverted(entry, journal)) return "unknown";
 
-  const hasSavedSince = lastSave !== undefined && lastSave !== entry.lastSave;
+  const hasSavedSince = lastSave !== undefined && lastSave !== entry.attempt?.start?.lastSave;
   return !isOpen || hasSavedSince ? "arrived" : "unknown";
 }
 
 /** A node that isn't done, and runs its old system after a reboot, may have been rolled back by Talos. That is a failure. */
-function judgeSystem(entry: NodeRecord, { version, schematicId = "" }: LiveNode, journal: OperationRecord): Delivery {
+function judgeSystem(entry: NodeRecord, { version, schematicId }: LiveNode, journal: OperationRecord): Delivery {
   if (mayBeReverted(entry, journal)) return "own";
 
-  const runsOldSystem = `${entry.ran} `.startsWith(`${version} ${schematicId}`);
-  const wasUpgraded = isDone(entry) && entry.image !== undefined && hasRebootedFor(entry);
+  const old = parseBootedSystem(entry.attempt?.start?.system);
+  const runsOldSystem = old.version === version && old.schematicId === schematicId;
+  const wasUpgraded = isDone(entry) && entry.attempt?.image !== undefined && hasRebootedFor(entry);
   const areUpgradesOver = journal.rounds?.every(({ kind }) => kind === "config" || kind === "kubernetes");
   return (wasUpgraded && runsOldSystem) || areUpgradesOver ? "arrived" : "own";
 }

@@ -3,14 +3,8 @@
 import { quorumOf } from "../../health/etcd-members.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import {
-  type Baseline,
-  baselineOf,
-  hasStarted,
-  type NodeRecord,
-  openChangeOf,
-  waitingCode,
-} from "../state/operation-record.ts";
+import { hasSentConfig } from "../state/node-attempt.ts";
+import { type Baseline, baselineOf, type NodeRecord, openChangeOf, waitingCode } from "../state/operation-record.ts";
 import type { Board, Member } from "./board.ts";
 import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
 import type { Failure } from "./rollout.ts";
@@ -94,7 +88,7 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
  *
  * As a rule, a revert needs `autoRevert`, a failure that isn't excused, and a plan that covers the revert. For example,
  * m02 is reverted if its kubelet exits with a new config. These cases differ:
- * - m02 fails after it was verified. It is reverted only if this process still has its way back: see late-revert.ts.
+ * - m02 fails after it was verified. It is reverted only if that is still safe: see late-revert.ts.
  * - m02 has the config in try mode. It is reverted even without `autoRevert` or with an excused failure, because Talos
  *   would restore the old config anyway. The plan still has to cover the revert, and the baseline needs a config.
  * - Talos has rolled back an upgrade by itself. Only a config that came with the upgrade is left to revert.
@@ -102,17 +96,19 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
  */
 export function canRevert(member: Member, failure: Failure, board: Board): boolean {
   const { name, entry } = member;
-  const { plan, seen } = board;
+  const { plan } = board;
   if (failure.symptoms === undefined || failure.action === "revert" || failure.action === "undo") return false;
+  // A lost connection has interrupted the revert.
+  if (entry.phase.kind === "reverting") return true;
 
   const mayRevert = plan.settings.autoRevert && !isExcused(name, failure, board);
-  if (failure.action === "watch") return mayRevert && seen.reversible.has(name);
+  if (failure.action === "watch") return mayRevert && entry.revertible !== undefined;
   if (!plansRevert(member) || baselineOf(entry)?.config === undefined) return false;
 
   if (openChangeOf(entry)?.revertsAt !== undefined) return true;
 
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
-  if (obstacle === "rolled_back") return mayRevert && hasStarted(entry, "apply");
+  if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);
   return mayRevert && obstacle !== "node_lost";
 }
 
@@ -120,7 +116,6 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
 function plansRevert({ entry, work }: Member): boolean {
   if (work === undefined || !work.revertible || work.takesRunnerDown) return false;
 
-  const isFromAnotherOperation =
-    work.unchanged && (entry.steps ?? []).every((step) => step === "cordon" || step === "uncordon");
+  const isFromAnotherOperation = work.unchanged && !entry.attempt?.hasChanged;
   return !isFromAnotherOperation;
 }

@@ -8,7 +8,7 @@ import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { excuseDamage, excuseHarm, gateLastMembers, gateSpread, isRepair } from "../../health/repair.ts";
 import type { Reason } from "../state/operation.ts";
-import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
+import type { NodeRecord } from "../state/operation-record.ts";
 import { obstacleOf } from "./obstacles.ts";
 import type { Wait } from "./rollout.ts";
 
@@ -35,7 +35,7 @@ export function judgeGates(
   node: Node,
   { cluster, intent, settings, underWay, formerHosts, entries, isRevert }: GateInputs,
 ): Verdict {
-  const removedMember = entries.some((entry) => hasStarted(entry, "leave-etcd")) ? node.name : undefined;
+  const removedMember = entries.some((entry) => entry?.attempt?.etcd === "left") ? node.name : undefined;
   const current = { ...intent, workerLimit: settings, underWay, removedMember, formerHosts };
   const run = isRevert && !isRepair(cluster, node.name, intent) ? runRevertGates : runGates;
   return judgeErrors(errorsOf(run(cluster, node, current)));

@@ -44,10 +44,6 @@ export interface Situation {
   readonly isFailing: boolean;
   /** By node, in the order in which they happened. */
   readonly failures: ReadonlyMap<string, Failure>;
-  /** The verified nodes whose change this process can still undo. */
-  readonly reversible: ReadonlySet<string>;
-  /** Those of them that need no reboot for it. */
-  readonly undoable?: ReadonlySet<string>;
   /** Set if a person has asked to stop. */
   readonly stop?: Reason;
   /** Set if no new work may start, such as outside a maintenance window. */

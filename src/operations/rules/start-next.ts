@@ -141,7 +141,7 @@ function readStatus(candidate: Candidate, board: Board, now: number): Readiness 
   if (lacksKubernetes) return waitForAnswer("The Kubernetes API doesn't answer");
 
   const { reading } = observed;
-  if (entry.disruptedAt !== undefined) {
+  if (entry.attempt?.disruption !== undefined) {
     const booting = awaitBoot(candidate, board, now);
     if (booting !== undefined) return booting;
   } else if (reading.kind === "problem") {
@@ -168,7 +168,8 @@ function awaitBoot(
   const isGone = reading.kind !== "read" && findKubernetesNode(observed, seen.cluster.kubernetes)?.ready !== true;
   if (isSettled(reading) || (intent.staysAway && isGone)) return undefined;
 
-  const hasTime = bootSecondsLeft(entry, plan.settings, now) > 0 || now - seen.startedAt < resumeSeconds * 1000;
+  const hasTime =
+    bootSecondsLeft(entry.attempt?.disruption, plan.settings, now) > 0 || now - seen.startedAt < resumeSeconds * 1000;
   if (hasTime) return waitForAnswer(`${name} hasn't finished its boot`, undefined, Number.POSITIVE_INFINITY);
   if (reading.kind === "read") return undefined;
 

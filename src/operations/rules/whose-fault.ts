@@ -70,7 +70,7 @@ export function chooseWitnesses(
 ): readonly Node[] {
   const entryOf = new Map(entries.map((entry) => [entry.name, entry]));
   const others = nodes.filter(({ name }) => name !== changed.name && openChangeOf(entryOf.get(name)) === undefined);
-  const unchanged = others.filter(({ name }) => entryOf.get(name)?.step === undefined);
+  const unchanged = others.filter(({ name }) => entryOf.get(name)?.attempt === undefined);
 
   const distance = ({ role }: Node) => Number(role !== changed.role);
   return (unchanged.length > 0 ? unchanged : others)

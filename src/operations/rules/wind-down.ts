@@ -1,7 +1,7 @@
 /** After a failure, no new work starts. What was harmed is reverted, and then the rollout ends. */
 
 import { isFinal, type Reason } from "../state/operation.ts";
-import { openChangeOf } from "../state/operation-record.ts";
+import { isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
 import { answers, type Board, idleMembers, type Member } from "./board.ts";
 import { describeCarriers, nextToUndo, sumUpCarriers } from "./carriers.ts";
@@ -43,11 +43,13 @@ function needsRevert(member: Member, board: Board): boolean {
 /** An interrupted revert of the runner's own node needs another runner. Going on would pass the bad change on. */
 function startReverts(members: readonly Member[], board: Board): Decision {
   const { seen } = board;
-  const toRevert = ({ name }: Member): Action => {
+  const toRevert = ({ name, entry }: Member): Action => {
+    if (isUndoing(entry)) return { kind: "undo", node: name };
+    if (entry.phase.kind === "reverting") return { kind: "revert", node: name, isHarm: entry.phase.cause === "harm" };
+
     const failure = seen.failures.get(name);
     return { kind: "revert", node: name, isHarm: failure === undefined || !isExcused(name, failure, board) };
   };
-
   const own = members.find(({ name, work }) => work?.takesRunnerDown && !seen.failures.has(name));
   if (own === undefined) return { kind: "start", actions: members.map(toRevert) };
 

@@ -4,7 +4,6 @@ import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import type { NodeTask } from "../execution/node-task.ts";
 import { factsOf, rebootedSince } from "../execution/node-task.ts";
-import { hasStarted } from "../state/operation-record.ts";
 import { disruptNode } from "../steps/disrupt-node.ts";
 import { waitUntilGone } from "../steps/wait-for-node.ts";
 
@@ -26,7 +25,7 @@ function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeT
     status: async (view) => {
       // A node that was switched on again since isn't shut down twice.
       const isDone = view.reading.kind === "problem" || rebootedSince(view);
-      return hasStarted(view.started, "shutdown") && isDone ? "done" : "pending";
+      return view.entry?.attempt?.disruption?.by === "shutdown" && isDone ? "done" : "pending";
     },
     run: async (context) => {
       // Throws if the node couldn't be read.

@@ -3,18 +3,20 @@ import * as z from "zod/mini";
 import { evictedAppSchema } from "../../health/apps/evicted-app-schema.ts";
 import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
 import { growingName, storedObject } from "../../shared/stored-schema.ts";
-import { operationStates, type StepName } from "./operation.ts";
+import type { ImageField } from "../../talos/images/patch-image.ts";
+import { operationStates, type WorkName, type WriteStep } from "./operation.ts";
 
 /** The largest valid JavaScript date. */
 const latestTime = 8.64e15;
 const texts = z.array(z.string());
-const stepName = growingName<StepName>();
 
 /** A node before its change. */
 export const baselineSchema = storedObject({
   /** SHA-256 of the config to go back to. Undefined if the change can't be reverted. */
   config: z.optional(z.string()),
-  /** As `NodeRecord.ran`. */
+  /** The previous image, if the config changes in nothing else. With it, any run can build the config to go back to. */
+  image: z.optional(storedObject({ field: growingName<ImageField>(), reference: z.string() })),
+  /** The Talos version, schematic and boot entry, from `bootedSystem`. */
   system: z.string(),
   kubernetesName: z.optional(z.string()),
   memberId: z.optional(z.string()),
@@ -59,54 +61,86 @@ export const openChangeSchema = storedObject({
   revertsAt: z.optional(z.number()),
 });
 
-/**
- * How far a node has come in the current round.
- *
- * A good change goes from `pending` over `changing` and `stable` to `done`.
- */
+const work = growingName<WorkName>();
+
+/** How far a node has come with one work. Only `transition` in node-lifecycle.ts sets it, and has the meaning of each kind. */
 export const phaseSchema = z.discriminatedUnion("kind", [
-  storedObject({ kind: z.enum(["pending", "handed-over"]) }),
-  storedObject({ kind: z.enum(["changing", "failed"]), ...openChangeSchema.shape }),
-  // The node is verified, but the checks have yet to pass with its change.
-  storedObject({ kind: z.literal("stable"), before: baselineSchema }),
-  storedObject({ kind: z.enum(["done", "unchanged"]) }),
-  storedObject({ kind: z.literal("reverting"), failure: z.string(), ...openChangeSchema.shape }),
+  storedObject({ work, kind: z.enum(["pending", "handed-over", "done", "unchanged", "reverted"]) }),
+  storedObject({ work, kind: z.enum(["changing", "failed"]), ...openChangeSchema.shape }),
+  storedObject({ work, kind: z.literal("stable"), before: baselineSchema }),
+  storedObject({
+    work,
+    kind: z.literal("reverting"),
+    /** The change has harmed this node, may have done so, or has harmed another node. */
+    cause: z.enum(["harm", "inconclusive", "other-node"]),
+    failure: z.string(),
+    ...openChangeSchema.shape,
+  }),
 ]);
 
-/** A node's phase, and the log of what was sent to it. */
+/** The latest call that takes the node down, and its time in Unix milliseconds. */
+const disruptionSchema = storedObject({
+  by: z.enum(["reboot", "reset", "rollback", "shutdown", "upgrade"]),
+  at: z.number(),
+});
+
+/**
+ * What the current work has sent to a node. Each step is stored before it starts, so it may never have arrived.
+ *
+ * For example, `disruption` says that a reboot was due. Only a boot time other than `start.bootTime` shows that it has happened.
+ */
+export const attemptSchema = storedObject({
+  /** The latest step. It is no measure of progress, because a resumed run repeats the early steps. */
+  step: growingName<WriteStep>(),
+  /** The node before the first step. The boot time is in Unix seconds. Undefined outside a rollout, as in `restore`. */
+  start: z.optional(storedObject({ bootTime: z.number(), system: z.string(), lastSave: z.optional(z.string()) })),
+  /** The installer image that the node is to run. */
+  image: z.optional(z.string()),
+  /** A step may have changed the node's config, Talos or disks. */
+  hasChanged: z.boolean(),
+  hasInstalled: z.boolean(),
+  cordon: z.enum(["none", "set", "drained", "removed"]),
+  /** Only a config in try mode gets confirmed. */
+  config: z.enum(["none", "sent", "confirmed"]),
+  etcd: z.enum(["kept", "left", "restored"]),
+  disruption: z.optional(disruptionSchema),
+});
+
+/** A verified change that is still safe to take off, if the node fails later or the change harms another node. */
+export const revertibleSchema = storedObject({
+  /** Without the results of the probes, which are too large to keep for every node. */
+  before: baselineSchema,
+  /** The `hashState` of the node as the change has left it. */
+  after: z.string(),
+  disruption: z.optional(disruptionSchema),
+});
+
+/** A node's entry. `phase` and `attempt` are about its current work, and the other fields outlast that work. */
 export const nodeSchema = storedObject({
   name: z.string(),
   phase: phaseSchema,
+  /** Undefined until the first write. */
+  attempt: z.optional(attemptSchema),
+  /** An earlier round of a sync, or an earlier component of a Kubernetes upgrade, has changed the node. */
+  changedEarlier: z.boolean(),
+  /** The `shortHash` of the latest configs that the operation has sent, oldest first. */
+  sent: texts,
+  /** Hashes of the config fields that its latest change has set. */
+  fields: texts,
+  /** The node has stayed healthy after a change. It has to stay so until the operation ends. */
+  verified: z.optional(
+    storedObject({
+      /** Its `shortBootId` at that time. Undefined if another boot would be no surprise. */
+      boot: z.optional(z.string()),
+      /** It has rebooted by itself since it was first verified. */
+      hasRestarted: z.boolean(),
+      /** The keys of the probes that its test pod has passed. */
+      podKeys: texts,
+    }),
+  ),
+  revertible: z.optional(revertibleSchema),
   /** How the node was before a failed change. It is verified against this when that change has come off all nodes. */
   deferred: z.optional(baselineSchema),
-  /** The latest step. It is stored before it starts. */
-  step: z.optional(stepName),
-  /** All steps started since `bootTime` was recorded. Resuming repeats early steps, so `step` can go backwards. */
-  steps: z.optional(z.array(stepName)),
-  /** When the call that takes the node down was about to be sent, Unix milliseconds. */
-  disruptedAt: z.optional(z.number()),
-  /** Boot time before the first step, in Unix seconds. */
-  bootTime: z.optional(z.number()),
-  /** Talos version, schematic and boot entry before the first step: `v1.13.8 3765…`. */
-  ran: z.optional(z.string()),
-  /** `NodeFacts.lastSave` before the first step. */
-  lastSave: z.optional(z.string()),
-  /** The target image. */
-  image: z.optional(z.string()),
-  /** An earlier round of a sync, or an earlier component of a Kubernetes upgrade, has changed the node. */
-  changedEarlier: z.optional(z.boolean()),
-  /** The `shortHash` of the latest configs that a sync has sent. */
-  sent: z.optional(texts),
-  /** Hashes of the config fields that its latest change has set, in any round. */
-  fields: z.optional(texts),
-  /** The node has stayed healthy after a change in any round. It has to stay so until the operation ends. */
-  verified: z.optional(z.boolean()),
-  /** The `shortBootId` with which it was verified. */
-  verifiedBoot: z.optional(z.string()),
-  /** It has rebooted by itself since it was first verified. */
-  restarted: z.optional(z.boolean()),
-  /** The keys of the probes that its test pod passed when it was last verified. */
-  podKeys: z.optional(texts),
 });
 
 /** `reverts`: the round only gives its nodes back the values from before a failed operation. */
@@ -165,7 +199,7 @@ export const journalSchema = storedObject({
   raftIndex: z.optional(z.number()),
   /** In execution order. */
   nodes: z.array(nodeSchema),
-  /** What is left of a sync. The steps in `nodes` belong to the first round. */
+  /** What is left of a sync. The phases in `nodes` belong to the first round. */
   rounds: z.optional(z.array(roundSchema)),
   /** How many nodes have been verified, by a hash of their kind of change. More workers go at once as it grows. */
   verifiedKinds: z.optional(z.record(z.string(), z.int())),

@@ -24,7 +24,13 @@ export function isLostAgain(record: OperationRecord): boolean {
 const isLostAtStep = ({ state, isResuming }: OperationRecord) => state === "running" && !isResuming;
 
 function positionOf({ rounds, nodes }: OperationRecord): string {
-  const begun = nodes.filter((node) => node.step !== undefined);
-  const steps = begun.map((node) => [node.name, node.step, isFinished(node), openChangeOf(node)?.change, node.sent]);
+  const begun = nodes.filter((node) => node.attempt);
+  const steps = begun.map((node) => [
+    node.name,
+    node.attempt?.step,
+    isFinished(node),
+    openChangeOf(node)?.change,
+    node.sent,
+  ]);
   return sha256(JSON.stringify([rounds?.length, steps])).slice(0, 8);
 }

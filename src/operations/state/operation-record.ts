@@ -4,6 +4,7 @@ import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
 import type {
   approvalSchema,
+  attemptSchema,
   baselineSchema,
   journalSchema,
   nodeSchema,
@@ -11,11 +12,13 @@ import type {
   phaseSchema,
   roundSchema,
 } from "./journal-schema.ts";
-import type { NodeState, StepName } from "./operation.ts";
+import { hasCordoned } from "./node-attempt.ts";
+import type { NodeState, WorkName } from "./operation.ts";
 
 export interface OperationRecord extends Stored<typeof journalSchema> {}
 export interface JournalApproval extends Stored<typeof approvalSchema> {}
 export interface NodeRecord extends Stored<typeof nodeSchema> {}
+export interface Attempt extends Stored<typeof attemptSchema> {}
 export interface OpenChange extends Stored<typeof openChangeSchema> {}
 export interface Baseline extends Stored<typeof baselineSchema> {}
 export type NodePhase = Stored<typeof phaseSchema>;
@@ -44,19 +47,15 @@ export function isSameHash(one: string | undefined, other: string | undefined): 
   return (one && shortHash(one)) === (other && shortHash(other));
 }
 
-/** Checks whether any of these steps was started. It may not have reached the node. */
-export function hasStarted(record: Pick<NodeRecord, "steps"> | undefined, ...steps: readonly StepName[]): boolean {
-  return steps.some((step) => record?.steps?.includes(step));
+/** Checks whether a change is coming off the node only because it has harmed another node. */
+export function isUndoing(record: NodeRecord | undefined): boolean {
+  return record?.phase.kind === "reverting" && record.phase.cause === "other-node";
 }
 
-/** Checks whether the node's change in this round has taken it down. */
-export function hasRebootedFor(record: Pick<NodeRecord, "steps"> | undefined): boolean {
-  return hasStarted(record, "reboot", "rollback", "upgrade");
-}
-
-/** Checks whether the node may have got a new config or a new boot in this round. */
-export function hasActivated(record: NodeRecord): boolean {
-  return hasRebootedFor(record) || hasStarted(record, "apply", "kubelet", "static-pods");
+/** Checks whether a verified node is known to have another boot than the one that it was verified with. */
+export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): boolean {
+  const expected = openChangeOf(record) ? undefined : record.verified?.boot;
+  return boot !== undefined && expected !== undefined && boot !== expected;
 }
 
 /** Returns what the journal has of a node's change, unless that is verified or hasn't begun. */
@@ -94,26 +93,22 @@ export const resumeSeconds = 60;
  *
  * A node's time to boot counts from when it was taken down. Resuming doesn't start it again.
  */
-export function bootSecondsLeft(
-  record: Pick<NodeRecord, "disruptedAt" | "steps"> | undefined,
-  limits: OperationSettings,
-  now: number,
-): number {
-  if (record?.disruptedAt === undefined) return 0;
+export function bootSecondsLeft(disruption: Attempt["disruption"], limits: OperationSettings, now: number): number {
+  if (disruption === undefined) return 0;
 
-  const installSeconds = hasStarted(record, "upgrade") ? limits.installSeconds : 0;
-  const passedSeconds = Math.max(0, Math.floor((now - record.disruptedAt) / 1000));
+  const installSeconds = disruption.by === "upgrade" ? limits.installSeconds : 0;
+  const passedSeconds = Math.max(0, Math.floor((now - disruption.at) / 1000));
   return Math.max(0, limits.rebootSeconds + installSeconds - passedSeconds);
 }
 
 /** Checks whether the node was about to be cordoned, and its work hasn't ended. */
 export function wasCordoned(record: NodeRecord): boolean {
-  return !isFinished(record) && hasStarted(record, "cordon");
+  return !isFinished(record) && hasCordoned(record);
 }
 
 /** Checks whether a cordon may still be there. It is for the times when Kubernetes can't be asked. */
 export function mayBeCordoned(record: NodeRecord): boolean {
-  return wasCordoned(record) && record.step !== "uncordon";
+  return wasCordoned(record) && record.attempt?.cordon !== "removed";
 }
 
 const shownStates: Readonly<Record<NodePhase["kind"], NodeState>> = {
@@ -125,6 +120,7 @@ const shownStates: Readonly<Record<NodePhase["kind"], NodeState>> = {
   done: "done",
   unchanged: "unchanged",
   reverting: "failed",
+  reverted: "reverted",
 };
 
 /**
@@ -177,4 +173,9 @@ export function isStopped(
   record: OperationRecord,
 ): record is OperationRecord & { readonly state: "failed" | "cancelled" } {
   return record.state === "failed" || record.state === "cancelled";
+}
+
+/** Names the work that a sync with these rounds starts with. Other commands have no rounds. */
+export function workOf(rounds: readonly Round[] | undefined): WorkName {
+  return rounds?.[0]?.kind ?? "command";
 }

@@ -3,27 +3,23 @@
 import type { StageName } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Problem } from "../../shared/errors.ts";
+import type { Component } from "../../talos/images/kubernetes-images.ts";
 import type { Role } from "../../talos/role.ts";
 
-export type StepName =
-  | StageName
+/** The steps that write to a node. The journal records each one, and `stepEffects` in node-attempt.ts says what it leaves behind. */
+export type WriteStep =
   | "apply"
-  | "check"
   | "confirm"
   | "cordon"
   | "defragment"
   | "delete-node"
-  | "diff"
-  | "disarm"
   | "drain"
   | "install"
-  | "job-after"
-  | "job-before"
   | "kubelet"
   | "leave-etcd"
-  | "lock"
   | "manifests"
   | "move-leader"
+  | "proxy"
   | "pull"
   | "reboot"
   | "reset"
@@ -31,13 +27,25 @@ export type StepName =
   | "revert"
   | "rollback"
   | "shutdown"
-  | "snapshot"
   | "static-pods"
-  | "proxy"
   | "uncordon"
-  | "upgrade"
+  | "upgrade";
+
+export type StepName =
+  | WriteStep
+  | StageName
+  | "check"
+  | "diff"
+  | "disarm"
+  | "job-after"
+  | "job-before"
+  | "lock"
+  | "snapshot"
   | "verify"
   | "wait";
+
+/** What a node's phase is about: a whole command, a round of a sync, or a part of a Kubernetes upgrade. */
+export type WorkName = "command" | "config" | "nodes" | "talos" | "kubernetes" | Component | "manifests";
 
 export interface StepProgress {
   readonly name: StepName;

@@ -1,6 +1,8 @@
 /** Whatever an operation stops at, an unverified change may be the cause. So its hint always has the way back. */
 
-import { hasActivated, type NodeRecord, type OperationRecord, openChangeOf, unverifiedOf } from "./operation-record.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { hasActivated } from "./node-attempt.ts";
+import { type NodeRecord, type OperationRecord, openChangeOf, unverifiedOf } from "./operation-record.ts";
 
 export const revertHint = "If a commit has caused this, revert it and run `sync`.";
 
@@ -21,4 +23,11 @@ function hasUnverifiedChange(entry: NodeRecord): boolean {
   // Only a change that this operation has begun has a key, and that one may not have got past its drain.
   const isBeforeWrite = openChangeOf(entry)?.change !== undefined && !hasActivated(entry);
   return unverifiedOf(entry) !== undefined && !isBeforeWrite;
+}
+
+/** Says how a change comes off the nodes that the operation couldn't revert. A push can have several commits. */
+export function gitRevertHint(names: readonly string[], { revision }: Pick<OperationRecord, "revision">): string {
+  const advice = `To take the change off ${shortList(names, 10)}, revert it in Git and run \`sync\`.`;
+  if (revision === "working-tree") return advice;
+  return `${advice} If the operation's commit has made the change, use \`git revert ${revision.slice(0, 7)}\`.`;
 }

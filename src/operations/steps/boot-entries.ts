@@ -4,7 +4,7 @@ import { hashImage, type InstallRecord, pendingInstall } from "../../diff/instal
 import type { NodeTarget } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { factsOf, type NodeContext } from "../execution/node-task.ts";
+import { factsOf, type StepContext } from "../execution/node-task.ts";
 import { apiSeconds, retry, withTimeout } from "../execution/poll.ts";
 
 export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCommand"> {
@@ -16,7 +16,7 @@ export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCo
 const installerMs = 60_000;
 
 /** Runs the installer, at most once per boot, and records its start and its result on the node. */
-export async function installOnce(context: NodeContext, before: NodeFacts, target: UpgradeTarget, pinned: string) {
+export async function installOnce(context: StepContext, before: NodeFacts, target: UpgradeTarget, pinned: string) {
   const { node, ports, limits, signal } = context;
   await context.write("install", async () => {
     const facts = await readSameBoot(context, before);
@@ -36,7 +36,7 @@ export async function installOnce(context: NodeContext, before: NodeFacts, targe
 
 /** Records an install before it starts. */
 export async function recordStart(
-  context: NodeContext,
+  context: StepContext,
   { version, schematicId, entry, bootId }: NodeFacts,
   target: UpgradeTarget,
   state: "started" | "at-once",
@@ -60,7 +60,7 @@ export async function recordStart(
 }
 
 /** Takes the place of an install after an earlier one in this boot, which may still run. */
-export async function awaitInstaller(context: NodeContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
+export async function awaitInstaller(context: StepContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
   const { node, ports, clock, signal } = context;
   const isInstalled = pending.state === "installed";
   await context.write("install", async (detail) => {
@@ -81,7 +81,7 @@ export async function awaitInstaller(context: NodeContext, before: NodeFacts, pe
  * Reboots into the default entry, with a fallback. An installer can fail before it sets one,
  * and Talos drops it if the current boot gets ready only after the install.
  */
-export async function startInstalled(context: NodeContext, mode: RebootMode): Promise<void> {
+export async function startInstalled(context: StepContext, mode: RebootMode): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("reboot", async () => {
     await setFallback(context, true);
@@ -90,7 +90,7 @@ export async function startInstalled(context: NodeContext, mode: RebootMode): Pr
 }
 
 /** Reboots into the entry that isn't the default. Talos' own rollback has no fallback, so a broken entry would loop. */
-export async function switchEntry(context: NodeContext, { fallbackPending }: NodeFacts): Promise<void> {
+export async function switchEntry(context: StepContext, { fallbackPending }: NodeFacts): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("rollback", async () => {
     await setFallback(context, true);
@@ -104,7 +104,7 @@ export async function switchEntry(context: NodeContext, { fallbackPending }: Nod
   });
 }
 
-async function setFallback(context: NodeContext, isOn: boolean): Promise<void> {
+async function setFallback(context: StepContext, isOn: boolean): Promise<void> {
   await context.holdLock();
   await context.ports.nodeControl.setFallback(context.node, isOn, { signal: context.signal });
   await context.holdLock();
@@ -115,7 +115,7 @@ async function setFallback(context: NodeContext, isOn: boolean): Promise<void> {
  *
  * @throws UserError `node_busy`
  */
-export async function readSameBoot(context: NodeContext, before: NodeFacts): Promise<NodeFacts> {
+export async function readSameBoot(context: StepContext, before: NodeFacts): Promise<NodeFacts> {
   const { node, ports, signal } = context;
   const read = async () => factsOf(node, await ports.probes.nodes.observe(node, { signal }));
   const facts = await retry(read, context, apiSeconds);
@@ -123,7 +123,7 @@ export async function readSameBoot(context: NodeContext, before: NodeFacts): Pro
   return facts;
 }
 
-function bootChanged({ node }: NodeContext): UserError {
+function bootChanged({ node }: StepContext): UserError {
   return new UserError(`Cannot change the boot entries of ${node.name}: it rebooted or ran an installer just now`, {
     code: "node_busy",
     hint: "Run `continue` when it is ready.",

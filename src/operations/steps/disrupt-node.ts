@@ -4,14 +4,11 @@ import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { describeDrained } from "../execution/drain-pods.ts";
-import { type NodeContext, unplanned } from "../execution/node-task.ts";
+import { type NodeContext, type StepContext, unplanned, type WaitContext } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
-import { drainNode } from "./drain-node.ts";
 import { whyOutOfService } from "./wait-for-node.ts";
-import { readVolumes, waitForVolumes } from "./wait-for-volumes.ts";
 
 /** Kubernetes needs a moment to notice that a rolled back node is up. */
 const recoverySeconds = 60;
@@ -33,12 +30,10 @@ export interface Disruption {
 export async function disruptNode(context: NodeContext, { prepare, act, wait }: Disruption): Promise<void> {
   refuseUnplanned(context);
   await context.snapshot();
-  context.endPreparation();
-  await context.noteApps();
+  await context.endPreparation();
 
   try {
-    await cordonAndDrain(context);
-    await context.completeBaseline?.();
+    await context.cordonAndDrain();
     await prepare?.();
     await takeDown(context, act);
     await wait();
@@ -60,38 +55,8 @@ function refuseUnplanned({ node, task }: NodeContext): void {
   if (!task.intent.disrupts) throw unplanned(node, "reboot");
 }
 
-async function cordonAndDrain(context: NodeContext): Promise<void> {
-  const { task, kubernetesName, ports, operation, signal } = context;
-  if (kubernetesName === undefined) return context.skip("drain", "Kubernetes is unreachable or doesn't know the node");
-
-  const at = new Date(context.clock.now()).toISOString();
-  await context.write("cordon", async (detail) => {
-    const cordon = () => ports.kubernetesControl.cordon(kubernetesName, { operation, at }, { signal });
-    const done = await retryKubernetes(() => context.holdLock().then(cordon), context);
-    if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
-  });
-
-  await context.awaitCordons();
-  if (!task.intent.drains) return;
-  if (context.drain?.skip) return context.skip("drain", "turned off");
-  await context.write("drain", (detail) => drain(kubernetesName, context, detail));
-}
-
-async function drain(nodeName: string, context: NodeContext, onDetail: Detail): Promise<void> {
-  const { ports, limits, observation, signal } = context;
-  const budgets = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.budgets : [];
-  const options = { ...context.drain, control: ports.kubernetesControl, seconds: limits.drainSeconds };
-
-  const before = await readVolumes(nodeName, context);
-  const drained = await drainNode(nodeName, { ...context, ...options, budgets, onDetail }, { signal });
-  const volumes = await waitForVolumes(nodeName, before, context, onDetail);
-
-  const pods = describeDrained(drained);
-  onDetail(volumes === undefined ? pods : `${pods}; ${volumes}`);
-}
-
 /** Uncordons the node, if the cordon is ours. */
-export async function uncordonCurrentNode(context: NodeContext): Promise<void> {
+export async function uncordonCurrentNode(context: WaitContext): Promise<void> {
   const { kubernetesName, ports, signal } = context;
   if (kubernetesName === undefined) return;
 
@@ -125,7 +90,7 @@ async function describeInstall({ node, task, ports, signal }: NodeContext): Prom
 }
 
 /** Uncordons the node if it becomes healthy soon. Never rejects. */
-async function recoverNode(context: NodeContext): Promise<void> {
+async function recoverNode(context: WaitContext): Promise<void> {
   if (context.signal.aborted) return;
 
   try {
@@ -137,7 +102,7 @@ async function recoverNode(context: NodeContext): Promise<void> {
   }
 }
 
-async function findProblem(context: NodeContext): Promise<string | undefined> {
+async function findProblem(context: WaitContext): Promise<string | undefined> {
   const [symptom] = await whyOutOfService(context, await context.ports.probes.nodes.observe(context.node, context));
   return symptom?.text;
 }
@@ -194,7 +159,7 @@ function leaderUnknown(name: string): UserError {
   });
 }
 
-async function waitForLeader(context: NodeContext, detail: Detail): Promise<void> {
+async function waitForLeader(context: StepContext, detail: Detail): Promise<void> {
   const { node, ports, signal } = context;
   let isSilent = false;
   const read = async () => {

@@ -27,7 +27,7 @@ const concurrency = 8;
 export async function pullFirst(wanted: readonly ImagePull[], execution: Execution) {
   const { journal, progress, pulled } = execution;
   const pulls = wanted.filter((pull) => !pulled.has(keyOf(pull)));
-  if (pulls.length === 0 || journal.nodes().some(({ step }) => step)) return undefined;
+  if (pulls.length === 0 || journal.nodes().some(({ attempt }) => attempt)) return undefined;
 
   const failures: Failure[] = [];
   try {

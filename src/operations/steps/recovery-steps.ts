@@ -5,9 +5,9 @@ import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
+import { createStepContext } from "../execution/create-step-context.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
-import { guardedWrite } from "../execution/guarded-write.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import { waitUntilStable } from "./verify-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
@@ -37,24 +37,15 @@ export function stopIfAsked(execution: Execution): void {
 }
 
 /** Marks a node as running, and gives it steps and guarded writes that need no healthy cluster. */
-export function openNodeContext(node: Node, observation: ClusterObservation, execution: Execution): BasicNodeContext {
-  const { cluster, ports, progress, journal, clock, signal } = execution;
-  const { name } = node;
-  progress.node(name, "running");
-
-  return {
-    node,
-    observation,
-    ports,
-    clock,
-    signal,
-    limits: cluster.operations,
-    kubernetesName: name,
-    step: (step, run) => progress.step(name, step, run),
-    skip: (step, detail) => progress.skip(name, step, detail),
-    holdLock: () => journal.hold({ signal }),
-    write: (step, run) => guardedWrite(execution, { name, step, phase: { kind: "changing" } }, run),
+export function openNodeContext(node: Node, observation: ClusterObservation, execution: Execution): WaitContext {
+  const steps = createStepContext(node, execution);
+  const write: StepContext["write"] = (step, run) => {
+    execution.journal.note(node.name, { kind: "begin" });
+    return steps.write(step, run);
   };
+
+  execution.progress.node(node.name, "running");
+  return { ...steps, write, observation, kubernetesName: node.name };
 }
 
 const gateSeconds = 60;
@@ -75,10 +66,10 @@ export function passGate(gate: (observation: ClusterObservation) => readonly Gat
 }
 
 /** Returns the time that a machine gets to install Talos and boot. */
-export const setupSeconds = ({ limits }: BasicNodeContext): number => limits.installSeconds + limits.rebootSeconds;
+export const setupSeconds = ({ limits }: WaitContext): number => limits.installSeconds + limits.rebootSeconds;
 
 /** Waits until the node is Ready and, on the control plane, a voting etcd member. It has to stay so. */
-export function waitUntilJoined(context: BasicNodeContext): Promise<void> {
+export function waitUntilJoined(context: WaitContext): Promise<void> {
   return context.step("wait", async (detail) => {
     const facts = await waitUntilBack(context, { seconds: setupSeconds(context), detail });
     await waitUntilStable(context, detail);
@@ -96,6 +87,6 @@ export interface Wipe {
  *
  * It neither drains the node nor leaves etcd, because both need a quorum.
  */
-export function wipe({ node, ports, signal }: BasicNodeContext, partitions: readonly string[]): Promise<void> {
+export function wipe({ node, ports, signal }: StepContext, partitions: readonly string[]): Promise<void> {
   return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });
 }

@@ -4,7 +4,7 @@ import { firstLabel } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation, EtcdMember } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 
 const removalSeconds = 60;
@@ -14,7 +14,7 @@ const removalSeconds = 60;
  *
  * @throws UserError `operation_refused`, `gate_refused`, `node_timeout`
  */
-export async function removeMember(context: BasicNodeContext, member: EtcdMember | undefined): Promise<void> {
+export async function removeMember(context: WaitContext, member: EtcdMember | undefined): Promise<void> {
   if (member === undefined) {
     // It has left only if a member answered with a list that lacks it.
     if (context.observation.nodes.some(etcdOf)) return;
@@ -48,7 +48,7 @@ export async function removeMember(context: BasicNodeContext, member: EtcdMember
  * Another member may have failed since the gates were checked.
  * @returns the node of a healthy member
  */
-async function waitForQuorumWithout(context: BasicNodeContext, { id }: EtcdMember): Promise<Node> {
+async function waitForQuorumWithout(context: StepContext, { id }: EtcdMember): Promise<Node> {
   const findHealthy = async () => {
     const voters = etcdMembers((await observePeers(context)).nodes).filter(
       (member) => member.id !== id && !member.isLearner,
@@ -65,14 +65,14 @@ async function waitForQuorumWithout(context: BasicNodeContext, { id }: EtcdMembe
   });
 }
 
-function observePeers({ node: { name }, observation, ports, signal }: BasicNodeContext) {
+function observePeers({ node: { name }, observation, ports, signal }: StepContext) {
   const others = observation.nodes.flatMap(({ node }) =>
     node.role === "controlplane" && node.name !== name ? [node] : [],
   );
   return observeCluster(others, ports.probes, { signal });
 }
 
-async function readMembers(context: BasicNodeContext): Promise<readonly EtcdMember[] | undefined> {
+async function readMembers(context: StepContext): Promise<readonly EtcdMember[] | undefined> {
   return etcdSources((await observePeers(context)).nodes).find(({ facts }) => facts.members)?.facts.members;
 }
 

@@ -9,11 +9,11 @@ import {
   type NodeContext,
   type NodeTask,
   type NodeView,
-  parseBootedSystem,
   rebootedSince,
+  type WaitContext,
 } from "../execution/node-task.ts";
 import { apiSeconds, retry } from "../execution/poll.ts";
-import { hasStarted } from "../state/operation-record.ts";
+import { parseBootedSystem } from "../state/booted-system.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import { readSameBoot, switchEntry } from "./boot-entries.ts";
 import { afterFailure, disruptNode } from "./disrupt-node.ts";
@@ -51,9 +51,9 @@ function summarize(facts: NodeFacts | undefined): string {
 }
 
 function status(view: NodeView): TaskStatus {
-  const { reading, started } = view;
-  if (reading.kind !== "read" || started === undefined || !rebootedSince(view)) return "pending";
-  const ran = parseBootedSystem(started.ran);
+  const { reading, entry } = view;
+  if (reading.kind !== "read" || !rebootedSince(view)) return "pending";
+  const ran = parseBootedSystem(entry?.attempt?.start?.system);
   if (!runsSystem(reading.facts, ran)) return "done";
 
   // Discarding a staged upgrade keeps the version.
@@ -61,11 +61,11 @@ function status(view: NodeView): TaskStatus {
   if (install !== undefined && runsSystem(reading.facts, install.previous)) return "done";
 
   // A rollback that had no effect would fail again.
-  return hasStarted(started, "rollback") ? "started" : "pending";
+  return entry?.attempt?.disruption?.by === "rollback" ? "started" : "pending";
 }
 
 /** Throws unless the other boot entry is safe to start with the config on the node's disk. */
-async function requireSafe(context: NodeContext, facts: NodeFacts): Promise<void> {
+async function requireSafe(context: WaitContext, facts: NodeFacts): Promise<void> {
   const { node, ports, signal } = context;
   const readConfig = async () => {
     const reading = await ports.liveNodes.read(node, { signal });

@@ -13,7 +13,8 @@ import {
   needsWitness,
   withoutEffects,
 } from "../rules/whose-fault.ts";
-import { type Baseline, hasRebootedFor, openChangeOf } from "../state/operation-record.ts";
+import { hasRebootedFor } from "../state/node-attempt.ts";
+import { type Baseline, openChangeOf } from "../state/operation-record.ts";
 import { noteUntested } from "./note-untested.ts";
 import { openTestPods } from "./run-test-pod.ts";
 

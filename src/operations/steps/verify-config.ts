@@ -2,7 +2,7 @@ import type { ExpectedEffects } from "../../diff/effects.ts";
 import type { DocumentDiff, RebootForecast } from "../../diff/node-diff.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Component } from "../../talos/images/kubernetes-images.ts";
-import type { NodeContext, Verification } from "../execution/node-task.ts";
+import type { StepContext, Verification, WaitContext } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { type WatchOptions, waitUntilStable } from "./verify-node.ts";
@@ -41,14 +41,14 @@ export function listChanges(documents: readonly DocumentDiff[]): readonly string
  *
  * @throws UserError `node_failed`, UnhealthyNodeError
  */
-export function verifyNode(context: NodeContext, { config, ...options }: Verification & WatchOptions = {}) {
+export function verifyNode(context: WaitContext, { config, ...options }: Verification & WatchOptions = {}) {
   return context.step("verify", async (detail) => {
     if (config !== undefined) await requireActive(context, config, options.endsAt);
     await waitUntilStable(context, detail, options);
   });
 }
 
-async function requireActive(context: NodeContext, config: Uint8Array, endsAt?: number): Promise<void> {
+async function requireActive(context: StepContext, config: Uint8Array, endsAt?: number): Promise<void> {
   const active = await waitForConfig(context, config, endsAt);
   if (active === "same") return;
   if (active === "unknown") throw configUnknown(context);
@@ -63,7 +63,7 @@ async function requireActive(context: NodeContext, config: Uint8Array, endsAt?: 
  *
  * @returns the last comparison if the time runs out
  */
-async function waitForConfig(context: NodeContext, config: Uint8Array, endsAt?: number): Promise<ActiveConfig> {
+async function waitForConfig(context: StepContext, config: Uint8Array, endsAt?: number): Promise<ActiveConfig> {
   let last: ActiveConfig = "unknown";
   const attempt = async () => {
     last = (await compareActive(context, config)) ?? "unknown";
@@ -77,14 +77,14 @@ async function waitForConfig(context: NodeContext, config: Uint8Array, endsAt?: 
  *
  * Nodes keep a config byte for byte as it was sent. Undefined if the node doesn't answer.
  */
-export async function compareActive({ node, ports, signal }: NodeContext, config: Uint8Array) {
+export async function compareActive({ node, ports, signal }: StepContext, config: Uint8Array) {
   const reading = await ports.liveNodes.read(node, { signal });
   if (reading.kind !== "read") return undefined;
   return Buffer.compare(reading.live.config, config) === 0 ? "same" : "different";
 }
 
 /** Creates the error for a node that doesn't answer when its config is verified. */
-export function configUnknown({ node }: NodeContext): UserError {
+export function configUnknown({ node }: StepContext): UserError {
   return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node doesn't answer`, {
     node,
     symptoms: [{ kind: "silent", text: "it does not answer" }],

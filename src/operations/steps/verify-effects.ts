@@ -5,9 +5,9 @@ import type { Mismatch, MismatchSource } from "../../health/effects/mismatch.ts"
 import { kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { WaitContext } from "../execution/node-task.ts";
 
-type EffectWatch = Pick<BasicNodeContext, "node" | "ports" | "kubernetesName" | "before" | "signal">;
+type EffectWatch = Pick<WaitContext, "node" | "ports" | "kubernetesName" | "before" | "signal">;
 
 export interface EffectSample {
   readonly symptoms: readonly Symptom[];

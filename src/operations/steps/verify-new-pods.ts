@@ -9,7 +9,8 @@ import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
 import { hasOurCordon } from "../rules/board.ts";
 import { graceMs, guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
-import { baselineOf, hasRebootedFor } from "../state/operation-record.ts";
+import { hasRebootedFor } from "../state/node-attempt.ts";
+import { baselineOf } from "../state/operation-record.ts";
 import { type FindLosses, watchAbilities } from "./verify-abilities.ts";
 
 /** Creates `NodeContext.whyCordoned`. If no other node takes pods, a cordon protects none, and there is no reason for it. */

@@ -22,7 +22,8 @@ import type { LogSource } from "../../health/probes.ts";
 import { unknownPods, withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { durationText, shortList } from "../../shared/plain-text.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { Execution } from "../execution/execution.ts";
+import type { WaitContext } from "../execution/node-task.ts";
 import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
@@ -33,10 +34,10 @@ import type { FindLosses } from "./verify-abilities.ts";
 import { sampleEffects } from "./verify-effects.ts";
 
 export type NodeWatch = Pick<
-  BasicNodeContext,
+  WaitContext,
   "node" | "ports" | "limits" | "kubernetesName" | "before" | "clock" | "signal"
 > &
-  Partial<Pick<BasicNodeContext, "holdLock" | "isPublished">>;
+  Partial<Pick<WaitContext, "holdLock"> & Pick<Execution, "isPublished">>;
 
 /** How often Talos asks the kubelet about the static pods. */
 const podStatusSeconds = 15;

@@ -1,5 +1,5 @@
 import { UserError } from "../../shared/errors.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { StepContext } from "../execution/node-task.ts";
 import { waitWhile } from "../execution/poll.ts";
 
 const silent = "it does not answer";
@@ -12,7 +12,7 @@ const usualSilenceMs = 50_000;
  * @param next the last sentence of the hint
  * @throws UserError `node_timeout`
  */
-export async function verifyWiped(context: BasicNodeContext, next: string): Promise<void> {
+export async function verifyWiped(context: StepContext, next: string): Promise<void> {
   const { node, ports, limits } = context;
   await context.step("verify", async (detail) => {
     const findProblem = async () => {

@@ -10,7 +10,7 @@ import { describeOtherAddress } from "../../health/other-address.ts";
 import { type Problem, UserError } from "../../shared/errors.ts";
 import { durationText } from "../../shared/plain-text.ts";
 import { watchForDeadEnd } from "../execution/dead-end.ts";
-import type { BasicNodeContext } from "../execution/node-task.ts";
+import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
@@ -30,7 +30,7 @@ export interface BackOptions {
  *
  * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` also if it can't come back by itself
  */
-export async function waitUntilBack(context: BasicNodeContext, options: BackOptions): Promise<NodeFacts> {
+export async function waitUntilBack(context: WaitContext, options: BackOptions): Promise<NodeFacts> {
   const { node } = context;
   const seconds = options.seconds ?? context.limits.rebootSeconds;
   const findDeadEnd = watchForDeadEnd((reading: NodeReading) => whyStaysAway(context, reading), context.clock);
@@ -74,7 +74,7 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
 const rereadSeconds = 15;
 
 /** Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same. */
-function watchBoot({ node, ports, clock, signal }: BasicNodeContext, timeoutSeconds: number) {
+function watchBoot({ node, ports, clock, signal }: StepContext, timeoutSeconds: number) {
   let booting: ObservedNode | undefined;
   let dueAt = 0;
 
@@ -90,7 +90,7 @@ function watchBoot({ node, ports, clock, signal }: BasicNodeContext, timeoutSeco
 }
 
 /** Explains why a node can't come back by itself: it has started without its config, or with another address. */
-async function whyStaysAway(context: BasicNodeContext, reading: NodeReading): Promise<Problem | undefined> {
+async function whyStaysAway(context: WaitContext, reading: NodeReading): Promise<Problem | undefined> {
   if (reading.kind === "read") return undefined;
   if (reading.kind === "problem") return findNewAddress(context, reading);
 
@@ -103,7 +103,7 @@ async function whyStaysAway(context: BasicNodeContext, reading: NodeReading): Pr
 }
 
 /** Reports a move only if the Node had the node's address before, so it isn't one that Kubernetes never sees. */
-async function findNewAddress(context: BasicNodeContext, reading: NodeReading): Promise<Problem | undefined> {
+async function findNewAddress(context: WaitContext, reading: NodeReading): Promise<Problem | undefined> {
   const { node, observation, kubernetesName, ports, signal } = context;
   const nodeIn = (kubernetes: KubernetesReading) =>
     kubernetes.kind === "read" ? kubernetes.facts.nodes.find(({ name }) => name === kubernetesName) : undefined;
@@ -122,7 +122,7 @@ async function findNewAddress(context: BasicNodeContext, reading: NodeReading): 
 }
 
 async function whyNotBack(
-  context: BasicNodeContext,
+  context: WaitContext,
   reading: NodeReading,
   options: BackOptions,
 ): Promise<readonly Symptom[]> {
@@ -137,7 +137,7 @@ async function whyNotBack(
 }
 
 /** Lists why the node can't be uncordoned: it is down, or a new pod wouldn't work there. */
-export async function whyOutOfService(context: BasicNodeContext, reading: NodeReading): Promise<readonly Symptom[]> {
+export async function whyOutOfService(context: WaitContext, reading: NodeReading): Promise<readonly Symptom[]> {
   const symptoms = await readSymptoms(context, reading);
   if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
   return context.whyCordoned?.(reading.facts) ?? [];
@@ -170,7 +170,7 @@ const minFailedReads = 3;
  *
  * Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon.
  */
-export async function waitUntilGone(context: BasicNodeContext): Promise<void> {
+export async function waitUntilGone(context: WaitContext): Promise<void> {
   const { node, ports, limits, signal } = context;
   let failedReads = 0;
   await context.step("wait", async (detail) => {
@@ -190,7 +190,7 @@ export async function waitUntilGone(context: BasicNodeContext): Promise<void> {
 }
 
 /** Checks whether Kubernetes agrees that the node is gone. */
-async function isSeenGone(context: BasicNodeContext, reading: NodeReading): Promise<boolean> {
+async function isSeenGone(context: WaitContext, reading: NodeReading): Promise<boolean> {
   const { node, ports, observation, kubernetesName, signal } = context;
   if (kubernetesName === undefined) return true;
 

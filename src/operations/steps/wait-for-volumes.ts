@@ -1,7 +1,7 @@
 /** Waits for the volumes that a drain has released. Those that were left on the node before aren't its business. */
 import type { KubernetesPod } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { NodeContext } from "../execution/node-task.ts";
+import type { StepContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
@@ -18,7 +18,7 @@ const pauseMs = 2_000;
 const firstPauseMs = 100;
 
 /** Reads a node's volumes. Like a drain, it waits out an outage of the Kubernetes API. */
-export function readVolumes(nodeName: string, context: NodeContext): Promise<NodeVolumes> {
+export function readVolumes(nodeName: string, context: StepContext): Promise<NodeVolumes> {
   const { ports, limits, signal } = context;
   const read = async () => {
     const { attached, inUse } = await ports.kubernetesControl.volumesOn(nodeName, { signal });
@@ -45,7 +45,7 @@ function claimsOf(pods: readonly KubernetesPod[]): readonly string[] {
 export async function waitForVolumes(
   nodeName: string,
   before: NodeVolumes,
-  context: NodeContext,
+  context: StepContext,
   detail: Detail,
 ): Promise<string | undefined> {
   const { clock, limits, signal } = context;
@@ -91,7 +91,7 @@ function describeAwaited(mounted: readonly string[], unmounted: readonly string[
   return `unmounted, but still attached: ${unmounted.join(", ")}`;
 }
 
-function stillMounted(nodeName: string, note: string, { limits }: NodeContext): UserError {
+function stillMounted(nodeName: string, note: string, { limits }: StepContext): UserError {
   return new UserError(`Cannot drain ${nodeName}: after ${limits.drainSeconds} s, volumes are ${note}`, {
     code: "drain_blocked",
     hint:

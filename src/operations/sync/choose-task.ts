@@ -1,12 +1,16 @@
 /** What one round of a sync does to one node. */
 
+import { valuesAt } from "../../diff/dangers/watched-value.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
-import { applyConfig, applyWith, checkLive } from "../apply/apply-config.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { applyConfig, applyWith } from "../apply/apply-config.ts";
 import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
 import type { Round } from "../state/operation-record.ts";
+import { readOwnConfig } from "../steps/read-own-config.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
 import { configChangeOf, type NodeGap, replacesStaged, timeConfig } from "./node-goal.ts";
@@ -55,7 +59,11 @@ export function atVersion(target: UpgradeTarget, version: string): UpgradeTarget
  *
  * Stages the config after the drain, so that one reboot activates it together with the image.
  */
-function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTarget, change: ConfigChange): NodeTask {
+function upgradeWith(
+  { desired, current, facts, rebootMode }: NodeGap,
+  target: UpgradeTarget,
+  change: ConfigChange,
+): NodeTask {
   const { node } = desired;
   const stagesConfig = !change.unchanged || change.unsaved;
   const beforeReboot = stagesConfig ? (context: NodeContext) => applyWith(context, change, "staged") : undefined;
@@ -66,23 +74,29 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
   return {
     ...upgrade,
     changes: change.changes,
+    previousImage: change.isInert && !change.unchanged ? installerOf(current) : undefined,
     effects: change.unchanged ? undefined : change.effects,
     restarts: change.unchanged ? undefined : change.restarts,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     status: async (view, ports, abortable) => {
       const status = await upgrade.status(view, ports, abortable);
       // While the connection was lost, the node may have booted the new image before it got the config.
-      const needsConfig = status === "done" && stagesConfig && view.started !== undefined;
-      if (needsConfig) await checkLive(node, { ...change, live: change.config }, ports, abortable);
+      const needsConfig = status === "done" && stagesConfig && view.entry?.attempt !== undefined;
+      if (needsConfig) await readOwnConfig({ node, entry: undefined, ports, ...abortable }, sha256(change.config));
       return status;
     },
-    run: async (context) => {
-      await retryNode(() => checkLive(node, change, context.ports, context), context);
+    run: async (context, status) => {
+      await retryNode(() => readOwnConfig(context, sha256(change.live)), context);
       if (stagesConfig) await checkAccepted(context, change);
-      await upgrade.run(context);
+      await upgrade.run(context, status);
       if (stagesConfig) await context.verify({ config: change.config });
     },
   };
+}
+
+function installerOf(config: MachineConfig): NodeTask["previousImage"] {
+  const reference = valuesAt(config, "machine.install.image")[0]?.text;
+  return reference ? { field: "installer", reference } : undefined;
 }
 
 /**

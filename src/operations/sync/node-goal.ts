@@ -20,6 +20,7 @@ import type { ClusterObservation, NodeFacts } from "../../health/observation.ts"
 import { withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imageOf, imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { withImage } from "../../talos/images/patch-image.ts";
 import { withoutOptions } from "../../talos/kubernetes/without-options.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -29,7 +30,6 @@ import { addsUnknownNames, findNewErrors } from "../../talos/validation/find-new
 import { factsOf, viewOf } from "../execution/node-task.ts";
 import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
-import { withImage } from "../upgrade-kubernetes/patch-image.ts";
 import { findPostponed, type PostponedOption, stillPostponed } from "./postpone-options.ts";
 
 /** What the repository says about a node. */

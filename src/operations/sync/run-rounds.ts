@@ -7,17 +7,19 @@ import { rollOut } from "../engine/rollout/roll-out.ts";
 import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { type NodeTask, unplanned } from "../execution/node-task.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
+import { isOwnConfig } from "../rules/own-config.ts";
 import { hasGoneWrong, type NodeState } from "../state/operation.ts";
 import { baselineOf, type Round } from "../state/operation-record.ts";
 import { pullFirst } from "../steps/pull-first.ts";
+import { changedSincePlan } from "../steps/read-own-config.ts";
 import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
-import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
+import { currentPart, upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { compareAgain } from "./compare-again.ts";
 import type { NodeGoal } from "./node-goal.ts";
 import { planPulls } from "./plan-pulls.ts";
 import type { Forecast } from "./plan-rounds.ts";
-import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
+import { approvedConfig, readGaps } from "./read-gaps.ts";
 import { gapIn } from "./revert-gap.ts";
 
 export interface SyncPlan {
@@ -41,8 +43,8 @@ export interface SyncPlan {
  */
 export async function runRounds(plan: SyncPlan, operation: Execution): Promise<ExecutionResult> {
   const { journal } = operation;
-  const ports = { ...operation.ports, nodeControl: recordConfigs(operation) };
-  const execution: Execution = { ...operation, ports, progress: acrossRounds(operation) };
+
+  const execution: Execution = { ...operation, progress: acrossRounds(operation) };
 
   for (const { name } of journal.nodes()) execution.progress.node(name, "waiting");
   const result = await runAll(plan, execution);
@@ -79,17 +81,7 @@ function isRepairRound({ nodes, reverts }: Round, { repairs = [] }: SyncPlan): b
 }
 
 async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
-  if (round.kind === "kubernetes") {
-    // Planning waits for healthy nodes, so it would never tell that an interrupted change has broken one.
-    const isInterrupted = execution.journal.nodes().some(baselineOf);
-    const earlier = isInterrupted ? await rollOut([], execution, { endsRound: false }) : undefined;
-    if (earlier !== undefined && earlier.state !== "succeeded") return earlier;
-
-    const { plan, intent, observation } = await sync.planKubernetes(round.version, execution);
-    for (const node of plan.nodes) requireKnownConfig(node.intent.node.name, node.config, execution);
-    execution.intent = intent;
-    return upgradeKubernetes(plan, observation, execution);
-  }
+  if (round.kind === "kubernetes") return runKubernetesRound(round.version, sync, execution);
 
   const tasks = await planTasks(round, sync, execution);
   execution.intent = {
@@ -101,6 +93,26 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
     nodes: tasks.map(({ intent }) => intent),
   };
   return rollOut(tasks, execution);
+}
+
+async function runKubernetesRound(version: string, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+  const { journal } = execution;
+  // Planning waits for healthy nodes, so it would never tell that an inherited change has broken one.
+  const hasInherited = currentPart(journal.nodes()) === undefined && journal.nodes().some(baselineOf);
+  const earlier = hasInherited ? await rollOut([], execution, { endsRound: false }) : undefined;
+  if (earlier !== undefined && earlier.state !== "succeeded") return earlier;
+
+  const { plan, intent, observation } = await sync.planKubernetes(version, execution);
+  for (const {
+    intent: { node },
+    config,
+  } of plan.nodes) {
+    if (!isOwnConfig(config, journal.entry(node.name)?.sent, approvedConfig(node, execution)))
+      throw changedSincePlan(node);
+  }
+
+  execution.intent = intent;
+  return upgradeKubernetes(plan, observation, execution);
 }
 
 /** Plans a round's work from fresh readings, in the order of its execution. */
@@ -130,7 +142,7 @@ function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
 
     const { rounds = [], nodes } = journal.current();
     const record = nodes.find((node) => node.name === name);
-    const isChanged = state === "done" || record?.changedEarlier || record?.sent !== undefined;
+    const isChanged = state === "done" || record?.changedEarlier || Boolean(record?.sent.length);
     const isRoundOver = state === "done" || state === "unchanged";
     const hasMore = rounds.slice(isRoundOver ? 1 : 0).some((round) => round.nodes.includes(name));
 

@@ -25,7 +25,7 @@ import { requireGo } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
 import { pollCluster } from "../execution/poll-cluster.ts";
 import { judgeErrors } from "../rules/judge-gates.ts";
-import { obstacleOf } from "../rules/obstacles.ts";
+import { judgePlan, obstacleOf } from "../rules/obstacles.ts";
 import { isWritten } from "../state/object-change.ts";
 import { desiredKubernetesVersion } from "./desired-version.ts";
 import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";
@@ -42,7 +42,7 @@ import {
 } from "./plan-kubernetes.ts";
 import { outdatedImages, type RepositorySources, suggestChange } from "./suggest-change.ts";
 import { kubernetesTraits } from "./traits.ts";
-import { upgradeKubernetes } from "./upgrade-kubernetes.ts";
+import { currentPart, upgradeKubernetes } from "./upgrade-kubernetes.ts";
 
 type KubernetesSpec = OperationSpec<OperationCommandOf<"upgrade-k8s">>;
 
@@ -124,7 +124,15 @@ export async function planKubernetesRound(
   const nodes = execution.nodes.filter(({ name }) => !absent?.includes(name));
   const planOn = async (observation: ClusterObservation) => {
     const options = { access, consents, absent, signal };
-    return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
+    const planned = await planAndGate(target, orderNodes(nodes, observation, place), observation, options);
+    // In a resumed upgrade, an unhealthy node may need a revert. Only the rollout can tell, so the rollout does the waiting.
+    const isResumed =
+      currentPart(execution.journal.nodes()) !== undefined && planned.plan.nodes.length === nodes.length;
+    return {
+      ...planned,
+      observation,
+      gates: isResumed ? judgePlan(planned.gates, { hasStarted: true }) : planned.gates,
+    };
   };
 
   const attempt = async (observation: ClusterObservation) => {

@@ -1,28 +1,27 @@
 /** Updates one component on one node: patch the image, and wait until it runs. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
 import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
+import { patchImage } from "../../talos/images/patch-image.ts";
 import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Execution } from "../execution/execution.ts";
-import { guardedWrite } from "../execution/guarded-write.ts";
-import type { NodeContext, NodeTask } from "../execution/node-task.ts";
+import type { NodeTask, WaitContext } from "../execution/node-task.ts";
 import { retryNode, waitInStages } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import type { StepName } from "../state/operation.ts";
+import type { WriteStep } from "../state/operation.ts";
+import { changedSincePlan, readOwnConfig } from "../steps/read-own-config.ts";
 import { readSymptoms, watchForFinal } from "../steps/verify-node.ts";
-import { patchImage } from "./patch-image.ts";
 import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
 
 export interface ComponentUpdate {
   readonly execution: Execution;
-  /** The expected live config, by node name. */
-  readonly configs: Map<string, Uint8Array>;
   /** Takes the snapshot before the first change. */
   snapshot(): Promise<void>;
 }
@@ -31,7 +30,7 @@ export interface ComponentUpdate {
 export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarget, update: ComponentUpdate): NodeTask {
   const { node } = plan.intent;
   const isConfigured = async () => {
-    const config = await readConfig(node, update);
+    const config = await readConfig(plan, target, update.execution);
     return (await configuredImage(node, target.component, config, update)) === target.image;
   };
 
@@ -45,6 +44,7 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
     // The image of kube-proxy takes effect later, with the manifests.
     revertible: target.component !== "kube-proxy",
     restartsKubernetes: true,
+    previousImage: target.current ? { field: target.component, reference: target.current } : undefined,
     status: async () => {
       if (!(await isConfigured())) return "pending";
       return (await whyNotRunning(plan, target, update.execution)) === undefined ? "done" : "started";
@@ -53,12 +53,16 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
       const needsImage = !(await retryNode(isConfigured, context));
       if (needsImage) {
         await update.snapshot();
-        context.endPreparation();
+        await context.endPreparation();
       }
-      await context.write(steps[target.component], async (detail) => {
+
+      // Read again, because a snapshot can take minutes.
+      const config = needsImage ? await readPatched(plan, target, update.execution) : undefined;
+      await context.write({ step: steps[target.component], config }, async (detail) => {
         const title = `${target.component} ${versionOf(target.image) ?? ""}`;
         detail(title);
-        if (needsImage) await applyImage(node, target, update);
+        if (config)
+          await context.ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal: context.signal });
         await waitUntilRunning(context, plan, target, update.execution, (problem) => detail(`${title}: ${problem}`));
         detail(title);
       });
@@ -67,7 +71,7 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
 }
 
 async function waitUntilRunning(
-  context: NodeContext,
+  context: WaitContext,
   plan: KubernetesNodePlan,
   target: ComponentTarget,
   execution: Execution,
@@ -85,18 +89,12 @@ async function waitUntilRunning(
   if (problem !== undefined) throw await notRunning(context, target, problem);
 }
 
-async function applyImage(node: Node, { component, image }: ComponentTarget, update: ComponentUpdate): Promise<void> {
-  const { ports, signal } = update.execution;
-  // Read again: the config may have changed while the gates waited.
-  const text = Buffer.from(await retryNode(() => readConfig(node, update), update.execution)).toString();
-  const patched = Buffer.from(patchImage(text, component, image, node.name));
-
-  const apply = () => ports.nodeControl.apply(node, { config: patched, mode: "no-reboot" }, { signal });
-  await guardedWrite(update.execution, undefined, apply);
-  update.configs.set(node.name, patched);
+async function readPatched(plan: KubernetesNodePlan, target: ComponentTarget, execution: Execution) {
+  const text = Buffer.from(await retryNode(() => readConfig(plan, target, execution), execution)).toString();
+  return Buffer.from(patchImage(text, target.component, target.image, plan.intent.node.name));
 }
 
-const steps: Readonly<Record<Component, StepName>> = {
+const steps: Readonly<Record<Component, WriteStep>> = {
   "kube-apiserver": "static-pods",
   "kube-controller-manager": "static-pods",
   "kube-scheduler": "static-pods",
@@ -105,22 +103,20 @@ const steps: Readonly<Record<Component, StepName>> = {
 };
 
 /** Reads the node's live config, and throws if it was changed outside this operation. */
-async function readConfig(node: Node, { execution, configs }: ComponentUpdate): Promise<Uint8Array> {
-  const reading = await execution.ports.liveNodes.read(node, { signal: execution.signal });
-  if (reading.kind === "problem") {
-    const { message, hint } = reading.problem;
-    throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: ${message}`, { code: "unreachable", hint });
-  }
+async function readConfig(
+  plan: KubernetesNodePlan,
+  target: ComponentTarget,
+  execution: Execution,
+): Promise<Uint8Array> {
+  const { node } = plan.intent;
+  const source = { ...execution, node, entry: execution.journal.entry(node.name) };
+  const { config, persistentConfig } = await readOwnConfig(source, sha256(plan.config));
 
-  const { config, persistentConfig } = reading.live;
-  const known = configs.get(node.name);
-  const isExpected = known !== undefined && Buffer.compare(config, known) === 0;
-  if (isExpected && persistentConfig === undefined) return config;
-
-  throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: its config has changed since the plan`, {
-    code: "plan_changed",
-    hint: "Review the change with `diff`, then run `<command>`.",
-  });
+  // A person may have put back one of our own earlier configs, and with it an old API server.
+  const earlier = plan.targets.slice(0, plan.targets.indexOf(target)).filter(({ current, image }) => current !== image);
+  const hasEarlierImages = earlier.every(({ image }) => Buffer.from(config).includes(image));
+  if (!hasEarlierImages || persistentConfig !== undefined) throw changedSincePlan(node);
+  return config;
 }
 
 async function configuredImage(node: Node, component: Component, config: Uint8Array, { execution }: ComponentUpdate) {
@@ -134,7 +130,7 @@ async function configuredImage(node: Node, component: Component, config: Uint8Ar
 }
 
 async function notRunning(
-  context: NodeContext,
+  context: WaitContext,
   { component, image }: ComponentTarget,
   problem: string,
 ): Promise<UserError> {

@@ -7,14 +7,16 @@ import { findAbsentNodes, withoutNodes } from "../../health/absent-workers.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, components } from "../../talos/images/kubernetes-images.ts";
+import { withReconnect } from "../engine/resume.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
-import type { NodeTask } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
-import { hasGoneWrong, type NodeState } from "../state/operation.ts";
+import { hasSentComponent, isComponent, wasTouched } from "../state/node-attempt.ts";
+import { hasGoneWrong, type NodeState, type WorkName } from "../state/operation.ts";
 import { isFinished, type NodeRecord } from "../state/operation-record.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
+import { changedSincePlan } from "../steps/read-own-config.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { watchSeconds } from "../steps/verify-node.ts";
 import { manifestSource } from "./forecast-manifests.ts";
@@ -22,6 +24,13 @@ import { usesInventory } from "./inventory.ts";
 import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
 import { syncManifests } from "./sync-manifests.ts";
 import { type ComponentUpdate, updateComponent } from "./update-component.ts";
+
+const parts: readonly WorkName[] = [...components, "manifests"];
+
+/** Returns the part of a Kubernetes upgrade that the journal is at. Undefined before the first component. */
+export function currentPart(entries: readonly NodeRecord[]): WorkName | undefined {
+  return parts.find((part) => entries.some(({ phase }) => phase.work === part));
+}
 
 interface Upgrade extends ComponentUpdate {
   readonly plan: KubernetesPlan;
@@ -38,15 +47,14 @@ export async function upgradeKubernetes(
   execution: Execution,
   repositoryNote?: string,
 ): Promise<ExecutionResult> {
-  const configs = new Map(plan.nodes.map(({ intent, config }) => [intent.node.name, config]));
   let snapshotting: Promise<void> | undefined;
   const snapshot = () => {
     snapshotting ??= snapshotOnce(observation, execution);
     return snapshotting;
   };
 
-  const result = await runSteps({ plan, observation, execution, configs, snapshot }, repositoryNote).catch(
-    (error: unknown) => conclude(error, execution),
+  const result = await runSteps({ plan, observation, execution, snapshot }, repositoryNote).catch((error: unknown) =>
+    conclude(error, execution),
   );
   showOutcome(plan, result, execution);
   return result;
@@ -57,7 +65,7 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   const failed = await pullImages(upgrade);
   if (failed !== undefined) return failed;
 
-  for (const component of components) {
+  for (const component of listRemaining(upgrade)) {
     const result = await updateEverywhere(component, upgrade);
     if (result.state !== "succeeded") return result;
   }
@@ -70,12 +78,32 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   if (reason !== undefined) return { state: "paused", reason };
 
   const [first] = plan.nodes;
-  const interruption = first && (await applyManifests(first, upgrade));
+  const interruption = first && (await withReconnect(() => applyManifests(first, upgrade), execution));
   if (interruption !== undefined) return interruption;
 
   await verify(upgrade, repositoryNote);
   await execution.clock.sleep(Math.max(0, watchedUntil - execution.clock.now()), execution.signal);
   return rollOut([], execution);
+}
+
+/**
+ * Lists the components from the one that the journal is at.
+ *
+ * @throws UserError `plan_changed` if a node lacks an image that it has got. The other components would overtake that one.
+ */
+function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Component[] {
+  const position = parts.indexOf(currentPart(journal.nodes()) ?? "kube-apiserver");
+  for (const {
+    intent: { node },
+    targets,
+  } of plan.nodes) {
+    const entry = journal.entry(node.name);
+    const hasCurrent = isComponent(entry?.phase.work) && isFinished(entry);
+    const finished = components.slice(0, hasCurrent ? position + 1 : position);
+    if (targets.some(({ component, current, image }) => finished.includes(component) && current !== image))
+      throw changedSincePlan(node);
+  }
+  return components.slice(position);
 }
 
 /** Returns when the last control plane node has had its stabilization time. Only the first one was held for that. */
@@ -101,29 +129,16 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
   const { journal } = execution;
   const tasks = plan.nodes.flatMap((node) => {
     const target = node.targets.find((candidate) => candidate.component === component);
-    return target === undefined || node.unchanged ? [] : [updateComponent(node, target, upgrade)];
+    const hasWork = !node.unchanged || hasSentComponent(journal.entry(node.intent.node.name));
+    return target === undefined || !hasWork ? [] : [updateComponent(node, target, upgrade)];
   });
 
-  // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
-  execution.waysBack.clear();
-  reopenOutdated(tasks, execution);
+  journal.noteAll({ kind: "assign", work: component });
   const progress = acrossComponents(component, execution);
   const result = await rollOut(tasks, { ...execution, progress }, { endsRound: false });
-  if (result.state === "succeeded") journal.startRound(journal.current().rounds);
+  if (result.state === "succeeded")
+    journal.noteAll({ kind: "advance", work: parts[parts.indexOf(component) + 1] ?? "manifests" });
   return result;
-}
-
-/**
- * Gives its task back to each node that counts as finished, but still has the old image.
- *
- * For example, a run is killed just before it sends the new API server to m02. The next sync first verifies m02, which
- * is healthy, and the journal then has m02 as done. Skipping m02 would let the kubelets overtake its API server.
- */
-function reopenOutdated(tasks: readonly NodeTask[], { journal }: Execution): void {
-  for (const { intent, unchanged } of tasks) {
-    const { name } = intent.node;
-    if (!unchanged && isFinished(journal.entry(name))) journal.note(name, { phase: { kind: "pending" } });
-  }
 }
 
 /** Wraps the progress, so that a node is done only with its last component. */
@@ -131,7 +146,7 @@ function acrossComponents(component: Component, { progress, journal }: Execution
   const overall = (name: string, state: NodeState): NodeState => {
     const isOver = state === "done" || state === "unchanged";
     if (state === "running" || hasGoneWrong(state)) return state;
-    if (!wasChanged(journal.entry(name))) return isOver ? "waiting" : state;
+    if (!wasTouched(journal.entry(name))) return isOver ? "waiting" : state;
     return isOver && component === components.at(-1) ? "done" : "partly-done";
   };
   return { ...progress, node: (name, state, reason) => progress.node(name, overall(name, state), reason) };
@@ -142,14 +157,10 @@ function showOutcome({ nodes }: KubernetesPlan, { state }: ExecutionResult, { pr
   const open = progress.current().nodes.filter((node) => node.state !== "done" && !hasGoneWrong(node.state));
   const planned = new Set(nodes.map(({ intent }) => intent.node.name));
   for (const { name } of open.filter((node) => planned.has(node.name))) {
-    const isChanged = wasChanged(journal.entry(name));
+    const isChanged = wasTouched(journal.entry(name));
     if (state === "succeeded") progress.node(name, isChanged ? "done" : "unchanged");
     else progress.node(name, isChanged ? "partly-done" : "not-started");
   }
-}
-
-function wasChanged(entry: NodeRecord | undefined): boolean {
-  return entry?.step !== undefined || entry?.changedEarlier === true;
 }
 
 async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<ExecutionResult | undefined> {

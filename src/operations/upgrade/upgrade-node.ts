@@ -6,9 +6,9 @@ import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { hasFeature } from "../../talos/releases.ts";
-import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
+import { factsOf, type NodeContext, type NodeTask, type WaitContext } from "../execution/node-task.ts";
 import { retryNode, withTimeout } from "../execution/poll.ts";
-import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
+import type { NodeRecord } from "../state/operation-record.ts";
 import {
   awaitInstaller,
   installOnce,
@@ -59,14 +59,14 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
     revertible: !staysUp,
     rebootMode: mode,
     summary: summarize(facts, target, { staysUp, mode }),
-    status: async ({ reading, started }) => {
+    status: async ({ reading, entry }) => {
       if (reading.kind !== "read") return "pending";
       if (isDone(reading.facts)) return "done";
-      return wasRolledBack(reading.facts, started, target) ? "started" : "pending";
+      return wasRolledBack(reading.facts, entry, target) ? "started" : "pending";
     },
-    run: async (context) => {
+    run: async (context, status) => {
       const running = factsOf(node, context.reading);
-      if (wasRolledBack(running, context.started, target)) return reportRollback(context, target);
+      if (status === "started") return reportRollback(context, target);
       if (!hasInstallApi(running)) return upgradeAtOnce(context, running, target, options);
       if (stage) return installOnly(context, running, target);
 
@@ -117,16 +117,16 @@ function describeClearing({ state, version }: InstallRecord): string {
 }
 
 /** Checks whether the interrupted operation rebooted the node, and it came back with the old version. */
-function wasRolledBack(running: NodeFacts, started: NodeRecord | undefined, target: UpgradeTarget): boolean {
-  if (started?.image !== target.image || started.phase.kind === "failed" || started.bootTime === undefined)
-    return false;
+function wasRolledBack(running: NodeFacts, entry: NodeRecord | undefined, target: UpgradeTarget): boolean {
+  const { image, start, disruption } = entry?.attempt ?? {};
+  if (image !== target.image || entry?.phase.kind === "failed" || start === undefined) return false;
 
   // A reboot may also have settled another install.
   const { install } = running;
   const wasInstalled = install !== undefined && install.state !== "started" && isInstallOf(install, target);
   if (!wasInstalled || pendingInstall(running) !== undefined) return false;
 
-  return hasStarted(started, "reboot", "upgrade") && hasRebooted(started.bootTime, running.bootTime);
+  return disruption !== undefined && disruption.by !== "rollback" && hasRebooted(start.bootTime, running.bootTime);
 }
 
 async function reportRollback(context: NodeContext, target: UpgradeTarget): Promise<void> {
@@ -208,7 +208,7 @@ async function leaveUnwanted(context: NodeContext, now: NodeFacts, before: NodeF
 
 async function installOnly(context: NodeContext, running: NodeFacts, target: UpgradeTarget): Promise<void> {
   await installOnce(context, running, target, await pull(context, target.image));
-  await context.write("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
+  await context.step("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
 }
 
 async function pull(context: NodeContext, image: string): Promise<string> {
@@ -246,7 +246,7 @@ async function upgradeAtOnce(
   });
 }
 
-function wait(context: NodeContext, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
+function wait(context: WaitContext, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
   return context.step("wait", async (detail) => {
     const back = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target, detail, seconds });
     detail(back.version);

@@ -30,7 +30,8 @@ import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
-import { hasActivated, openChangeOf } from "../../operations/state/operation-record.ts";
+import { hasActivated } from "../../operations/state/node-attempt.ts";
+import { openChangeOf } from "../../operations/state/operation-record.ts";
 import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";

@@ -5,12 +5,7 @@ import { viewOf } from "../../../src/operations/execution/node-task.ts";
 import { judgeGates } from "../../../src/operations/rules/judge-gates.ts";
 import type { Action, Failure } from "../../../src/operations/rules/rollout.ts";
 import type { StepName } from "../../../src/operations/state/operation.ts";
-import {
-  baselineOf,
-  hasStarted,
-  type NodeRecord,
-  openChangeOf,
-} from "../../../src/operations/state/operation-record.ts";
+import { baselineOf, type NodeRecord, openChangeOf } from "../../../src/operations/state/operation-record.ts";
 import { node, nodeIntent } from "../../support/observed-cluster.ts";
 import { hasApi, isControlPlane, isUp, type Machine, type Model, observe, rolloutOf, type State } from "./state.ts";
 

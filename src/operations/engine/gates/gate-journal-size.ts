@@ -9,7 +9,9 @@ import { podsOn } from "../../../health/kubernetes-objects.ts";
 import type { KubernetesPod, NodeFacts } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { maxJournalBytes, maxPlainBytes, maxUnpackedBytes, packJournal } from "../../../shared/pack-journal.ts";
-import { bootedSystem } from "../../execution/node-task.ts";
+import { bootedSystem } from "../../state/booted-system.ts";
+import type { NodeEvent } from "../../state/node-lifecycle.ts";
+import { newEntry, transition } from "../../state/node-lifecycle.ts";
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
@@ -47,7 +49,7 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
     const pods = podsOn(facts?.kubernetesName ?? planned.node.name, prepared.observation.kubernetes);
     const entry = fullestEntry(planned, facts, pods, rounds.length);
     // One more node may be under way than are done, so only half of them have a baseline at once.
-    return index % 2 === 0 ? entry : { ...entry, phase: { kind: "done" } };
+    return index % 2 === 0 ? entry : transition(entry, { kind: "checks-passed" });
   });
   const formerHosts = nodes.map(({ name }) => name);
   const evictedApps = listEvicted({ prepared, intent });
@@ -85,34 +87,31 @@ function fullestEntry(
   const time = (purpose: string) => Number.parseInt(hash(purpose).slice(0, 9), 16);
   const system = facts ? bootedSystem(facts) : "";
   // Each round of a sync sends a config, and a revert sends one more.
-  const configs = rounds === 0 ? 0 : Math.min(rounds + 1, keptConfigs);
+  const configs = Math.min(rounds + 1, keptConfigs);
   const sent = Array.from({ length: configs }, (_, index) => hash(`config ${index}`));
 
-  return {
-    name,
-    step: "uncordon",
-    steps: ["pull", "cordon", "drain", "install", "apply", "reboot", "uncordon"],
-    disruptedAt: time("disrupted"),
-    bootTime: time("boot"),
-    ran: system,
-    lastSave: hash("save").slice(0, 8),
-    image: target?.image,
-    sent: sent.map(shortHash),
-    fields: typicalHashes.map((text) => text.slice(0, 6)),
-    phase: {
-      kind: "changing",
-      change: hash("change").slice(0, 12),
-      before: {
-        config: sent[0] ?? hash("config"),
-        system,
-        kubernetesName: facts?.kubernetesName,
-        extensions: facts?.extensions.map((extension) => extension.name),
-        symptoms: [],
-        passedChecks: true,
-        abilities: { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at: time("disrupted") },
-      },
-    },
-    verified: true,
-    podKeys: typicalHashes.slice(0, 2),
+  const start = { bootTime: time("boot"), system, lastSave: hash("save").slice(0, 8) };
+  const at = time("disrupted");
+  const small = {
+    config: hash("previous"),
+    system,
+    kubernetesName: facts?.kubernetesName,
+    symptoms: [],
+    passedChecks: true,
   };
+  const abilities = { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at };
+  const before = { ...small, abilities, extensions: facts?.extensions.map((extension) => extension.name) };
+
+  const events: readonly NodeEvent[] = [
+    { kind: "begin", before, fields: typicalHashes.map((text) => text.slice(0, 6)) },
+    { kind: "write", step: "reboot", at, first: { start, image: target?.image, cordon: "removed" } },
+    ...sent.map((config) => ({ kind: "write", step: "apply", at, sends: shortHash(config) }) as const),
+    {
+      kind: "complete",
+      hasWorked: true,
+      verified: { boot: hash("boot id").slice(-8), podKeys: typicalHashes.slice(0, 2) },
+      revertible: { before: small, after: shortHash(hash("after")), disruption: { by: "reboot", at } },
+    },
+  ];
+  return events.reduce(transition, newEntry(name, "nodes"));
 }

@@ -5,7 +5,8 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { hasOurCordon } from "../../rules/board.ts";
-import { hasStarted, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
+import { hasSentConfig } from "../../state/node-attempt.ts";
+import type { NodeRecord, OperationRecord } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 interface Leftover {
@@ -84,10 +85,10 @@ function leftoversOf(record: NodeRecord, observation: ClusterObservation): reado
   if (record.phase.kind === "handed-over") {
     leftovers.push({ node, text: "was left for another runner", needsOwner: true });
   }
-  if (pendingInstall(facts) && hasStarted(record, "install")) {
+  if (pendingInstall(facts) && record.attempt?.hasInstalled) {
     leftovers.push({ node, text: "was left with a staged upgrade", needsOwner: false });
   }
-  if (facts.stagedConfig && hasStarted(record, "apply")) {
+  if (facts.stagedConfig && hasSentConfig(record)) {
     leftovers.push({ node, text: "was left with a staged or unconfirmed config", needsOwner: false });
   }
   return leftovers;

@@ -1,5 +1,5 @@
 import type { PlanDigest } from "../../../diff/plan.ts";
-import type { Reason, StepName } from "../../state/operation.ts";
+import type { Reason } from "../../state/operation.ts";
 import { isSameHash, isStopped, type OperationRecord } from "../../state/operation-record.ts";
 import type { ApprovedPlan } from "./operation-spec.ts";
 
@@ -34,18 +34,6 @@ export function withCurrentJobs(record: OperationRecord, { parts }: PlanDigest):
   const current = parts[jobsPart];
   return { ...record, digestParts: current === undefined ? others : { ...others, [jobsPart]: current } };
 }
-
-/** Steps that change neither the config nor the image. */
-const harmless: ReadonlySet<StepName> = new Set([
-  "check",
-  "cordon",
-  "defragment",
-  "drain",
-  "move-leader",
-  "pull",
-  "snapshot",
-  "uncordon",
-]);
 
 /**
  * Names the digest parts that have changed since an operation started, apart from those that it has changed itself.
@@ -82,7 +70,7 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
 /** Names the nodes whose config or image the recorded operation may have changed. */
 export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<string> {
   const changed = nodes.filter(
-    ({ steps = [], changedEarlier, sent }) => changedEarlier || sent || steps.some((step) => !harmless.has(step)),
+    ({ attempt, changedEarlier, sent }) => changedEarlier || sent.length > 0 || attempt?.hasChanged,
   );
   return new Set(changed.map(({ name }) => name));
 }

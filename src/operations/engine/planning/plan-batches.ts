@@ -15,7 +15,9 @@ import {
 } from "../../rules/order-work.ts";
 import { toWork } from "../../rules/work.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
+import { newEntry } from "../../state/node-lifecycle.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
+import { workOf } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type ExecutablePlan, type Pass, replaceFindings } from "./executable-plan.ts";
 import type { OperationPlan, OperationSpec } from "./operation-spec.ts";
@@ -80,7 +82,7 @@ function boardOf(pass: Pass, plan: ExecutablePlan, settings: OperationSettings, 
   const { intent, runnerNode, prepared, reverts, fixes, evictedApps } = plan;
   const rounds = plan.rounds?.slice(plan.passes?.indexOf(pass));
   const work = pass.tasks.filter(({ unchanged }) => !unchanged).map((task) => toWork(task, intent, runnerNode));
-  const nodes = record?.nodes ?? work.map(({ name }) => ({ name, phase: { kind: "pending" as const } }));
+  const nodes = record?.nodes ?? work.map(({ name }) => newEntry(name, workOf(rounds)));
   const seen = { cluster: prepared.observation, running: new Set<string>() };
   return toBoard(
     { work, intent, settings, owned: ownedBy(intent) },

@@ -15,7 +15,8 @@ import {
   gateSpread,
 } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
-import { hasStarted, openChangeOf } from "../../state/operation-record.ts";
+import { hasSentComponent } from "../../state/node-attempt.ts";
+import { openChangeOf } from "../../state/operation-record.ts";
 import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -68,7 +69,7 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
   if (unfinished === "unknown") return isApiDown(observation) && !isPlainUpdate(bound.diffs.get(name));
 
   const entry = unfinished?.nodes.find((node) => node.name === name);
-  const wasUpdate = hasStarted(entry, "install", "upgrade", "kubelet", "static-pods");
+  const wasUpdate = entry?.attempt?.hasInstalled || hasSentComponent(entry);
   if (isPlainUpdate(bound.diffs.get(name)) && !wasUpdate) return false;
 
   const hasFailedLater = unfinished?.state === "failed" && changedNodes(unfinished.nodes).has(name);

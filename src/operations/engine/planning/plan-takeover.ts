@@ -3,7 +3,8 @@
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
-import { hasStarted, isSameHash, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import { hasCordoned } from "../../state/node-attempt.ts";
+import { isSameHash, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
 import { bindParts } from "./bind-plan.ts";
 import { revertsPart } from "./compare-digests.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
@@ -65,7 +66,7 @@ export function inheritFailures(
 ): readonly string[] | undefined {
   const suspects = found?.nodes.filter(unverifiedOf) ?? [];
   const canBlame = checks.some(({ onFailure }) => onFailure === "revert");
-  return suspects.some((entry) => canBlame || !hasStarted(entry, "cordon")) ? found?.knownFailures : undefined;
+  return suspects.some((entry) => canBlame || !hasCordoned(entry)) ? found?.knownFailures : undefined;
 }
 
 /**

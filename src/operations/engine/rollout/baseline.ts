@@ -11,12 +11,13 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../../health/node-conditions.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
+import { factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { apiSeconds, poll, readUntilSure, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
+import { bootedSystem } from "../../state/booted-system.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
 import { findKeptChange } from "./forecast-revert.ts";
@@ -61,6 +62,7 @@ export async function readBaseline(
   const leaders = isFirst ? await readCandidates(task, live, execution) : [];
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
+    image: task.previousImage,
     system,
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
     memberId: leavesEtcd ? undefined : facts.etcd?.memberId,

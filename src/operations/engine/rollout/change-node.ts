@@ -1,5 +1,6 @@
 /** The frame around every change of a node: note its baseline, change it, return it to service, and verify it. */
 
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
@@ -7,7 +8,7 @@ import type { Symptom } from "../../../health/node-symptoms.ts";
 import { admits } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
-import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.ts";
+import type { NodeContext, NodeTask, NodeView, Verification } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { isRevertOf } from "../../rules/board.ts";
 import { hashFields } from "../../rules/carriers.ts";
@@ -16,22 +17,17 @@ import { meaningOf } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
 import { needsWatch } from "../../rules/way-back.ts";
-import {
-  baselineOf,
-  bootSecondsLeft,
-  type NodeRecord,
-  openChangeOf,
-  resumeSeconds,
-} from "../../state/operation-record.ts";
+import type { Complete } from "../../state/node-lifecycle.ts";
+import { baselineOf, bootSecondsLeft, openChangeOf, resumeSeconds } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { takesEffect } from "../../state/planned-task.ts";
+import type { DrainOptions } from "../../steps/cordon-and-drain.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { readFailureLog } from "../../steps/verify-node.ts";
 import { waitUntilBack } from "../../steps/wait-for-node.ts";
-import { awaitResumption, canResume } from "./await-resumption.ts";
 import { readBaseline, readBoot } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
-import { keepLateRevert } from "./late-revert.ts";
+import { readRevertible } from "./late-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
 
 /** Notes in the journal what an action has achieved. The loop calls it before its next observation. */
@@ -40,11 +36,9 @@ export type Achievement = () => void;
 export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
   readonly view: NodeView;
-  readonly awaitCordons: NodeContext["awaitCordons"];
+  readonly awaitCordons: DrainOptions["awaitCordons"];
   /** The nodes whose work has gone back to `decide` after its preparation. That happens once, so that the work ends. */
   readonly prepared: Set<string>;
-  /** The nodes whose work has been resumed. That happens once too, because the change itself may cut the connection. */
-  readonly resumed: Set<string>;
 }
 
 /** Ends a node's work before it has disturbed the node. */
@@ -63,26 +57,26 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   const { journal, progress, observer } = execution;
   progress.node(name, "running");
   const endWork = progress.startWork(name);
-  const endPreparation = watchPreparation(change, execution);
+  const requireFreshDecision = watchPreparation(change, execution);
   const isWatched = needsWatch(task, isFirst, journal.entry(name));
-  let hasWorked = status !== "done" || view.started !== undefined;
+  let hasWorked = status !== "done" || view.entry?.attempt !== undefined;
 
   try {
     await progress.step(name, "check", () => begin(change, execution));
-    const start = startOf(task, view, status);
-    const context = createNodeContext(task, view, { start, isWatched, awaitCordons, endPreparation }, execution);
+    const first = startOf(task, view, status);
+    const context = createNodeContext(task, view, { first, isWatched, awaitCordons, requireFreshDecision }, execution);
     const isVerified = await runAndVerify(context, change, execution).catch((error) =>
       explain(error, context, execution),
     );
     const isRevert = isRevertOf(name, journal.current());
     if (isRevert && task.config) noteStalePods(context, journal.current().change?.since, execution);
     // A failure on a later node must not bring the failed change back to this one.
-    if (isVerified && !isRevert) await keepLateRevert(context, execution);
-    const verifiedBoot = isVerified ? (await readBoot(context.node, execution)).id : undefined;
-    return () => noteEnd(change, { verified: isVerified, verifiedBoot }, execution);
+    const revertible = isVerified && !isRevert ? await readRevertible(context, execution) : undefined;
+    const verified = isVerified ? await readVerified(context.node, execution) : undefined;
+    return () => noteEnd(change, { kind: "complete", hasWorked, verified, revertible }, execution);
   } catch (error) {
-    if (!(error instanceof StaleDecision)) await resumeOrThrow(error, change, execution);
     hasWorked = false;
+    if (!(error instanceof StaleDecision)) throw error;
     return () => progress.node(name, "waiting");
   } finally {
     endWork(hasWorked);
@@ -90,21 +84,15 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   }
 }
 
-async function resumeOrThrow(error: unknown, { node: name, task, resumed }: NodeChange, execution: Execution) {
-  if (resumed.has(name) || !(await canResume(error, task, execution))) throw error;
-
-  resumed.add(name);
-  await awaitResumption(task.intent.node, execution);
-}
-
-/** Creates `NodeContext.endPreparation`. */
+/** Returns a function that throws StaleDecision if `decide` has to be asked again. */
 function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster, journal }: Execution): () => void {
   const startedAt = clock.now();
-  const { phase = { kind: "pending" } as const, fields, verifiedBoot } = journal.entry(name) ?? {};
+  const earlier = journal.entry(name);
+
   return () => {
     if (hasWindowClosed(startedAt, clock.now(), cluster)) {
       // By the next window, the baseline is too old to blame anything on the change.
-      journal.note(name, { phase, fields, verifiedBoot });
+      if (earlier) journal.note(name, { kind: "postpone", earlier });
       throw new StaleDecision();
     }
 
@@ -117,41 +105,41 @@ function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster
 /** Notes the change in the journal, which stores it with the node's first write. */
 async function begin(action: NodeChange, execution: Execution) {
   const { node: name, task, view, status, change } = action;
-  const { journal, waysBack } = execution;
+  const { journal, previousStates } = execution;
   if (status === "done") return;
 
-  const open = openChangeOf(journal.entry(name));
-  if (status === "started" || !takesEffect(task))
-    return journal.note(name, { phase: { ...open, kind: "changing", change }, verifiedBoot: undefined });
+  if (status === "started" || !takesEffect(task)) return journal.note(name, { kind: "begin", change });
 
   const { before, config } = await readBaseline(task, view, action, execution);
   const known = findKubernetesNode(view, view.observation.kubernetes);
   if (known && admits(known)) journal.noteHost(name);
-  journal.note(name, {
-    phase: { kind: "changing", change, before },
-    fields: hashFields(task),
-    verifiedBoot: undefined,
-  });
-  waysBack.set(name, { task, config });
+  journal.note(name, { kind: "begin", change, before, fields: hashFields(task) });
+  previousStates.set(name, { config, before, task });
 }
 
 /** @returns whether the node has been verified */
 async function runAndVerify(context: NodeContext, { status }: NodeChange, execution: Execution): Promise<boolean> {
   const { node, task, before, observation } = context;
   const { journal } = execution;
+  let verifying: Promise<void> | undefined;
+  const verify = (options?: Verification) => {
+    verifying ??= context.verify(options);
+    return verifying;
+  };
+
   try {
-    if (status !== "done") await task.run(context);
+    if (status !== "done") await task.run({ ...context, verify }, status);
     // A repair that has brought the Kubernetes API back acquires the lock.
     if (observation.kubernetes.kind !== "read") await journal.open(execution);
-    const hasUncordoned = status !== "done" && journal.entry(node.name)?.step === "uncordon";
-    if (!hasUncordoned && !context.isVerifying()) await returnToService(context, execution);
+    const hasUncordoned = status !== "done" && journal.entry(node.name)?.attempt?.cordon === "removed";
+    if (!hasUncordoned && verifying === undefined) await returnToService(context, execution);
     if (before === undefined || !takesEffect(task)) return false;
 
-    await context.verify();
+    await verify();
     return true;
   } catch (error) {
     // Only an error of the verification comes after all writes, and not in a try, which has yet to be confirmed.
-    const isWritten = context.isVerifying() && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
+    const isWritten = verifying !== undefined && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
     const symptoms = isWritten ? findUnhealthy(error)?.symptoms : undefined;
     if (symptoms && goesOnDespite(symptoms, node.name, execution)) return false;
     throw error;
@@ -169,27 +157,28 @@ function goesOnDespite(symptoms: readonly Symptom[], name: string, { journal, in
 
 /** Waits for a node that an interrupted operation has left cordoned or booting, and removes our cordon. */
 async function returnToService(context: NodeContext, { owned }: Execution): Promise<void> {
-  const { observation, reading, started, task, limits } = context;
+  const { observation, reading, entry, task, limits } = context;
   const { node, staysAway } = task.intent;
   const isCordoned =
     owned.has(node.name) && findKubernetesNode({ node, reading }, observation.kubernetes)?.cordon !== undefined;
-  if (!isCordoned && started?.disruptedAt === undefined) return;
+  const { disruption } = entry?.attempt ?? {};
+  if (!isCordoned && disruption === undefined) return;
 
   if (staysAway !== true || reading.kind === "read") {
-    const { at, hasRebooted } = context.before?.abilities ?? {};
-    const boot = hasRebooted ? { disruptedAt: at, ...started } : started;
-    const seconds = Math.max(resumeSeconds, bootSecondsLeft(boot, limits, context.clock.now()));
+    const { abilities } = context.before ?? {};
+    const inherited = abilities?.hasRebooted ? ({ by: "reboot", at: abilities.at } as const) : undefined;
+    const seconds = Math.max(resumeSeconds, bootSecondsLeft(disruption ?? inherited, limits, context.clock.now()));
     await context.step("wait", (detail) => waitUntilBack(context, { seconds, detail }));
   }
   if (isCordoned) await uncordonCurrentNode(context);
 }
 
 /** Throws the error again. For an unhealthy node, it adds the log of what failed. */
-async function explain(error: unknown, context: NodeContext, { journal }: Execution): Promise<never> {
+async function explain(error: unknown, context: NodeContext, { journal, isPublished }: Execution): Promise<never> {
   const symptoms = findUnhealthy(error)?.symptoms;
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;
 
-  const log = await readFailureLog(context, symptoms);
+  const log = await readFailureLog({ ...context, isPublished }, symptoms);
   const reboot = await findPendingReboot(context);
   if (reboot !== undefined) {
     throw new UserError(`${error.message}. ${reboot.message}`, {
@@ -219,19 +208,14 @@ async function findPendingReboot({ node, task, before, reading, ports, signal }:
   return isReverted ? describePendingReboot(node.name, pending) : undefined;
 }
 
-function noteEnd(
-  { node: name, view, status, change }: NodeChange,
-  result: Pick<NodeRecord, "verified" | "verifiedBoot">,
-  execution: Execution,
-): void {
-  const { journal, progress } = execution;
-  const before = baselineOf(journal.entry(name));
-  const state = status === "done" && view.started === undefined ? "unchanged" : "done";
-  if (change !== undefined) journal.countVerified(change);
+async function readVerified(node: Node, execution: Execution): Promise<Complete["verified"]> {
+  const { keys = [] } = baselineOf(execution.journal.entry(node.name))?.abilities ?? {};
+  const podKeys = parseAbilities(keys).flatMap(({ key, probe }) => (probe.podChecks ? key : []));
+  return { boot: (await readBoot(node, execution)).id, podKeys };
+}
 
-  const phase = result.verified && before ? ({ kind: "stable", before } as const) : ({ kind: state } as const);
-  journal.note(name, before ? { phase, ...result } : { phase });
-  const byPod = parseAbilities(before?.abilities?.keys ?? []).filter(({ probe }) => probe.podChecks);
-  if (result.verified && byPod.length > 0) journal.note(name, { podKeys: byPod.map(({ key }) => key) });
-  progress.node(name, state);
+function noteEnd({ node: name, change }: NodeChange, event: Complete, { journal, progress }: Execution): void {
+  if (change !== undefined) journal.countVerified(change);
+  journal.note(name, event);
+  progress.node(name, event.hasWorked ? "done" : "unchanged");
 }

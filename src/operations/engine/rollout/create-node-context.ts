@@ -4,22 +4,25 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain, isOnlyEtcdDown, isRepair } from "../../../health/repair.ts";
 import { awaitGates } from "../../execution/await-gates.ts";
+import { createStepContext } from "../../execution/create-step-context.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { guardedWrite } from "../../execution/guarded-write.ts";
 import {
-  bootedSystem,
   type NodeContext,
   type NodeTask,
   type NodeView,
   rebootedSince,
   type Verification,
+  type WaitContext,
 } from "../../execution/node-task.ts";
 import type { Detail } from "../../execution/record-progress.ts";
-import { isRevertOf } from "../../rules/board.ts";
+import { hasOurCordon, isRevertOf } from "../../rules/board.ts";
 import { judgeGates } from "../../rules/judge-gates.ts";
-import type { StepName } from "../../state/operation.ts";
-import { baselineOf, hasStarted, type NodeRecord } from "../../state/operation-record.ts";
+import { bootedSystem } from "../../state/booted-system.ts";
+import type { Write } from "../../state/node-lifecycle.ts";
+import { baselineOf } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
+import type { DrainOptions } from "../../steps/cordon-and-drain.ts";
+import { cordonAndDrain } from "../../steps/cordon-and-drain.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
@@ -28,107 +31,65 @@ import { completeAbilities } from "./read-abilities.ts";
 import { noteReadyApps } from "./track-apps.ts";
 import { watchInService } from "./watch-in-service.ts";
 
-const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
-
-type Start = Omit<NodeRecord, "name" | "phase">;
-
 /**
  * Returns what the journal records about a node before its first step.
  *
  * The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work.
  */
-export function startOf({ image, intent: { node } }: NodeTask, view: NodeView, status: TaskStatus): Start {
-  const isNewAttempt = view.started?.bootTime === undefined || (status === "pending" && rebootedSince(view));
-  if (!isNewAttempt || view.reading.kind !== "read") return {};
+export function startOf({ image }: NodeTask, view: NodeView, status: TaskStatus): Write["first"] {
+  const isNewAttempt = view.entry?.attempt?.start === undefined || (status === "pending" && rebootedSince(view));
+  if (!isNewAttempt || view.reading.kind !== "read") return undefined;
 
   const { facts } = view.reading;
-  const known = findKubernetesNode({ node, reading: view.reading }, view.observation.kubernetes);
-  const start: Start = {
-    bootTime: facts.bootTime,
-    ran: bootedSystem(facts),
-    lastSave: facts.lastSave,
+  return {
+    start: { bootTime: facts.bootTime, system: bootedSystem(facts), lastSave: facts.lastSave },
+    image: image || undefined,
     // A failure has to name a cordon that an earlier attempt left.
-    steps: known?.cordon && known.unschedulable ? ["cordon"] : [],
-    disruptedAt: undefined,
+    cordon: hasOurCordon(view, view.observation) ? "set" : "none",
   };
-  if (image) return { ...start, image };
-
-  // A resumed sync can apply a config in the round that has upgraded the node. The upgrade stays if the config is reverted.
-  return hasStarted(view.started, "install", "upgrade") ? { ...start, changedEarlier: true } : start;
 }
 
-interface ContextOptions {
-  /** It is stored with the first write. */
-  readonly start?: Start;
+interface ContextOptions extends Pick<DrainOptions, "awaitCordons"> {
+  /** From `startOf`. */
+  readonly first?: Write["first"];
   /** The result of `needsWatch`. */
   readonly isWatched?: boolean;
-  readonly awaitCordons?: NodeContext["awaitCordons"];
-  readonly endPreparation?: NodeContext["endPreparation"];
+  /** Throws if the decision to start the node is too old. */
+  readonly requireFreshDecision?: () => void;
 }
 
-/** Creates the node context. */
+/** Creates the context in which a task runs. */
 export function createNodeContext(
   task: NodeTask,
   view: NodeView,
-  {
-    start = {},
-    isWatched = true,
-    awaitCordons = async () => undefined,
-    endPreparation = () => undefined,
-  }: ContextOptions,
+  { first, isWatched = true, awaitCordons, requireFreshDecision }: ContextOptions,
   execution: Execution,
 ): NodeContext {
-  const { id, cluster, ports, progress, journal, runnerPod, clock, signal } = execution;
+  const { id, cluster, intent, progress, journal, runnerPod } = execution;
   const { node } = task.intent;
   const { name } = node;
-  const { observation, reading } = view;
-  const repairs = isRepair(observation, name, execution.intent);
-  const skipsDrain = repairs && !canDrain(observation, name);
-  let unwritten = start;
-  let verifying: Promise<void> | undefined;
+  const { observation } = view;
+  const repairs = isRepair(observation, name, intent);
+  const drains = task.intent.drains && (!repairs || canDrain(observation, name));
 
   const context: NodeContext = {
     ...view,
-    node,
-    task: skipsDrain ? { ...task, intent: { ...task.intent, drains: false } } : task,
-    clock,
-    ports,
-    limits: cluster.operations,
-    operation: id,
-    kubernetesName: findKubernetesNode({ node, reading }, observation.kubernetes)?.name,
-    runnerPod,
-    drain: execution.intent.consents.drain,
-    signal,
-    step: (step, run) => progress.step(name, step, run),
-    write: (step, run) => {
-      const entry = { ...unwritten };
-      if (disruptive.has(step)) entry.disruptedAt = clock.now();
-
-      return guardedWrite(execution, { ...entry, name, step }, (detail) => {
-        unwritten = {};
-        return run(detail);
-      });
-    },
+    ...createStepContext(node, execution, first),
+    task: { ...task, intent: { ...task.intent, drains } },
+    kubernetesName: findKubernetesNode(view, observation.kubernetes)?.name,
     before: baselineOf(journal.entry(name)),
-    noteTry: (revertsAt) => {
-      const phase = journal.entry(name)?.phase;
-      if (phase?.kind === "changing") journal.note(name, { phase: { ...phase, revertsAt } });
-    },
-    completeBaseline: () => completeAbilities(view, execution),
     whyCordoned: watchNewPods(view, execution),
-    isPublished: execution.isPublished,
-    isVerifying: () => verifying !== undefined,
-    verify: (options) => {
-      verifying ??= verifyChange(context, options, isWatched, execution);
-      return verifying;
-    },
-    holdLock: () => journal.hold({ signal }),
-    skip: (step, detail) => progress.skip(name, step, detail),
+    verify: (options) => verifyChange(context, options, isWatched, execution),
     gate: (seconds = cluster.operations.rebootSeconds) =>
       progress.step(name, "check", (detail) => awaitNodeGates(view, execution, seconds, detail)),
-    endPreparation,
-    noteApps: () => noteReadyApps(context, execution),
-    awaitCordons,
+    endPreparation: async () => {
+      requireFreshDecision?.();
+      if (task.intent.disrupts) await noteReadyApps(context, execution);
+    },
+    cordonAndDrain: async () => {
+      await cordonAndDrain(context, { operation: id, drains, policy: intent.consents.drain, runnerPod, awaitCordons });
+      await completeAbilities(view, execution);
+    },
     snapshot: async () => {
       if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
       if (node.role === "controlplane") await snapshotOnce(observation, execution);
@@ -138,7 +99,7 @@ export function createNodeContext(
 }
 
 function verifyChange(
-  context: NodeContext,
+  context: WaitContext,
   options: Verification | undefined,
   isWatched: boolean,
   execution: Execution,
@@ -154,7 +115,7 @@ function verifyChange(
   );
 }
 
-function awaitNodeGates({ node, started }: NodeView, execution: Execution, seconds: number, detail: Detail) {
+function awaitNodeGates({ node, entry }: NodeView, execution: Execution, seconds: number, detail: Detail) {
   const { observer, intent, cluster, underWay, journal } = execution;
   const judge = (observation: ClusterObservation) =>
     judgeGates(node, {
@@ -163,7 +124,7 @@ function awaitNodeGates({ node, started }: NodeView, execution: Execution, secon
       settings: cluster.operations,
       underWay: [...underWay],
       formerHosts: journal.current().formerHosts,
-      entries: [started, journal.entry(node.name)],
+      entries: [entry, journal.entry(node.name)],
       isRevert: isRevertOf(node.name, journal.current()),
     });
   return awaitGates(judge, execution, { seconds, detail, observe: () => observer.around([node]) });

@@ -40,7 +40,7 @@ async function keepRunnersAway(view: NodeView, execution: Execution): Promise<vo
   const known = findKubernetesNode(view, view.observation.kubernetes);
   if (known === undefined) throw stuck(name);
 
-  if (journal.entry(name)?.step === "cordon") {
+  if (journal.entry(name)?.attempt?.cordon === "set") {
     await uncordonNode(view, execution);
     throw stuck(name);
   }

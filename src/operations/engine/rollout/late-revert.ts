@@ -8,43 +8,61 @@ import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { factsOf, type NodeContext } from "../../execution/node-task.ts";
-import { hasRebootedFor } from "../../state/operation-record.ts";
+import type { NodeContext, WaitContext } from "../../execution/node-task.ts";
+import { hashState } from "../../state/bad-changes.ts";
+import { parseBootedSystem } from "../../state/booted-system.ts";
+import { hasRebootedFor } from "../../state/node-attempt.ts";
+import type { NodeRecord } from "../../state/operation-record.ts";
+import { findPreviousConfig } from "./previous-config.ts";
+import type { Restoration } from "./restore-node.ts";
 
 /** Once such a change is in use, undoing it is as dangerous as making it. */
 const lastingRisks: readonly ConsentName[] = ["disks", "identity", "keys", "kubernetes-version"];
 /** A node that has booted with such a change may have stored it, such as in the addresses of its pods. */
 const risksAfterBoot: readonly ConsentName[] = ["control-plane", "network"];
 
-/** Keeps the way back from a verified change in memory, if it will stay safe. */
-export async function keepLateRevert(context: NodeContext, { journal, intent, waysBack }: Execution): Promise<void> {
-  const { node, task, before } = context;
-  const way = waysBack.get(node.name);
-  const risks = hasRebootedFor(journal.entry(node.name)) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
-  const isLasting = intent.consents.allow?.some((name) => risks.includes(name));
-  if (way?.task !== task || way.config === undefined || before?.config === undefined || isLasting) return;
+/** Describes a change that has just been verified, if it will stay safe to take off. */
+export async function readRevertible(context: WaitContext, execution: Execution): Promise<NodeRecord["revertible"]> {
+  const { node, before } = context;
+  const entry = execution.journal.entry(node.name);
+  const risks = hasRebootedFor(entry) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
+  const isLasting = execution.intent.consents.allow?.some((name) => risks.includes(name));
+  // The plan doesn't cover the revert of a change that another operation has made.
+  if (!entry?.attempt?.hasChanged || before?.config === undefined || isLasting) return undefined;
 
-  const to = await readOnce(context);
-  if (to === undefined) return;
+  const live = await readOnce(context);
+  if (live === undefined) return undefined;
 
-  const from = { ...to, version: factsOf(node, context.reading).version, config: way.config };
-  const { steps = [] } = journal.entry(node.name) ?? {};
-  waysBack.set(node.name, { ...way, late: { before, steps, from, to } });
+  const config = findPreviousConfig(node.name, live, execution) ?? live.config;
+  if (mayUpgradeEtcd(node, { ...live, version: parseBootedSystem(before.system).version, config }, live))
+    return undefined;
+
+  const small = { ...before, abilities: undefined, effects: undefined, endpoints: undefined, extensions: undefined };
+  return { before: small, after: hashState(live), disruption: entry.attempt.disruption };
 }
 
-/** Opens a verified change in the journal again, if it is still safe to undo. Either way, there is no second chance. */
-export async function reopenChange(node: Node, execution: Execution): Promise<boolean> {
-  const { journal, waysBack } = execution;
-  const way = waysBack.get(node.name);
-  if (way?.late === undefined) return false;
+/**
+ * Starts the revert of a verified change in the journal, if that is still possible. There is no second chance.
+ *
+ * It isn't possible if a person has touched the node, maybe to repair it, or if this run has nothing to put back.
+ */
+export async function beginLateRevert(
+  node: Node,
+  { cause, failure }: Pick<Restoration, "cause" | "failure">,
+  execution: Execution,
+): Promise<boolean> {
+  const { journal, previousStates } = execution;
+  const { revertible } = journal.entry(node.name) ?? {};
+  const live = await readOnce({ ...execution, node });
+  const before = previousStates.get(node.name)?.before ?? revertible?.before;
 
-  const { from, to, before, steps } = way.late;
-  waysBack.set(node.name, { ...way, late: undefined });
-  if (mayUpgradeEtcd(node, from, to) || !isUntouched(to, await readOnce({ ...execution, node }))) return false;
-
-  // The journal has dropped the baseline, and after a round also the steps.
-  journal.note(node.name, { phase: { kind: "changing", before }, steps });
-  return true;
+  const isUntouched = live && live.persistentConfig === undefined && hashState(live) === revertible?.after;
+  const isPossible =
+    isUntouched &&
+    (!runsSystem(live, parseBootedSystem(before?.system)) ||
+      findPreviousConfig(node.name, live, execution) !== undefined);
+  journal.note(node.name, isPossible ? { kind: "revert", cause, failure, before } : { kind: "keep" });
+  return isPossible === true;
 }
 
 async function readOnce({
@@ -66,10 +84,4 @@ function mayUpgradeEtcd(node: Node, from: LiveNode, to: LiveNode): boolean {
 
   const imageOf = (live: LiveNode) => valuesAt(parseLiveConfig(node, live).config, "cluster.etcd.image")[0]?.text;
   return minorsBetween(from.version, to.version) !== 0 || imageOf(from) !== imageOf(to);
-}
-
-/** Checks that the node is still as the change left it. Someone may be repairing the node by hand. */
-function isUntouched(afterChange: LiveNode, now: LiveNode | undefined): boolean {
-  if (now === undefined || now.persistentConfig !== undefined) return false;
-  return runsSystem(now, afterChange) && Buffer.compare(afterChange.config, now.config) === 0;
 }

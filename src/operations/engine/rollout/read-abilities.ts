@@ -15,7 +15,8 @@ import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { baselineOf, hasRebootedFor, type NodeRecord } from "../../state/operation-record.ts";
+import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import { noteLeftOut } from "../../steps/note-untested.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
 import { awaitVerified } from "./await-verified.ts";
@@ -97,7 +98,7 @@ export async function completeAbilities({ node, reading, observation }: NodeView
     keys: [...new Set([...abilities.keys, ...keys])],
     lacksRoom: withoutRoom.length > 0,
   };
-  execution.journal.note(node.name, { phase: { ...phase, before: { ...phase.before, abilities: completed } } });
+  execution.journal.note(node.name, { kind: "extend-baseline", before: { ...phase.before, abilities: completed } });
 }
 
 interface BaselineTest {

@@ -15,7 +15,7 @@ import { acceptsAll } from "../../rules/obstacles.ts";
 import { type Candidate, findNext, needsWindow } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
 import type { Reason } from "../../state/operation.ts";
-import { hasRebootedFor, isFinished } from "../../state/operation-record.ts";
+import { isFinished } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { awaitsBeforeJobs } from "../../steps/run-hooks.ts";
 import type { CheckJobs } from "./check-jobs.ts";
@@ -47,7 +47,7 @@ export interface SituationReader {
 /** Creates the reader of one rollout. */
 export function createSituationReader(plan: Rollout, activity: Activity, execution: Execution): SituationReader {
   const { actions, waiting, checkJobs } = activity;
-  const { journal, clock, waysBack } = execution;
+  const { journal, clock } = execution;
   const startedAt = clock.now();
   const readCluster = createClusterReader(plan, actions, execution);
   const readHold = createHoldReader(execution);
@@ -74,12 +74,6 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
       awaitsBeforeJobs: awaitsBeforeJobs(execution),
       isFailing: actions.isFailing,
       failures: new Map(actions.failures),
-      reversible: new Set([...waysBack].flatMap(([name, { late }]) => (late ? [name] : []))),
-      undoable: new Set(
-        [...waysBack].flatMap(([name, { late }]) =>
-          late && !hasRebootedFor(late) && !late.before.keptUntilReboot ? [name] : [],
-        ),
-      ),
       stop: checkStop(execution)?.reason,
       waitingSince: waiting.since,
     };
@@ -133,7 +127,7 @@ async function readStatus(
   const { node } = task.intent;
   const entry = journal.entry(node.name);
   try {
-    const status = await task.status(viewOf(node.name, cluster, entry?.step ? entry : undefined), ports, { signal });
+    const status = await task.status(viewOf(node.name, cluster, entry), ports, { signal });
     if (status === "pending" && task.unchanged) throw unplanned(node, "change");
     return status;
   } catch (error) {

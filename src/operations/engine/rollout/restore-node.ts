@@ -6,15 +6,19 @@ import { runsSystem } from "../../../diff/install-record.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { type Problem, UserError } from "../../../shared/errors.ts";
 import { requireGo } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { factsOf, type NodeContext, type NodeTask, parseBootedSystem, viewOf } from "../../execution/node-task.ts";
+import { factsOf, type NodeContext, type NodeTask, viewOf } from "../../execution/node-task.ts";
 import { apiSeconds, poll, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { judgeErrors } from "../../rules/judge-gates.ts";
 import { chooseWayBack } from "../../rules/way-back.ts";
-import { hasRebootedFor, hasStarted, openChangeOf } from "../../state/operation-record.ts";
+import { parseBootedSystem } from "../../state/booted-system.ts";
+import { hasRebootedFor } from "../../state/node-attempt.ts";
+import type { RevertCause } from "../../state/node-lifecycle.ts";
+import { openChangeOf } from "../../state/operation-record.ts";
+import { gitRevertHint } from "../../state/revert-hint.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { drainAndReboot } from "../../steps/reboot-node.ts";
@@ -25,13 +29,20 @@ import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { listRebootFields } from "./forecast-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
+import { describeLostConfig, findPreviousConfig } from "./previous-config.ts";
 
 export interface Restoration {
   readonly task: NodeTask;
-  /** Why the node goes back. */
+  readonly cause: RevertCause;
+  /** The message of the failure. */
   readonly failure: string;
-  /** The config before the change. Undefined if another process made the change. */
-  readonly previous?: Uint8Array;
+}
+
+/** The node can't go back, because this process doesn't have its previous config. */
+export class LostConfigError extends UserError {
+  constructor(name: string, { journal }: Execution) {
+    super(describeLostConfig(name), { code: "node_failed", hint: gitRevertHint([name], journal.current()) });
+  }
 }
 
 /** A node can end a try later than announced. */
@@ -52,14 +63,13 @@ export async function goBack(revert: Restoration, execution: Execution): Promise
 }
 
 /** Sends the previous config, then rolls back or reboots the node if that is needed. */
-async function restore({ task, failure, previous }: Restoration, execution: Execution): Promise<void> {
+async function restore({ task, cause, failure }: Restoration, execution: Execution): Promise<void> {
   const context = await openNodeContext(task, execution);
   const { node, before, ports, signal } = context;
   const facts = factsOf(node, context.reading);
   const live = await readLive(context);
 
-  const candidates = [previous, live.persistentConfig, live.config];
-  const found = candidates.find((bytes) => bytes && sha256(bytes) === before?.config);
+  const found = findPreviousConfig(node.name, live, execution);
   const config = found ?? live.config;
 
   const hasRebooted = context.task.intent.disrupts;
@@ -69,22 +79,24 @@ async function restore({ task, failure, previous }: Restoration, execution: Exec
     needsReboot: hasRebooted && listRebootFields(node, live, config).length > 0,
   });
   const rollsBack = way === "rollback";
-  const hasRolledBack = hasStarted(execution.journal.entry(node.name), "rollback");
-  if (found === undefined && !rollsBack && !hasRolledBack) throw configLost();
-  if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, before))));
+  const hasRolledBack = execution.journal.entry(node.name)?.attempt?.disruption?.by === "rollback";
+  if (found === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
+
+  // A config that was built from the previous image means the same as the original, but may be spelled differently.
+  const target = before && found ? { ...before, config: sha256(found) } : before;
+  if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, target))));
 
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
 
-  const open = openChangeOf(execution.journal.entry(node.name));
-  execution.journal.note(node.name, { phase: { ...open, kind: "reverting", before, failure } });
+  execution.journal.note(node.name, { kind: "revert", cause, failure, before: target });
   // Saved before the drain: from here on, an interruption can't lose the config.
-  await context.write("revert", async (detail) => {
+  await context.write({ step: "revert", config: isInPlace ? undefined : config }, async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
     const mode = way === "apply" ? "no-reboot" : "staged";
     if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
-  if (rollsBack) await rollbackNode(node, facts).run(context);
+  if (rollsBack) await rollbackNode(node, facts).run({ ...context, before: target }, "pending");
   if (way === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
@@ -121,10 +133,6 @@ async function observeWithKubernetes(execution: Execution): Promise<ClusterObser
   return (await poll(attempt, execution, apiSeconds)) ?? observe();
 }
 
-function configLost(): UserError {
-  return new UserError("Its previous config was lost in the interruption", { code: "node_failed" });
-}
-
 /**
  * Waits for Talos to undo a config that was applied in try mode.
  *
@@ -149,9 +157,9 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
 /**
  * Waits until the reverted node is stable, and uncordons it.
  *
- * @returns a sentence about the node's state
+ * @returns a sentence about the node's state, and a hint if it still has the new config
  */
-export async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
+export async function verifyRevert(task: NodeTask, execution: Execution): Promise<Problem> {
   const reverted = withoutEffects(await openNodeContext(task, execution));
   noteStalePods(reverted, reverted.before?.abilities?.at, execution);
 
@@ -167,10 +175,11 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
 
   const { version, config } = await readLive(context);
   if (sha256(config) !== before?.config) {
-    return `${node.name} runs ${version}, but still has the new config: the previous one was lost in the interruption`;
+    const { message, hint } = new LostConfigError(node.name, execution);
+    return { message: `${node.name} went back to ${version}. ${message}`, hint };
   }
   const target = context.task.intent.disrupts ? `${version} and its previous config` : "its previous config";
-  return `${node.name} went back to ${target}, and is healthy`;
+  return { message: `${node.name} went back to ${target}, and is healthy` };
 }
 
 /** The previous config may not have been in effect either. Only the controllers have to be as they were. */

@@ -11,7 +11,7 @@ import { type Baseline, baselineOf, type NodeRecord, waitingCode } from "../../s
 import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { goBack, verifyRevert } from "./restore-node.ts";
-import { needsReboot, notReverted } from "./revert-node.ts";
+import { needsReboot, notReverted, storedFailure } from "./revert-node.ts";
 
 /** How long the other nodes get to recover. With more time, more problems would end by chance. */
 const healSeconds = 60;
@@ -26,12 +26,13 @@ const backOffSeconds = 300;
  * is to blame. If it doesn't, the operation pauses, and the journal notes a *doubt*. `continue` then tries the sysctl
  * again, and a second doubt, on any node, blames the change too. Nothing is proven if another node has rebooted
  * meanwhile.
+ * @param failure undefined if an earlier run has begun the revert. The problem has had time to end by itself since.
  */
-export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure, execution: Execution) {
+export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure | undefined, execution: Execution) {
   const { name } = view.node;
-  const { journal, waysBack } = execution;
-  const { message, log } = failure;
-  const revert = { task, failure: message, previous: waysBack.get(name)?.config, log };
+  const { journal } = execution;
+  const { message = storedFailure(view.entry), log } = failure ?? {};
+  const revert = { task, cause: "inconclusive", failure: message, log } as const;
   const entry = journal.entry(name);
   journal.beginRepair();
 
@@ -47,23 +48,22 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
   const back = `${message}. ${name} went back to its previous config`;
   const before = baselineOf(entry);
   if (before?.abilities?.hasOlderLoss) {
-    journal.note(name, { phase: { kind: "changing", before } });
+    journal.note(name, { kind: "restored" });
     return new UserError(`${back}. It has yet to pass with an earlier change`, {
       code: waitingCode,
-      hint: failure.hint,
+      hint: failure?.hint,
       log,
     });
   }
 
-  const proof = await findProof(view, task, entry, execution);
+  const proof = failure && (await findProof(view, task, entry, execution));
   if (proof !== undefined) {
+    journal.note(name, { kind: "revert", cause: "harm", failure: message, before });
     const hint = "Fix or revert the change, then run `<command>`.";
     return new UserError(`${back}. ${proof}, so the change has caused it`, { code: "canary_failed", hint, log });
   }
 
-  const untouched = { step: undefined, steps: undefined, fields: undefined, bootTime: undefined };
-  const sent = entry?.changedEarlier ? journal.entry(name)?.sent : undefined;
-  journal.note(name, { ...untouched, sent, phase: { kind: "pending" } });
+  journal.note(name, { kind: "restored" });
   journal.noteDoubt(name);
   const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
   return new UserError(`${back}. Nothing shows that the change is the cause`, { code: waitingCode, hint, log });

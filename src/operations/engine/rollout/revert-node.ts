@@ -6,12 +6,14 @@ import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { baselineOf, hasRebootedFor, type OperationRecord } from "../../state/operation-record.ts";
+import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
-import { rebootNode } from "../../steps/reboot-node.ts";
+import { gitRevertHint } from "../../state/revert-hint.ts";
 import { effectHint, intendedLossHint, withPodAdvice } from "../../steps/verify-node.ts";
-import { reopenChange } from "./late-revert.ts";
-import { goBack, type Restoration, verifyRevert } from "./restore-node.ts";
+import type { Achievement } from "./change-node.ts";
+import { beginLateRevert } from "./late-revert.ts";
+import { goBack, LostConfigError, type Restoration, verifyRevert } from "./restore-node.ts";
 
 interface Revert extends Restoration {
   readonly log?: string;
@@ -30,46 +32,61 @@ function fixHint({ symptom, limit }: Revert): string {
 /**
  * Reverts a node, or finishes an interrupted revert. Returns the error that ends the operation.
  *
- * @param planned the node's task in this rollout. An earlier round may have changed it instead.
- * @param failure undefined if the revert was interrupted
+ * @param failure undefined if an earlier run has begun the revert
  */
 export async function revertHarm(
-  { node }: NodeView,
-  planned: NodeTask | undefined,
+  { node, entry }: NodeView,
+  task: NodeTask,
   failure: Failure | undefined,
   execution: Execution,
 ): Promise<UserError> {
-  const { journal, waysBack } = execution;
-  const way = waysBack.get(node.name);
-  const phase = journal.entry(node.name)?.phase;
-  const message = failure?.message ?? (phase?.kind === "reverting" ? phase.failure : "");
-  const log = failure?.log;
+  const { message = storedFailure(entry), log, limit, symptoms } = failure ?? {};
+  const revert = { task, cause: "harm", failure: message, log, limit, symptom: symptoms?.[0] } as const;
 
-  if (failure?.action === "watch" && !(await reopenChange(node, execution))) {
-    return new UserError(message, { code: "node_failed", hint: failure.hint, log });
+  const isLate = failure?.action === "watch" && entry?.phase.kind !== "reverting";
+  if (isLate && !(await beginLateRevert(node, revert, execution))) {
+    const hint = `${gitRevertHint([node.name], execution.journal.current())} If the change isn't the cause, fix the node and run \`continue\`.`;
+    return new UserError(message, { code: "node_failed", hint, log });
   }
+  return revertNode(revert, execution);
+}
 
-  const task = way?.task ?? planned ?? rebootNode(node, execution.cluster.operations.rebootMode);
-  const cause = { log, symptom: failure?.symptoms?.[0], limit: failure?.limit };
-  return revertNode({ task, failure: message, previous: way?.config, ...cause }, execution);
+/** Returns the message of the failure for which an earlier run has begun a revert. */
+export function storedFailure(entry: NodeRecord | undefined): string {
+  return entry?.phase.kind === "reverting" ? entry.phase.failure : "";
 }
 
 /**
  * Takes a config off a node that was verified with it, because another node has failed with it.
  *
- * @returns whether it has. It leaves a node alone that was touched since
+ * The node keeps the config if a person has touched the node since, or if this run doesn't have the previous config.
  * @throws UserError if the node doesn't take its previous config, or isn't healthy with it
  */
-export async function undoChange({ node }: NodeView, execution: Execution): Promise<boolean> {
-  const way = execution.waysBack.get(node.name);
-  if (way === undefined || !(await reopenChange(node, execution))) return false;
+export async function undoChange(
+  { node, entry }: NodeView,
+  task: NodeTask,
+  execution: Execution,
+): Promise<Achievement> {
+  const { journal, progress } = execution;
+  const revert = {
+    task,
+    cause: "other-node",
+    failure: `The change of ${node.name} has failed on another node`,
+  } as const;
+  if (!isUndoing(entry) && !(await beginLateRevert(node, revert, execution))) return () => undefined;
 
-  await goBack(
-    { task: way.task, failure: `The change of ${node.name} has failed on another node`, previous: way.config },
-    execution,
-  );
-  await verifyRevert(way.task, execution);
-  return true;
+  try {
+    await goBack(revert, execution);
+  } catch (error) {
+    if (!(error instanceof LostConfigError)) throw error;
+    return () => journal.note(node.name, { kind: "keep" });
+  }
+
+  await verifyRevert(task, execution);
+  return () => {
+    journal.note(node.name, { kind: "restored" });
+    progress.node(node.name, "reverted");
+  };
 }
 
 async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
@@ -81,9 +98,10 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
     const unfinished = await needsReboot(revert, execution);
     if (unfinished !== undefined) return unfinished;
 
-    const message = `${failure}. ${await verifyRevert(task, execution)}. ${describeExtent(revert, execution)}`;
+    const state = await verifyRevert(task, execution);
+    const message = `${failure}. ${state.message}. ${describeExtent(revert, execution)}`;
     // The pod that has failed is healthy or gone by now, so its log would show nothing.
-    const hint = [revert.symptom?.advice, fixHint(revert)].filter(Boolean).join(" ");
+    const hint = [revert.symptom?.advice, state.hint ?? fixHint(revert)].filter(Boolean).join(" ");
     return new UserError(message, { code: "canary_failed", hint, log });
   } catch (error) {
     return notReverted(revert, error, execution);
@@ -126,6 +144,8 @@ function describeExtent({ task }: Revert, { journal }: Execution): string {
 
 /** Tells a revert that didn't help from one that couldn't be made. */
 function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
+  if (error instanceof LostConfigError) return { state: error.message, hint: error.hint };
+
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
   if (symptom !== undefined && isLoss(symptom) && isChangeGone(name, journal.current())) {

@@ -100,7 +100,7 @@ async function act(
   if (outdatesChecks(next, plan, seen)) await checkJobs.reset();
 
   if (next.kind === "blame") actions.blame(next.nodes, next.failure);
-  else if (next.kind === "reopen") execution.journal.reopen(next.nodes);
+  else if (next.kind === "reopen") for (const name of next.nodes) execution.journal.note(name, { kind: "reopen" });
   else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
   else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
   else await keepWaiting(next.waits, seen, loop, execution);
@@ -183,6 +183,6 @@ function showUnfinished({ work }: Rollout, { state }: ExecutionResult, execution
     if (isFinished(entry) || failed.has(name)) continue;
 
     if (state === "handed-over") setState({ name }, "handed-over", execution);
-    else progress.node(name, state === "paused" && changed.has(name) && entry?.step ? "partly-done" : "not-started");
+    else progress.node(name, state === "paused" && changed.has(name) && entry?.attempt ? "partly-done" : "not-started");
   }
 }

@@ -1,10 +1,13 @@
 /** Runs the actions that `decide` has started, side by side, and keeps what became of them. */
 
 import type { ClusterObservation } from "../../../health/observation.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { bugOf, type Execution, reasonOf } from "../../execution/execution.ts";
-import { type NodeTask, viewOf } from "../../execution/node-task.ts";
+import { type NodeTask, type NodeView, viewOf } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
+import { rebootNode } from "../../steps/reboot-node.ts";
+import { isLostConnection, reconnect } from "../resume.ts";
 import { type Achievement, changeNode } from "./change-node.ts";
 import { uncordonNode } from "./hand-over.ts";
 import { revertDoubt } from "./revert-doubt.ts";
@@ -22,7 +25,8 @@ export class RunningActions {
   /** An observation must not be older than what the journal says, so the results wait here until the next one begins. */
   readonly #ended = new Map<string, Achievement>();
   readonly #prepared = new Set<string>();
-  readonly #resumed = new Set<string>();
+  /** Each kind of action on a node reconnects only once, because the action itself may be what cuts the connection. */
+  readonly #reconnected = new Set<string>();
   #hasUncollectedFailure = false;
 
   constructor(tasks: readonly NodeTask[], execution: Execution) {
@@ -48,7 +52,10 @@ export class RunningActions {
 
     for (const action of actions) {
       const { node } = action;
-      const performing = this.#perform(action, cluster, () => awaitCordons(node)).finally(cordons.get(node)?.resolve);
+      const view = viewOf(node, cluster, this.#execution.journal.entry(node));
+      const performing = this.#perform(action, view, () => awaitCordons(node))
+        .catch((error: unknown) => this.#reconnect(error, action, view))
+        .finally(cordons.get(node)?.resolve);
       this.running.set(node, this.#follow(action, performing));
     }
     return this.whenOneEnds();
@@ -91,31 +98,52 @@ export class RunningActions {
     }
   }
 
-  async #perform(action: Action, cluster: ClusterObservation, awaitCordons: () => Promise<void>) {
+  async #perform(action: Action, view: NodeView, awaitCordons: () => Promise<void>) {
     const execution = this.#execution;
     const { node: name } = action;
-    const entry = execution.journal.entry(name);
-    const view = viewOf(name, cluster, entry?.step === undefined ? undefined : entry);
-
     switch (action.kind) {
       case "change":
         return changeNode(
-          { ...action, task: this.task(name), view, awaitCordons, prepared: this.#prepared, resumed: this.#resumed },
+          { ...action, task: this.task(name), view, awaitCordons, prepared: this.#prepared },
           execution,
         );
       case "watch":
         return watchNode(view, this.#tasks.has(name), execution);
       case "revert": {
-        const failure = this.failures.get(name);
-        if (!action.isHarm && failure) throw await revertDoubt(view, this.task(name), failure, execution);
-        throw await revertHarm(view, this.#tasks.get(name), failure, execution);
+        const revert = action.isHarm ? revertHarm : revertDoubt;
+        throw await revert(view, this.#lastTask(view), this.failures.get(name), execution);
       }
       case "undo":
-        return (await undoChange(view, execution)) ? () => noteUndone(name, execution) : () => undefined;
+        return undoChange(view, this.#lastTask(view), execution);
       case "uncordon":
         await uncordonNode(view, execution);
         return () => undefined;
     }
+  }
+
+  /** Returns the task that has changed the node, maybe in an earlier round. A revert takes its reboot mode from it. */
+  #lastTask({ node }: NodeView): NodeTask {
+    const { previousStates, cluster } = this.#execution;
+    return (
+      previousStates.get(node.name)?.task ??
+      this.#tasks.get(node.name) ??
+      rebootNode(node, cluster.operations.rebootMode)
+    );
+  }
+
+  /** After a lost connection, the action ends without a result, as if its runner was lost. `decide` starts what is left. */
+  async #reconnect(error: unknown, { kind }: Action, { node }: NodeView): Promise<Achievement> {
+    const execution = this.#execution;
+    const key = `${kind} ${node.name}`;
+    // A revert always ends with an error, which says what has become of the node.
+    const cause = kind === "revert" && error instanceof UserError ? error.cause : error;
+    if (this.#reconnected.has(key) || !(await isLostConnection(cause, execution, node))) throw error;
+
+    this.#reconnected.add(key);
+    await reconnect(execution, node).catch((lasting: unknown) => {
+      throw kind === "revert" && lasting instanceof UserError ? error : lasting;
+    });
+    return kind === "change" ? () => execution.progress.node(node.name, "waiting") : () => undefined;
   }
 
   /** Never rejects. */
@@ -135,9 +163,4 @@ export class RunningActions {
       underWay.delete(name);
     }
   }
-}
-
-function noteUndone(name: string, { journal, progress }: Execution): void {
-  journal.note(name, { phase: { kind: "pending" }, verified: undefined, verifiedBoot: undefined });
-  progress.node(name, "reverted");
 }

@@ -4,7 +4,7 @@ import { isApp } from "../../../health/abilities/pods.ts";
 import { type EvictedApp, listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
 import { type AppStatus, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
 import type { Execution } from "../../execution/execution.ts";
-import type { NodeContext } from "../../execution/node-task.ts";
+import type { WaitContext } from "../../execution/node-task.ts";
 import { retryKubernetes } from "../../execution/poll.ts";
 import { listDueApps } from "../../rules/await-apps.ts";
 import type { Board, Glance } from "../../rules/board.ts";
@@ -14,7 +14,7 @@ import type { Board, Glance } from "../../rules/board.ts";
  * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
  */
 export async function noteReadyApps(
-  { node, kubernetesName, observation }: NodeContext,
+  { node, kubernetesName, observation }: WaitContext,
   execution: Execution,
 ): Promise<void> {
   const { ports, journal, signal } = execution;

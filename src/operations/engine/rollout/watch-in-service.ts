@@ -13,14 +13,14 @@ import { uncordonNode } from "./hand-over.ts";
  * uncordoned, because the DNS pods have nowhere to run.
  */
 export function watchInService(view: NodeView, before: Baseline | undefined, execution: Execution): FindLosses {
-  const { node, observation, started } = view;
+  const { node, observation, entry } = view;
   const findLosses = watchAbilities(node, before, execution);
   const mayBeCordoned = observation.kubernetes.kind !== "read" || hasOurCordon(view, observation);
   if (!mayBeCordoned || !execution.owned.has(node.name)) return findLosses;
 
   let whyCordoned: FindLosses | undefined;
   return async (facts) => {
-    const current = viewOf(node.name, await execution.observer.around([node]), started);
+    const current = viewOf(node.name, await execution.observer.around([node]), entry);
     if (!hasOurCordon(current, current.observation)) return findLosses(facts);
 
     whyCordoned ??= watchNewPods(current, execution);

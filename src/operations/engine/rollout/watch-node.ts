@@ -2,7 +2,7 @@ import type { Execution } from "../../execution/execution.ts";
 import type { NodeView } from "../../execution/node-task.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import { describeLate } from "../../rules/changed-nodes.ts";
-import { baselineOf, openChangeOf } from "../../state/operation-record.ts";
+import { baselineOf, isUnplannedBoot, openChangeOf } from "../../state/operation-record.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
@@ -49,13 +49,9 @@ export async function watchNode(view: NodeView, hasTask: boolean, execution: Exe
     observer.noteChange(node);
   }
 
-  const { id: verifiedBoot, time } = await readBoot(node, execution);
+  const { id: boot, time } = await readBoot(node, execution);
   return () => {
-    const hasRestarted = openChangeOf(entry) === undefined && (entry?.verifiedBoot ?? verifiedBoot) !== verifiedBoot;
-    if (hasRestarted && verifiedBoot !== undefined) journal.noteRestart(node.name, time);
-    journal.note(node.name, { verified: true, verifiedBoot });
-
-    if (openChangeOf(entry) === undefined || before === undefined) return;
-    journal.note(node.name, { phase: hasTask ? { kind: "pending" } : { kind: "stable", before } });
+    if (entry && isUnplannedBoot(entry, boot)) journal.noteRestart(time);
+    journal.note(node.name, { kind: "watched", boot, hasTask });
   };
 }

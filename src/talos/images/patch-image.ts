@@ -1,25 +1,29 @@
 /** Changes one image in a machine config, and keeps every other byte. */
 
 import { type Document, isMap, isScalar, type LineCounter, type Scalar, type YAMLMap } from "yaml";
+import { valuesAt } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type Component, type ImagePlace, imagePlace } from "../../talos/images/kubernetes-images.ts";
-import { type ConfigNode, equalNodes, type MapNode } from "../../talos/tree/config-node.ts";
-import { type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
-import { parseDocuments } from "../../talos/tree/parse-documents.ts";
+import { type ConfigNode, equalNodes, type MapNode } from "../tree/config-node.ts";
+import { type MachineConfig, parseMachineConfig } from "../tree/machine-config.ts";
+import { parseDocuments } from "../tree/parse-documents.ts";
+import { type Component, type ImagePlace, imagePlace } from "./kubernetes-images.ts";
+
+/** The images that an upgrade changes. */
+export type ImageField = Component | "installer";
 
 /**
- * Sets a component's image in the text of a config, and verifies that no other value has changed.
+ * Sets an image in the text of a config, and verifies that no other value has changed.
  * @throws UserError `config_invalid` if YAML anchors would spread the change to other values
  */
-export function patchImage(text: string, component: Component, image: string, node: string): string {
+export function patchImage(text: string, field: ImageField, image: string, node: string): string {
   const file = `the config of ${node}`;
   const before = parseMachineConfig(text, { file });
-  const place = imagePlace(before, component);
+  const place = placeOf(before, field);
   const patched = place.node?.text === image ? text : writeImage(text, place, image);
 
   if (patched !== undefined) {
     const actual = parseMachineConfig(patched, { file }).documents;
-    const expected = withImage(before, component, image).documents;
+    const expected = withImage(before, field, image).documents;
     const matches = actual.every(({ root }, index) => equalNodes(root, expected[index]?.root));
     if (matches && actual.length === before.documents.length) return patched;
   }
@@ -30,13 +34,21 @@ export function patchImage(text: string, component: Component, image: string, no
   });
 }
 
-/** Sets a component's image in a parsed config. */
-export function withImage(config: MachineConfig, component: Component, image: string): MachineConfig {
-  const { kind, path } = imagePlace(config, component);
+/** Sets an image in a parsed config. */
+export function withImage(config: MachineConfig, field: ImageField, image: string): MachineConfig {
+  const { kind, path } = placeOf(config, field);
   const documents = config.documents.map((document) =>
     document.id.kind === kind ? { ...document, root: withValue(document.root, path, image) } : document,
   );
   return { documents };
+}
+
+function placeOf(config: MachineConfig, field: ImageField): ImagePlace {
+  if (field !== "installer") return imagePlace(config, field);
+
+  const title = "machine.install.image";
+  const [found] = valuesAt(config, title);
+  return { kind: found?.at?.id.kind, path: found?.at?.path.map(String) ?? title.split("."), title };
 }
 
 function withValue(root: MapNode, [key = "", ...rest]: readonly string[], value: string): MapNode {

@@ -1,0 +1,100 @@
+/**
+ * The one way to resume: hold the lock, let the nodes settle, and then read the journal, observe and decide.
+ *
+ * No step is ever picked up in its middle, because it may have arrived, and another node may have failed meanwhile.
+ * The occasions differ only in how they get the lock and the plan:
+ * - After a pause or a lost runner, `continueOperation` acquires the lock, and plans the journal's command again.
+ * - After a lost connection, the process still has the plan, and `reconnect` gets the lock back.
+ *
+ * For example, the runner is lost while m02 reboots. The journal has m02 as `changing`, with its old boot time. The next
+ * run waits for the boot, and `decide` starts m02 first, because m02 is drained. The task's `status` sees a new boot
+ * time, so `changeNode` only uncordons and verifies m02. With the old boot time, the task would run from its beginning.
+ */
+
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
+import { isRunnerCutOff } from "../../health/api-outage.ts";
+import { isSettled } from "../../health/node-state.ts";
+import { isMissingAnswer } from "../../health/node-symptoms.ts";
+import type { NodeProbe } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { checkStop } from "../execution/execution.ts";
+import { poll, retry, type Timing } from "../execution/poll.ts";
+import { findUnhealthy } from "../execution/unhealthy-node.ts";
+import { limitOf, obstacleOf } from "../rules/obstacles.ts";
+import { bootSecondsLeft, isFinished, type NodeRecord, openChangeOf } from "../state/operation-record.ts";
+import { watchSeconds } from "../steps/verify-node.ts";
+
+interface SettleOptions extends Timing {
+  readonly probe: NodeProbe;
+  readonly limits: OperationSettings;
+}
+
+/** Time to confirm a config, or for Talos to restore the previous one. */
+const marginMs = 60_000;
+
+/**
+ * Waits for what a node finishes by itself, so that the next observation stays true.
+ *
+ * That is a boot, or try mode with too little time left to verify the node. That config is then applied again.
+ */
+export async function awaitSettled(node: Node, entry: NodeRecord | undefined, options: SettleOptions): Promise<void> {
+  const { probe, limits, clock, signal } = options;
+  const tryLeftMs = (openChangeOf(entry)?.revertsAt ?? Number.POSITIVE_INFINITY) - clock.now();
+  const neededMs = watchSeconds(node, limits) * 1000 + marginMs;
+  if (tryLeftMs < neededMs) await clock.sleep(Math.max(0, tryLeftMs + marginMs), signal);
+
+  const { start, disruption } = entry?.attempt ?? {};
+  if (isFinished(entry) || start === undefined || disruption === undefined) return;
+
+  const hasBooted = async () => isSettled(await probe.observe(node, { signal })) || undefined;
+  await poll(hasBooted, options, bootSecondsLeft(disruption, limits, clock.now()));
+}
+
+/** Checks whether an error says nothing about the cluster, so that the work can go on without a person. */
+export async function isLostConnection(error: unknown, execution: Execution, node?: Node): Promise<boolean> {
+  if (!(error instanceof UserError) || checkStop(execution)) return false;
+
+  // In these operations, a missing answer may be the cluster's true state.
+  const { traits, nodes, repairs = [] } = execution.intent;
+  const expectsSilence = traits.removesNode || nodes.some(({ staysAway, pausesEtcd }) => staysAway || pausesEtcd);
+  if (expectsSilence || (node && repairs.includes(node.name))) return false;
+
+  const symptoms = findUnhealthy(error)?.symptoms;
+  if (symptoms === undefined && (isUnanswered(error) || error.code === "lock_held")) return true;
+
+  // A silent node may be broken, unless everything else is silent too.
+  const hasSeenProblem = symptoms?.some((symptom) => !isMissingAnswer(symptom) && symptom.kind !== "elsewhere");
+  return !hasSeenProblem && isRunnerCutOff(await execution.observer.around([]));
+}
+
+/**
+ * Waits until this process holds the lock again, and the node whose work was interrupted has settled.
+ *
+ * @throws UserError `kubernetes_unreachable`, or `lock_held` if another process has held the lock since
+ */
+export function reconnect(execution: Execution, node?: Node): Promise<void> {
+  const { journal, progress, cluster, ports } = execution;
+  const limits = cluster.operations;
+  // The lock can expire during the first write. The second one acquires it again.
+  const store = () => journal.open(execution).catch(() => journal.open(execution));
+
+  return progress.step(node?.name, "wait", async (detail) => {
+    detail("for the connection to the cluster");
+    await retry(store, execution, limitOf("no_answer", limits), isUnanswered);
+    if (node) await awaitSettled(node, journal.entry(node.name), { ...execution, limits, probe: ports.probes.nodes });
+  });
+}
+
+/** Runs work on the whole cluster, and once more after a lost connection. The work has to observe before it writes. */
+export async function withReconnect<T>(work: () => Promise<T>, execution: Execution): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(await isLostConnection(error, execution))) throw error;
+  }
+  await reconnect(execution);
+  return work();
+}
+
+const isUnanswered = (error: UserError): boolean => obstacleOf(error) === "no_answer";

@@ -1,0 +1,36 @@
+import { sha256 } from "../../../diff/digest-plan.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { patchImage } from "../../../talos/images/patch-image.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { isOwnConfig } from "../../rules/own-config.ts";
+import { baselineOf } from "../../state/operation-record.ts";
+
+/**
+ * Finds the config that a node had before its change. Undefined if it is lost.
+ *
+ * A config has secrets, so the journal has only its hash. The config itself is in one of three places:
+ * - in memory, if this process has made the change
+ * - on the node, during try mode and until a staged config is booted
+ * - nowhere, but if only an image has changed, the journal has the previous image to put back
+ */
+export function findPreviousConfig(
+  name: string,
+  live: LiveNode,
+  { journal, previousStates }: Execution,
+): Uint8Array | undefined {
+  const entry = journal.entry(name);
+  const before = baselineOf(entry) ?? entry?.revertible?.before;
+  if (before?.config === undefined) return undefined;
+
+  const copies = [previousStates.get(name)?.config, live.persistentConfig, live.config];
+  const copy = copies.find((config) => config && sha256(config) === before.config);
+  if (copy !== undefined || before.image === undefined || !isOwnConfig(live.config, entry?.sent)) return copy;
+
+  const { field, reference } = before.image;
+  return Buffer.from(patchImage(Buffer.from(live.config).toString(), field, reference, name));
+}
+
+/** Says that a node can't get its previous config back from this run. */
+export function describeLostConfig(name: string): string {
+  return `${name} keeps the new config, because only the run that has changed it had the previous one`;
+}

@@ -1,0 +1,43 @@
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { Write } from "../state/node-lifecycle.ts";
+import { shortHash } from "../state/operation-record.ts";
+import type { Execution } from "./execution.ts";
+import { guardedWrite } from "./guarded-write.ts";
+import type { StepRecord } from "./journal.ts";
+import type { ConfigWrite, StepContext } from "./node-task.ts";
+
+/**
+ * Connects the steps on one node to the journal, the lock and the progress.
+ *
+ * @param first stored with the first write
+ */
+export function createStepContext(node: Node, execution: Execution, first?: Write["first"]): StepContext {
+  const { cluster, ports, progress, journal, clock, signal } = execution;
+  const { name } = node;
+  let unwritten = first;
+
+  return {
+    node,
+    ports,
+    limits: cluster.operations,
+    clock,
+    signal,
+    step: (step, run) => progress.step(name, step, run),
+    write: (write, run) => {
+      const record = typeof write === "string" ? { step: write } : withoutSecrets(write);
+      return guardedWrite(execution, { ...record, name, first: unwritten }, async (detail) => {
+        unwritten = undefined;
+        const result = await run(detail);
+        journal.note(name, { kind: "written", step: record.step });
+        return result;
+      });
+    },
+    skip: (step, detail) => progress.skip(name, step, detail),
+    holdLock: () => journal.hold({ signal }),
+  };
+}
+
+function withoutSecrets({ step, config, revertsAt }: ConfigWrite): StepRecord {
+  return { step, revertsAt, sends: config && shortHash(sha256(config)) };
+}

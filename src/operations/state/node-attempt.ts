@@ -1,0 +1,91 @@
+/** What each step leaves on a node. The rules ask about these effects, and never about the steps themselves. */
+
+import { components } from "../../talos/images/kubernetes-images.ts";
+import type { WorkName, WriteStep } from "./operation.ts";
+import type { Attempt, NodeRecord } from "./operation-record.ts";
+
+interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
+  readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
+}
+
+/**
+ * A new step needs a row here. `{}` is right if it changes neither the config, nor Talos, nor the disks.
+ *
+ * A resumed run starts the node's task from its beginning, unless the task's `status` finds the work done. So a step has
+ * to be safe to repeat, or has to look at the node first, as `installOnce` does.
+ */
+const stepEffects: Readonly<Record<WriteStep, StepEffect>> = {
+  pull: {},
+  defragment: {},
+  "move-leader": {},
+
+  cordon: { cordon: "set" },
+  drain: { cordon: "drained" },
+  uncordon: { cordon: "removed" },
+
+  apply: { hasChanged: true, config: "sent" },
+  confirm: { hasChanged: true, config: "confirmed" },
+  "static-pods": { hasChanged: true, config: "sent" },
+  proxy: { hasChanged: true, config: "sent" },
+  kubelet: { hasChanged: true, config: "sent" },
+  manifests: { hasChanged: true },
+  revert: { hasChanged: true },
+
+  install: { hasChanged: true, hasInstalled: true },
+  upgrade: { hasChanged: true, hasInstalled: true, disruptsBy: "upgrade" },
+  reboot: { hasChanged: true, disruptsBy: "reboot" },
+  rollback: { hasChanged: true, disruptsBy: "rollback" },
+  shutdown: { hasChanged: true, disruptsBy: "shutdown" },
+  reset: { hasChanged: true, disruptsBy: "reset" },
+
+  "leave-etcd": { hasChanged: true, etcd: "left" },
+  restore: { hasChanged: true, etcd: "restored" },
+  "delete-node": { hasChanged: true },
+};
+
+const untouched = { hasChanged: false, hasInstalled: false, cordon: "none", config: "none", etcd: "kept" } as const;
+
+/** Adds a step that is about to start, at this time in Unix milliseconds. */
+export function withStep(attempt: Partial<Attempt> | undefined, step: WriteStep, at: number): Attempt {
+  const { disruptsBy, ...effect } = stepEffects[step];
+  const disruption = disruptsBy ? { by: disruptsBy, at } : attempt?.disruption;
+  return { ...untouched, ...attempt, ...effect, step, disruption };
+}
+
+type Attempted = Pick<NodeRecord, "attempt"> | undefined;
+
+/** Checks whether the current work may have rebooted the node. */
+export function hasRebootedFor(entry: Attempted): boolean {
+  const by = entry?.attempt?.disruption?.by;
+  return by === "reboot" || by === "rollback" || by === "upgrade";
+}
+
+/** Checks whether the current work may have given the node a config. */
+export function hasSentConfig(entry: Attempted): boolean {
+  return entry?.attempt !== undefined && entry.attempt.config !== "none";
+}
+
+/** Checks whether the current work may have given the node a new config or a new boot. */
+export function hasActivated(entry: Attempted): boolean {
+  return hasRebootedFor(entry) || hasSentConfig(entry);
+}
+
+/** Checks whether the current work may have given the node another version of a Kubernetes component. */
+export function hasSentComponent(entry: NodeRecord | undefined): boolean {
+  return hasSentConfig(entry) && isComponent(entry?.phase.work);
+}
+
+/** Checks whether the work is the upgrade of one Kubernetes component. */
+export function isComponent(work: WorkName | undefined): boolean {
+  return components.some((component) => component === work);
+}
+
+/** Checks whether the current work has had the node cordoned at any time. */
+export function hasCordoned(entry: Attempted): boolean {
+  return entry?.attempt !== undefined && entry.attempt.cordon !== "none";
+}
+
+/** Checks whether the operation has written to the node, in the current work or an earlier one. */
+export function wasTouched(entry: NodeRecord | undefined): boolean {
+  return entry?.attempt !== undefined || entry?.changedEarlier === true;
+}
