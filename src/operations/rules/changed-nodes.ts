@@ -11,7 +11,7 @@ import { waitOrPause } from "./wait-or-pause.ts";
 /** Finds the verified nodes that are unhealthy now, each with its first symptom. */
 export function findBroken(board: Board): ReadonlyMap<string, Symptom> {
   const broken = new Map<string, Symptom>();
-  for (const { name, symptoms } of findUnwell(board)) {
+  for (const [{ name }, symptoms] of findUnwell(board)) {
     const symptom = symptoms.find((candidate) => !isMissingAnswer(candidate));
     if (symptom !== undefined && !board.seen.failures.has(name)) broken.set(name, symptom);
   }
@@ -24,18 +24,18 @@ export function firstBroken(board: Board): string | undefined {
   return name;
 }
 
-interface UnwellMember extends Member {
-  readonly symptoms: readonly Symptom[];
-}
-
-/** Lists the verified nodes that have symptoms. An operation without the lock may do without Kubernetes. */
-export function findUnwell(board: Board): readonly UnwellMember[] {
+/** Finds the symptoms of each verified node that has any. An operation without the lock may do without Kubernetes. */
+export function findUnwell(board: Board): ReadonlyMap<Member, readonly Symptom[]> {
   const { kubernetes } = board.seen.cluster;
   const doesWithout = kubernetes.kind !== "read" && board.plan.intent.consents.withoutLock;
   const expected = doesWithout ? undefined : kubernetes;
-  return listVerified(board)
-    .map((member) => ({ ...member, symptoms: findSymptoms(member.observed, expected) }))
-    .filter(({ symptoms }) => symptoms.length > 0);
+
+  const unwell = new Map<Member, readonly Symptom[]>();
+  for (const member of listVerified(board)) {
+    const symptoms = findSymptoms(member.observed, expected);
+    if (symptoms.length > 0) unwell.set(member, symptoms);
+  }
+  return unwell;
 }
 
 /** Lists the idle nodes whose latest change was verified. */
@@ -50,7 +50,7 @@ export function describeLate(name: string, symptom: string | undefined): string 
 
 /** Waits for each verified node that doesn't answer. It may just have been switched off. */
 export function awaitSilent(board: Board): readonly Wait[] {
-  return findUnwell(board).map(({ name, observed, symptoms }) => {
+  return [...findUnwell(board)].map(([{ name, observed }, symptoms]) => {
     const isWorker = observed.node.role === "worker";
     const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
     return {
