@@ -3,9 +3,9 @@
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
-import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
+import { type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
 import type { Rollout, Situation } from "./rollout.ts";
-import type { Work } from "./work.ts";
 
 export type Journaled = Pick<
   OperationRecord,
@@ -20,13 +20,17 @@ export type Journaled = Pick<
   | "evictedApps"
 >;
 
-/** One node of the journal. */
-export interface Member {
+/** One node of the journal. A `Member<PlannedTask>` is known to have a task. */
+export interface Member<Task = PlannedTask | undefined> {
   readonly name: string;
   readonly entry: NodeRecord;
   readonly observed: ObservedNode;
   /** Undefined if this rollout has no task for it. */
-  readonly work: Work | undefined;
+  readonly task: Task;
+  /** No other node may change at the same time. */
+  readonly goesAlone: boolean;
+  /** Its task would end this process, so another run has to do the task. */
+  readonly takesRunnerDown: boolean;
   /** It has a cordon of ours, which this operation has to remove. */
   readonly hasCordon: boolean;
   /** That cordon is part of its work. A handover also cordons a node, but only to keep the next runner away. */
@@ -37,7 +41,7 @@ export interface Board<Seen = Situation> {
   readonly plan: Rollout;
   readonly journal: Journaled;
   readonly seen: Seen;
-  /** By name. The nodes with work come first, in the order of the plan. */
+  /** By name. The nodes with a task come first, in the order of the plan. */
   readonly members: ReadonlyMap<string, Member>;
 }
 
@@ -50,16 +54,29 @@ export function toBoard<Seen extends Glance>(plan: Rollout, journal: Journaled, 
   const readings = new Map(seen.cluster.nodes.map((observed) => [observed.node.name, observed]));
   const members = new Map<string, Member>();
 
-  const add = (name: string, work?: Work) => {
+  const add = (name: string, task?: PlannedTask) => {
     const [entry, observed] = [entries.get(name), readings.get(name)];
     if (entry === undefined || observed === undefined || members.has(name)) return;
     const hasCordon = plan.owned.has(name) && hasOurCordon(observed, seen.cluster);
     const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || entry.attempt?.cordon === "drained");
-    members.set(name, { name, entry, observed, work, hasCordon, isDrained });
+    const goesAlone = task !== undefined && mustGoAlone(task, plan, journal);
+    const takesRunnerDown = name === plan.runnerNode && task?.intent.disrupts === true && !task.unchanged;
+    members.set(name, { name, entry, observed, task, goesAlone, takesRunnerDown, hasCordon, isDrained });
   };
-  for (const work of plan.work) add(work.name, work);
+  for (const task of plan.tasks) add(task.intent.node.name, task);
   for (const { name } of journal.nodes) add(name);
   return { plan, journal, seen, members };
+}
+
+function mustGoAlone({ intent }: PlannedTask, plan: Rollout, journal: Journaled): boolean {
+  const { name, role } = intent.node;
+  if (role !== "worker" || intent.staysAway || name === plan.runnerNode) return true;
+  return plan.intent.repairs?.includes(name) === true || isRevertOf(name, journal);
+}
+
+/** Checks whether this rollout has a task for the node. */
+export function hasTask(member: Member): member is Member<PlannedTask> {
+  return member.task !== undefined;
 }
 
 /** Lists the members on which no action is running. */

@@ -12,7 +12,7 @@ import { answers, type Board, idleMembers, type Journaled, type Member, toBoard 
 import { awaitSilent, blameRestart, findRestarted, findUnwell, firstBroken } from "./changed-nodes.ts";
 import { awaitChecks, findBrokenChecks, findSuspects, findWorseChecks, hashFailures, toWait } from "./judge-checks.ts";
 import { finishDespiteChecks } from "./judge-end.ts";
-import { type Candidate, findNext } from "./order-work.ts";
+import { findNext, priorityOf } from "./order-work.ts";
 import { isReverting, reopenDeferred } from "./revert-first.ts";
 import type { Decision, Rollout, Situation, Wait } from "./rollout.ts";
 import { startNext } from "./start-next.ts";
@@ -42,7 +42,7 @@ export function decide(plan: Rollout, journal: Journaled, seen: Situation, now: 
   const first = windDown(board, now) ?? settle(board) ?? reopenDeferred(board);
   if (first !== undefined) return first;
   // The repair always has a way in: what is wrong with other nodes may be what it repairs.
-  if (head?.priority === "repair") return cancel(head, board) ?? goOn();
+  if (head !== undefined && priorityOf(head, board) === "repair") return cancel(head, board) ?? goOn();
 
   return (
     judgeSuspects(board, now) ??
@@ -82,7 +82,7 @@ function judgeSuspects(board: Board, now: number): Decision | undefined {
 }
 
 /** A person's stop takes effect when the current nodes are finished. Work that is done can't be cancelled. */
-function cancel(head: Candidate | undefined, board: Board): Decision | undefined {
+function cancel(head: Member | undefined, board: Board): Decision | undefined {
   const { stop, running } = board.seen;
   if (stop === undefined) return undefined;
   if (running.size > 0) return waitForActions;
@@ -115,15 +115,15 @@ function firstUnverified(board: Board): string | undefined {
 }
 
 /** Checks that no action of this process will change the node: it has no task here, or the runner is on it. */
-function isParked({ work }: Member): boolean {
-  return work === undefined || work.takesRunnerDown;
+function isParked({ task, takesRunnerDown }: Member): boolean {
+  return task === undefined || takesRunnerDown;
 }
 
 /** Uncordons the drained nodes that aren't next. They would count against every limit, and keep the checks from running. */
-function returnToService(head: Candidate | undefined, board: Board): Decision | undefined {
+function returnToService(head: Member | undefined, board: Board): Decision | undefined {
   const isLeftDrained = (member: Member) => member.hasCordon && (isParked(member) || isFinished(member.entry));
   // A harmed node keeps its cordon during a revert, unless the next drain needs it.
-  const mayTakePods = ({ entry }: Member) => !entry.deferred || head?.intent.disrupts;
+  const mayTakePods = ({ entry }: Member) => !entry.deferred || head?.task?.intent.disrupts;
   const actions = idleMembers(board)
     .filter((member) => isLeftDrained(member) && mayTakePods(member) && member.name !== head?.name && answers(member))
     .map(({ name }) => ({ kind: "uncordon" as const, node: name }));

@@ -5,21 +5,20 @@ import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
 import { type ObstacleName, obstacleOf } from "./obstacles.ts";
 import type { Action, Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
-import type { Work } from "./work.ts";
 
 /** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
 export function canRunChecks({ members, seen }: Board<Glance>): boolean {
-  const isAway = ({ name, work, isDrained }: Member) =>
-    isDrained || (seen.running.has(name) && work?.intent.disrupts !== false);
+  const isAway = ({ name, task, isDrained }: Member) =>
+    isDrained || (seen.running.has(name) && task?.intent.disrupts !== false);
   return seen.cluster.kubernetes.kind === "read" && ![...members.values()].some(isAway);
 }
 
 /** Checks whether the results of the check Jobs stop counting: the cluster is about to change, or can't be checked. */
-export function outdatesChecks(next: Decision, { work }: Rollout, { checks }: Situation): boolean {
+export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: Situation): boolean {
   if (checks === undefined || next.kind === "run-before-jobs") return true;
 
   const changesNothing = ({ kind, node }: Action) =>
-    kind === "change" && work.some(({ name, unchanged }) => name === node && unchanged);
+    kind === "change" && tasks.some(({ intent, unchanged }) => intent.node.name === node && unchanged);
   return next.kind === "start" && !next.actions.every(changesNothing);
 }
 
@@ -77,7 +76,7 @@ export function findSuspects(board: Board): readonly string[] {
 }
 
 /** Lists what the next work has to wait for: every failing check if it disrupts, and otherwise those that are worse. */
-export function awaitChecks(board: Board, { isDisruptive }: Pick<Work, "isDisruptive">): readonly Wait[] {
+export function awaitChecks(board: Board, { isDisruptive }: { readonly isDisruptive: boolean }): readonly Wait[] {
   const { checks } = board.seen;
   if (checks === undefined) return [cannotRun(board)];
 

@@ -113,9 +113,10 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
 }
 
 /** Checks whether the approved plan covers a revert of the node in this run. */
-function plansRevert({ entry, work }: Member): boolean {
-  if (work === undefined || !work.revertible || work.takesRunnerDown) return false;
+function plansRevert({ entry, task, takesRunnerDown }: Member): boolean {
+  if (!task?.revertible || takesRunnerDown) return false;
 
-  const isFromAnotherOperation = work.unchanged && !entry.attempt?.hasChanged;
+  const isFromAnotherOperation =
+    task.unchanged && !entry.attempt?.hasChanged;
   return !isFromAnotherOperation;
 }

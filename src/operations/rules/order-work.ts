@@ -7,8 +7,9 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
-import { type Board, type Glance, isFixOf, isRevertOf, type Member } from "./board.ts";
-import type { Work } from "./work.ts";
+import { isDisruptive, type PlannedTask } from "../state/planned-task.ts";
+import { type Board, type Glance, hasTask, isFixOf, isRevertOf, type Member } from "./board.ts";
+import { kindOfChange } from "./kind-of-change.ts";
 
 /**
  * Why a node goes before others, the most urgent reason first:
@@ -34,11 +35,7 @@ const priorities = [
   "leader",
 ] as const;
 
-export interface Candidate extends Member, Work {
-  readonly priority: (typeof priorities)[number];
-  /** It changes nothing, or this operation has drained it already. So it needs no canary and no budget. */
-  readonly isAdmitted: boolean;
-}
+type Priority = (typeof priorities)[number];
 
 /** What limits the workers that change at the same time. */
 export interface Capacity {
@@ -61,46 +58,45 @@ export function isOneByOne({ maxUnavailable = 1, topologyKey }: WorkerLimit): bo
 
 export interface Queue {
   /** The nodes that may go next. The first one goes in any case, as soon as nothing else is running. */
-  readonly next: readonly Candidate[];
-  readonly running: readonly Candidate[];
+  readonly next: readonly Member<PlannedTask>[];
+  readonly running: readonly Member<PlannedTask>[];
   readonly capacity: Capacity;
 }
 
 /** Lists the nodes that may go next, and those that are changing. */
 export function findNext(board: Board<Glance>): Queue {
-  const unfinished = listUnfinished(board);
-  const running = unfinished.filter(({ name }) => board.seen.running.has(name));
-  const pending = unfinished.filter(({ name }) => !board.seen.running.has(name));
+  const isRunning = ({ name }: Member) => board.seen.running.has(name);
+  const groups = groupUnfinished(board);
+  const running = groups.flatMap((group) => group.filter(isRunning));
+  const mostUrgent = groups.find((group) => !group.every(isRunning)) ?? [];
+  const pending = mostUrgent.filter((member) => !isRunning(member));
   const capacity = capacityOf(board);
-  return { next: shortlist(pending, running.length, capacity), running, capacity };
+  return { next: shortlist(pending, running.length, capacity, board), running, capacity };
 }
 
-/** Lists the nodes whose work isn't finished, the most urgent ones first. Ties keep the order of the plan. */
-export function listUnfinished(board: Board<Glance>): readonly Candidate[] {
-  const candidates = [...board.members.values()].flatMap((member): Candidate[] => {
-    const { work, entry, isDrained } = member;
-    if (work === undefined || isFinished(entry)) return [];
-
-    const begun = openChangeOf(entry)?.change;
-    const isAdmitted = work.unchanged || (isDrained && begun !== undefined);
-    const goesAlone = work.goesAlone || isRevertOf(member.name, board.journal);
-    const priority = priorityOf(member, board);
-    return [{ ...member, ...work, change: begun ?? work.change, priority, isAdmitted, goesAlone }];
-  });
-  return candidates.sort((a, b) => priorities.indexOf(a.priority) - priorities.indexOf(b.priority));
+/** Groups the nodes whose work isn't finished by priority, the most urgent first. A group keeps the order of the plan. */
+export function groupUnfinished(board: Board<Glance>): readonly Member<PlannedTask>[][] {
+  const unfinished = [...board.members.values()].filter(hasTask).filter(({ entry }) => !isFinished(entry));
+  const groups = Map.groupBy(unfinished, (member) => priorityOf(member, board));
+  return priorities.map((priority) => groups.get(priority)).filter((group) => group !== undefined);
 }
 
-/** The plan's order follows the etcd leader, which may have moved. A drained node must be back before the next drain. */
-function priorityOf({ name, entry, work, observed, isDrained }: Member, board: Board<Glance>): Candidate["priority"] {
+/**
+ * Says why a node goes before others.
+ *
+ * The plan's order follows the etcd leader, which may have moved. A drained node must be back before the next drain.
+ */
+export function priorityOf(member: Member<PlannedTask>, board: Board<Glance>): Priority {
+  const { name, entry, task, observed, isDrained, takesRunnerDown } = member;
   if (isRepair(board.seen.cluster, name, board.plan.intent)) return "repair";
-  if (work?.takesRunnerDown) return "planned";
+  if (takesRunnerDown) return "planned";
   if (isDrained) return "drained";
   if (isFixOf(name, board.journal)) return "fix";
   if (isRevertOf(name, board.journal)) return holdsMissingApp(observed, board) ? "rescue" : "revert";
-  if (work?.intent.pausesEtcd && isLeader(observed)) return "leader";
+  if (task.intent.pausesEtcd && isLeader(observed)) return "leader";
   if (openChangeOf(entry) === undefined) return "planned";
   // If its change has harmed it, the gates of all other nodes would wait for it.
-  return work?.unchanged ? "unverified" : "interrupted";
+  return task.unchanged ? "unverified" : "interrupted";
 }
 
 /** A pod that has found no node, or that nobody has looked for yet, most likely needs the node that it came from. */
@@ -112,8 +108,8 @@ function holdsMissingApp(observed: Member["observed"], { journal, seen }: Board<
 }
 
 /** Checks whether the node's work has to wait for a maintenance window. A node that has recovered is no longer repaired. */
-export function needsWindow({ isDisruptive, priority }: Candidate): boolean {
-  return isDisruptive && priority !== "repair";
+export function needsWindow(member: Member<PlannedTask>, board: Board<Glance>): boolean {
+  return isDisruptive(member.task) && priorityOf(member, board) !== "repair";
 }
 
 /** Reads the limits from the observation. */
@@ -131,65 +127,85 @@ export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>):
 }
 
 /**
- * Chooses the pending nodes that may go next. Only these are read in full, and `fitsBeside` then judges each.
+ * Chooses the nodes that may go next. Only these are read in full, and `fitsBeside` then judges each.
  *
- * If the first pending node has to go alone, the list has only that node. Otherwise it has workers of one zone that are
- * as urgent as that node. For example, w01 to w06 in zone a are pending, with `maxUnavailable: 3`. As long as no worker
- * is verified with the change, the list has only the canary w01. Afterwards it has w02 to w04, or more if disruption
- * budgets may rule some of them out.
+ * If the first pending node has to go alone, the list has only that node. Otherwise it has workers of one zone. For
+ * example, w01 to w06 in zone a are pending, with `maxUnavailable: 3`. As long as no worker is verified with the
+ * change, the list has only the canary w01. Afterwards it has w02 to w04, or more if disruption budgets may rule some
+ * of them out.
+ * @param pending nodes of one priority
  */
-export function shortlist(pending: readonly Candidate[], running: number, capacity: Capacity): readonly Candidate[] {
+export function shortlist(
+  pending: readonly Member<PlannedTask>[],
+  running: number,
+  capacity: Capacity,
+  board: Board<Glance>,
+): readonly Member<PlannedTask>[] {
   const [head] = pending;
   if (head === undefined) return [];
   if (head.goesAlone || capacity.isOneByOne) return [head];
 
-  const peers = pending.filter(({ goesAlone, priority }) => !goesAlone && priority === head.priority);
+  const peers = pending.filter(({ goesAlone }) => !goesAlone);
   const inZone = firstZone(peers, capacity.survey);
-  const canary = inZone.find((candidate) => isCanary(candidate, capacity));
+  const canary = inZone.find((member) => isCanary(member, capacity));
   // What an interruption has left is finished before a new change begins.
-  const hasLeftovers = head.priority === "drained" && inZone.some(({ isAdmitted }) => isAdmitted);
+  const hasLeftovers = priorityOf(head, board) === "drained" && inZone.some(isAdmitted);
   if (canary !== undefined && !hasLeftovers) return [canary];
 
   const places = Math.max(1, capacity.survey.allowed - running);
   const length = capacity.evictions ? lookAhead * capacity.survey.allowed : places;
-  const admitted = inZone.filter(({ isAdmitted }) => isAdmitted);
-  const others = inZone.filter(({ isAdmitted }) => !isAdmitted);
+  const admitted = inZone.filter(isAdmitted);
+  const others = inZone.filter((member) => !isAdmitted(member));
   return [...admitted, ...others].slice(0, length);
 }
 
 /** Keeps the nodes of the first zone by name. That order needs no memory, so a resumed operation finishes its zone. */
-function firstZone(candidates: readonly Candidate[], survey: WorkerSurvey): readonly Candidate[] {
-  const first = candidates.reduce((best, candidate) => (isInEarlierZone(candidate, best, survey) ? candidate : best));
-  return candidates.filter(({ name }) => sharesZone(survey, name, first.name));
+function firstZone(members: readonly Member<PlannedTask>[], survey: WorkerSurvey): readonly Member<PlannedTask>[] {
+  const first = members.reduce((best, member) => (isInEarlierZone(member, best, survey) ? member : best));
+  return members.filter(({ name }) => sharesZone(survey, name, first.name));
 }
 
 /** Zones go by name. A node that is a zone of its own goes after all named zones. */
-function isInEarlierZone(one: Candidate, other: Candidate, { zones }: WorkerSurvey): boolean {
+function isInEarlierZone(one: Member<PlannedTask>, other: Member<PlannedTask>, { zones }: WorkerSurvey): boolean {
   const [zone, otherZone] = [zones.get(one.name), zones.get(other.name)];
   if (zone === undefined || zone.isOwn) return false;
   return otherZone === undefined || otherZone.isOwn || zone.name < otherZone.name;
 }
 
-function isCanary({ isAdmitted, change }: Candidate, { verified }: Capacity): boolean {
-  return !isAdmitted && !verified[change];
+function isCanary(member: Member<PlannedTask>, { verified }: Capacity): boolean {
+  return !isAdmitted(member) && !verified[changeOf(member)];
+}
+
+/** The node changes nothing, or this operation has drained it already. So it needs no canary and no budget. */
+function isAdmitted({ task, entry, isDrained }: Member<PlannedTask>): boolean {
+  return task.unchanged || (isDrained && openChangeOf(entry)?.change !== undefined);
+}
+
+/** Returns the kind of change that has begun on the node, or else the kind that its task plans. */
+export function changeOf({ task, entry }: Member<PlannedTask>): string {
+  return openChangeOf(entry)?.change ?? kindOfChange(task);
 }
 
 /** Checks whether a node may start while the others are changing. Alone, only its gates decide. */
-export function fitsBeside(candidate: Candidate, others: readonly Candidate[], capacity: Capacity): boolean {
+export function fitsBeside(
+  member: Member<PlannedTask>,
+  others: readonly Member<PlannedTask>[],
+  capacity: Capacity,
+): boolean {
   if (others.length === 0) return true;
 
-  const together = [...others, candidate];
+  const together = [...others, member];
   if (capacity.isOneByOne || together.some(({ goesAlone }) => goesAlone) || !hasRoom(together, capacity)) return false;
-  if (candidate.isAdmitted) return true;
+  if (isAdmitted(member)) return true;
   return (
-    isTrusted(candidate, others, capacity) &&
-    fitsBudgets(candidate, others, capacity) &&
+    isTrusted(changeOf(member), others, capacity) &&
+    fitsBudgets(member, others, capacity) &&
     !canDeadlock(together, capacity)
   );
 }
 
 /** Checks the limit and the zone. The workers that are down count too. */
-function hasRoom(together: readonly Candidate[], { survey }: Capacity): boolean {
+function hasRoom(together: readonly Member<PlannedTask>[], { survey }: Capacity): boolean {
   const unavailable = [...new Set([...survey.down, ...together.map(({ name }) => name)])];
   const [first = ""] = unavailable;
   return unavailable.length <= survey.allowed && unavailable.every((name) => sharesZone(survey, first, name));
@@ -201,13 +217,13 @@ function hasRoom(together: readonly Candidate[], { survey }: Capacity): boolean 
  * A change that is verified on n workers may be under way on n + 1. So batches grow as 1, 2, 4, 8. The first worker
  * with a change is its canary, and no other change runs beside it.
  */
-function isTrusted({ change }: Candidate, others: readonly Candidate[], { verified }: Capacity): boolean {
-  const changing = others.filter(({ unchanged, entry }) => !unchanged || openChangeOf(entry) !== undefined);
+function isTrusted(change: string, others: readonly Member<PlannedTask>[], { verified }: Capacity): boolean {
+  const changing = others.filter(({ task, entry }) => !task.unchanged || openChangeOf(entry) !== undefined);
   if (changing.length === 0) return true;
 
   const timesVerified = verified[change] ?? 0;
-  const hasCanary = timesVerified === 0 || changing.some((other) => !verified[other.change]);
-  const alike = changing.filter((other) => other.change === change);
+  const hasCanary = timesVerified === 0 || changing.some((other) => !verified[changeOf(other)]);
+  const alike = changing.filter((other) => changeOf(other) === change);
   return !hasCanary && alike.length <= timesVerified;
 }
 
@@ -218,8 +234,8 @@ function isTrusted({ change }: Candidate, others: readonly Candidate[], { verifi
  * has two of its pods and w01 has none, they do: w02 evicts one pod after the other, as it would alone. That exception
  * ends while the budget lacks pods, because w01 may have none only since its drain has evicted them.
  */
-function fitsBudgets(candidate: Candidate, others: readonly Candidate[], capacity: Capacity): boolean {
-  return [...evictionsOf(candidate, capacity)].every(([budget, own]) => {
+function fitsBudgets(member: Member<PlannedTask>, others: readonly Member<PlannedTask>[], capacity: Capacity): boolean {
+  return [...evictionsOf(member, capacity)].every(([budget, own]) => {
     const byOthers = others.reduce((sum, other) => sum + (evictionsOf(other, capacity).get(budget) ?? 0), 0);
     const hasItToItself = byOthers === 0 && !budget.lacksPods;
     return hasItToItself || own + byOthers <= budget.disruptionsAllowed;
@@ -233,14 +249,14 @@ function fitsBudgets(candidate: Candidate, others: readonly Candidate[], capacit
  * second pod can leave only when the first one runs elsewhere. If the only free place is the other node, which is
  * cordoned, neither drain ends.
  */
-function canDeadlock(together: readonly Candidate[], capacity: Capacity): boolean {
-  const needsRoom = (candidate: Candidate) =>
-    [...evictionsOf(candidate, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
+function canDeadlock(together: readonly Member<PlannedTask>[], capacity: Capacity): boolean {
+  const needsRoom = (member: Member<PlannedTask>) =>
+    [...evictionsOf(member, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
   return together.filter(needsRoom).length > 1;
 }
 
 /** Counts the pods of each budget that the node's drain evicts. */
-function evictionsOf({ name, intent }: Candidate, { evictions }: Capacity): NodeEvictions {
-  const counts = intent.drains ? evictions?.get(name) : undefined;
+function evictionsOf({ name, task }: Member<PlannedTask>, { evictions }: Capacity): NodeEvictions {
+  const counts = task.intent.drains ? evictions?.get(name) : undefined;
   return counts ?? new Map();
 }

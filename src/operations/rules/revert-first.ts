@@ -13,7 +13,7 @@ import { findOverdue } from "./wait-or-pause.ts";
 /** Checks whether a failed change has yet to come off a node. A sync always has an ordinary round after its reverts. */
 export function isReverting({ journal: { rounds, reverts = [] }, members }: Board<Glance>): boolean {
   if (rounds !== undefined) return rounds[0]?.reverts === true;
-  return reverts.some((name) => members.get(name)?.work !== undefined && !isFinished(members.get(name)?.entry));
+  return reverts.some((name) => members.get(name)?.task !== undefined && !isFinished(members.get(name)?.entry));
 }
 
 /** After the last revert, the nodes that the failed change had harmed have to pass their verification. */

@@ -9,14 +9,15 @@ import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Problem } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
-import type { TaskStatus } from "../state/planned-task.ts";
+import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";
 import type { ObstacleName } from "./obstacles.ts";
-import type { Work } from "./work.ts";
 
 /** The approved plan for one walk through some nodes: a command, a round of a sync, or a Kubernetes component. */
 export interface Rollout {
   /** In the order of the plan. */
-  readonly work: readonly Work[];
+  readonly tasks: readonly PlannedTask[];
+  /** The node that this process runs on, if it runs in the cluster. */
+  readonly runnerNode?: string;
   readonly intent: OperationIntent;
   readonly settings: OperationSettings;
   /** The nodes that the operation may uncordon. */

@@ -11,13 +11,13 @@ import {
   openChangeOf,
   resumeSeconds,
 } from "../state/operation-record.ts";
-import type { TaskStatus } from "../state/planned-task.ts";
+import { isDisruptive, type PlannedTask, type TaskStatus } from "../state/planned-task.ts";
 import { awaitApps } from "./await-apps.ts";
-import { type Board, isFixOf, isRevertOf } from "./board.ts";
+import { type Board, isFixOf, isRevertOf, type Member } from "./board.ts";
 import { awaitChecks, findWorseChecks } from "./judge-checks.ts";
 import { judgeGates, type Verdict } from "./judge-gates.ts";
 import { obstacleOf } from "./obstacles.ts";
-import { type Candidate, fitsBeside, type Queue } from "./order-work.ts";
+import { changeOf, fitsBeside, priorityOf, type Queue } from "./order-work.ts";
 import { awaitBeforeRevert, isReverting } from "./revert-first.ts";
 import type { ChangeAction, Decision, Wait } from "./rollout.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
@@ -37,23 +37,23 @@ export function startNext({ next, running, capacity }: Queue, board: Board, now:
   const together = [...running];
   const actions: ChangeAction[] = [];
 
-  for (const candidate of next) {
-    if (!board.seen.statuses.has(candidate.name)) break;
-    if (!fitsBeside(candidate, together, capacity)) continue;
+  for (const member of next) {
+    if (!board.seen.statuses.has(member.name)) break;
+    if (!fitsBeside(member, together, capacity)) continue;
 
-    const readiness = judgeCandidate(candidate, together, board, now);
-    if (readiness.kind === "refuse") return { kind: "blame", nodes: [candidate.name], failure: readiness.reason };
+    const readiness = judgeReadiness(member, together, board, now);
+    if (readiness.kind === "refuse") return { kind: "blame", nodes: [member.name], failure: readiness.reason };
     if (readiness.kind !== "go" && actions.length > 0) break;
-    if (readiness.kind !== "go") return holdBack(candidate, readiness, board, now);
+    if (readiness.kind !== "go") return holdBack(member, readiness, board, now);
 
-    together.push(candidate);
-    actions.push(toAction(candidate, readiness.status, board));
+    together.push(member);
+    actions.push(toAction(member, readiness.status, board));
   }
   return actions.length > 0 ? { kind: "start", actions } : waitForActions;
 }
 
 function holdBack(
-  { name }: Candidate,
+  { name }: Member,
   readiness: Exclude<Readiness, { kind: "go" | "refuse" }>,
   board: Board,
   now: number,
@@ -65,20 +65,25 @@ function holdBack(
 }
 
 /** Work that has begun is finished without a gate. New work waits for everything that could stand in its way. */
-function judgeCandidate(candidate: Candidate, beside: readonly Candidate[], board: Board, now: number): Readiness {
-  const progress = readStatus(candidate, board, now);
+function judgeReadiness(
+  member: Member<PlannedTask>,
+  beside: readonly Member<PlannedTask>[],
+  board: Board,
+  now: number,
+): Readiness {
+  const progress = readStatus(member, board, now);
   const hasBegun = progress.kind === "go" && progress.status !== "pending";
-  if (hasBegun) return candidate.takesRunnerDown ? { kind: "hand-over" } : progress;
+  if (hasBegun) return member.takesRunnerDown ? { kind: "hand-over" } : progress;
 
   // A drained node is finished first, because a pause would only throw its drain away.
   const { hold } = board.seen;
-  if (hold && !candidate.unchanged && !candidate.isDrained) return holdOrAwaitApps(hold, board);
+  if (hold && !member.task.unchanged && !member.isDrained) return holdOrAwaitApps(hold, board);
   if (progress.kind !== "go") return progress;
 
-  const verdict = judgeStart(candidate, beside, board, now);
+  const verdict = judgeStart(member, beside, board, now);
   if (verdict.kind !== "go") return verdict;
-  if (candidate.takesRunnerDown) return { kind: "hand-over" };
-  return needsBeforeJobs(candidate, board) ? { kind: "run-before-jobs" } : progress;
+  if (member.takesRunnerDown) return { kind: "hand-over" };
+  return needsBeforeJobs(member, board) ? { kind: "run-before-jobs" } : progress;
 }
 
 /** A pause for the maintenance window calls nobody. So the apps of the last drain have to be back, or reported, first. */
@@ -87,54 +92,63 @@ function holdOrAwaitApps(reason: Reason, board: Board): Readiness {
   return waits.length > 0 ? { kind: "wait", waits } : { kind: "hold", reason };
 }
 
-function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: Board, now: number): Verdict {
+function judgeStart(
+  member: Member<PlannedTask>,
+  beside: readonly Member<PlannedTask>[],
+  board: Board,
+  now: number,
+): Verdict {
   const { plan, seen } = board;
-  const underWay = beside.filter(({ unchanged, isDrained }) => !unchanged || isDrained).map(({ name }) => name);
-  const gates = judgeGates(candidate.intent.node, {
+  const underWay = beside.filter(({ task, isDrained }) => !task.unchanged || isDrained).map(({ name }) => name);
+  const gates = judgeGates(member.task.intent.node, {
     ...plan,
     cluster: seen.cluster,
     underWay,
     formerHosts: board.journal.formerHosts,
-    entries: [candidate.entry],
-    isRevert: isRevertOf(candidate.name, board.journal),
+    entries: [member.entry],
+    isRevert: isRevertOf(member.name, board.journal),
   });
   // Neither the checks nor the apps can recover before a drained node is back.
-  if (gates.kind === "refuse" || mayBeCure(candidate, board) || candidate.priority === "drained") return gates;
+  if (gates.kind === "refuse" || mayBeCure(member, board) || priorityOf(member, board) === "drained") return gates;
   // The checks need a moment with no node drained.
   if (seen.checks === undefined && seen.running.size > 0) return { kind: "wait", waits: [] };
 
   const forGates = gates.kind === "wait" ? gates.waits : [];
-  const waits = [...forGates, ...awaitRecovery(candidate, board, now)];
+  const waits = [...forGates, ...awaitRecovery(member, board, now)];
   return waits.length === 0 ? gates : { kind: "wait", waits };
 }
 
 /** Checks for work that may be what the checks and the apps need, and that takes no working node down. */
-function mayBeCure({ name, priority, intent }: Candidate, { journal }: Board): boolean {
-  return priority === "repair" || isFixOf(name, journal) || (isRevertOf(name, journal) && !intent.disrupts);
+function mayBeCure(member: Member<PlannedTask>, board: Board): boolean {
+  const { name, task } = member;
+  if (priorityOf(member, board) === "repair" || isFixOf(name, board.journal)) return true;
+  return isRevertOf(name, board.journal) && !task.intent.disrupts;
 }
 
-function awaitRecovery(candidate: Candidate, board: Board, now: number): readonly Wait[] {
-  if (isRevertOf(candidate.name, board.journal)) return awaitBeforeRevert(board, now);
+function awaitRecovery(member: Member<PlannedTask>, board: Board, now: number): readonly Wait[] {
+  if (isRevertOf(member.name, board.journal)) return awaitBeforeRevert(board, now);
 
-  const forApps = candidate.isDisruptive ? awaitApps(board.seen.apps) : [];
-  return [...forApps, ...awaitChecks(board, candidate)];
+  const forApps = isDisruptive(member.task) ? awaitApps(board.seen.apps) : [];
+  return [...forApps, ...awaitChecks(board, { isDisruptive: isDisruptive(member.task) })];
 }
 
 /**
  * The Jobs go before the first new change. A cure goes without them, because no pod may be able to run. But they may
  * protect data, so the reboot of a revert waits for them as long as the checks pass.
  */
-function needsBeforeJobs(candidate: Candidate, board: Board): boolean {
+function needsBeforeJobs(member: Member<PlannedTask>, board: Board): boolean {
   const { seen } = board;
-  const isCalmReboot = candidate.priority !== "repair" && candidate.intent.disrupts && seen.checks?.length === 0;
-  const mayLackPods = (mayBeCure(candidate, board) && !isCalmReboot) || seen.cluster.kubernetes.kind !== "read";
+  const isCalmReboot =
+    priorityOf(member, board) !== "repair" && member.task.intent.disrupts && seen.checks?.length === 0;
+  const mayLackPods = (mayBeCure(member, board) && !isCalmReboot) || seen.cluster.kubernetes.kind !== "read";
   return seen.awaitsBeforeJobs === true && !mayLackPods;
 }
 
 /** Tells how far the node's work has come. A missing answer tells nothing, so it is waited for. */
-function readStatus(candidate: Candidate, board: Board, now: number): Readiness {
+function readStatus(member: Member<PlannedTask>, board: Board, now: number): Readiness {
   const { plan, seen } = board;
-  const { name, priority, observed, entry } = candidate;
+  const { name, observed, entry } = member;
+  const priority = priorityOf(member, board);
 
   const mayLackKubernetes = plan.intent.consents.withoutLock || (priority === "repair" && isApiDown(seen.cluster));
   const lacksKubernetes = seen.cluster.kubernetes.kind !== "read" && !mayLackKubernetes;
@@ -142,7 +156,7 @@ function readStatus(candidate: Candidate, board: Board, now: number): Readiness 
 
   const { reading } = observed;
   if (entry.attempt?.disruption !== undefined) {
-    const booting = awaitBoot(candidate, board, now);
+    const booting = awaitBoot(member, board, now);
     if (booting !== undefined) return booting;
   } else if (reading.kind === "problem") {
     return waitForAnswer(`${name} doesn't answer`, reading.problem.hint);
@@ -159,14 +173,14 @@ function waitForAnswer(message: string, hint?: string, seconds?: number): Readin
 
 /** Waits for a node that an earlier run has taken down. One that answers needn't be ready: its work verifies that. */
 function awaitBoot(
-  { name, intent, observed, entry }: Candidate,
+  { name, task, observed, entry }: Member<PlannedTask>,
   { plan, seen }: Board,
   now: number,
 ): Readiness | undefined {
   const { reading } = observed;
   // Silence could be a network problem, so Kubernetes has to agree.
   const isGone = reading.kind !== "read" && findKubernetesNode(observed, seen.cluster.kubernetes)?.ready !== true;
-  if (isSettled(reading) || (intent.staysAway && isGone)) return undefined;
+  if (isSettled(reading) || (task.intent.staysAway && isGone)) return undefined;
 
   const hasTime =
     bootSecondsLeft(entry.attempt?.disruption, plan.settings, now) > 0 || now - seen.startedAt < resumeSeconds * 1000;
@@ -178,7 +192,9 @@ function awaitBoot(
   return { kind: "refuse", reason: { code: "node_timeout", message: `Cannot resume on ${name}: ${why}`, hint } };
 }
 
-function toAction({ name, entry, change }: Candidate, status: TaskStatus, board: Board): ChangeAction {
+function toAction(member: Member<PlannedTask>, status: TaskStatus, board: Board): ChangeAction {
+  const { name, entry } = member;
+  const change = changeOf(member);
   return {
     kind: "change",
     node: name,

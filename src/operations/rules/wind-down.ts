@@ -50,7 +50,8 @@ function startReverts(members: readonly Member[], board: Board): Decision {
     const failure = seen.failures.get(name);
     return { kind: "revert", node: name, isHarm: failure === undefined || !isExcused(name, failure, board) };
   };
-  const own = members.find(({ name, work }) => work?.takesRunnerDown && !seen.failures.has(name));
+
+  const own = members.find(({ name, takesRunnerDown }) => takesRunnerDown && !seen.failures.has(name));
   if (own === undefined) return { kind: "start", actions: members.map(toRevert) };
 
   const message = `Cannot finish the revert of ${own.name}: the runner is on that node`;

@@ -36,3 +36,8 @@ export type TaskStatus = "started" | "done" | "pending";
 export function takesEffect({ intent, revertible }: PlannedTask): boolean {
   return revertible === true || (intent.disrupts && !intent.staysAway);
 }
+
+/** Checks whether the work takes the node down, or restarts a part of Kubernetes. */
+export function isDisruptive({ intent, unchanged, restartsKubernetes = false }: PlannedTask): boolean {
+  return !unchanged && (intent.disrupts || restartsKubernetes);
+}

@@ -4,7 +4,6 @@ import { toOperations } from "../../../src/desired/cluster/operation-settings.ts
 import type { ClusterObservation } from "../../../src/health/observation.ts";
 import type { Journaled } from "../../../src/operations/rules/board.ts";
 import type { Action, FailedCheck, Failure, Rollout } from "../../../src/operations/rules/rollout.ts";
-import { toWork } from "../../../src/operations/rules/work.ts";
 import { intent, node, nodeIntent, observedCluster, silent, silentKubernetes } from "../../support/observed-cluster.ts";
 
 export interface Model {
@@ -134,12 +133,7 @@ export function rolloutOf(model: Model, { unchanged }: Process): Rollout {
     const nodes = tasks.map((task) => task.intent);
     const sync = { ...intent("sync", nodes, { acceptDowntime: true }), repairs: [] };
     const settings = toOperations({ maxUnavailable: model.maxUnavailable });
-    return {
-      work: tasks.map((task) => toWork(task, sync, undefined)),
-      intent: sync,
-      settings,
-      owned: new Set(model.names),
-    };
+    return { tasks, intent: sync, settings, owned: new Set(model.names) };
   };
 
   const key = JSON.stringify([model, unchanged]);

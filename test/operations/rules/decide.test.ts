@@ -5,9 +5,9 @@ import type { Symptom } from "../../../src/health/node-symptoms.ts";
 import type { Journaled } from "../../../src/operations/rules/board.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
 import { hashFailures } from "../../../src/operations/rules/judge-checks.ts";
+import { kindOfChange } from "../../../src/operations/rules/kind-of-change.ts";
 import { judgePlan, meaningOf, obstacles } from "../../../src/operations/rules/obstacles.ts";
 import type { Decision, FailedCheck, Failure, Situation } from "../../../src/operations/rules/rollout.ts";
-import { toWork } from "../../../src/operations/rules/work.ts";
 import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
 import {
   type ClusterChanges,
@@ -67,14 +67,12 @@ function decideFor(
 ) {
   const nodes = names.map((name) => nodeIntent(name, { disrupts: reboots, drains: reboots }));
   const sync = { ...intent("sync", nodes), repairs: [] };
-  const work = nodes.map((one) =>
-    toWork({ intent: one, summary: "", unchanged: false, revertible: true }, sync, undefined),
-  );
-  const plan = { work, intent: sync, settings: toOperations(settings), owned: new Set(names) };
+  const tasks = nodes.map((one) => ({ intent: one, summary: "", unchanged: false, revertible: true }));
+  const plan = { tasks, intent: sync, settings: toOperations(settings), owned: new Set(names) };
 
   const record = {
     nodes: names.map((name): NodeRecord => ({ name, phase: { kind: "pending" }, ...entries[name] })),
-    verifiedKinds: { [work[0]?.change ?? ""]: verified },
+    verifiedKinds: Object.fromEntries(tasks.slice(0, workers.length).map((task) => [kindOfChange(task), verified])),
     knownFailures: [],
     ...journal,
   };

@@ -11,7 +11,6 @@ import { judgePlan, type Obstacle, type ObstacleName, obstacles } from "../../..
 import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
 import { waitOrPause } from "../../../src/operations/rules/wait-or-pause.ts";
 import { judgeLosses } from "../../../src/operations/rules/whose-fault.ts";
-import { toWork } from "../../../src/operations/rules/work.ts";
 import { intent, nodeIntent, observedCluster } from "../../support/observed-cluster.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
@@ -57,10 +56,8 @@ const sync = intent(
   "sync",
   names.map((name) => nodeIntent(name)),
 );
-const work = sync.nodes.map((one) =>
-  toWork({ intent: one, summary: "", unchanged: false, revertible: true }, sync, undefined),
-);
-const plan = { work, intent: sync, settings, owned: new Set(names) };
+const tasks = sync.nodes.map((one) => ({ intent: one, summary: "", unchanged: false, revertible: true }));
+const plan = { tasks, intent: sync, settings, owned: new Set(names) };
 const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
 const journal = { nodes: names.map((name) => ({ name, phase: { kind: "changing", before } as const })) };
 const seen: Situation = {

@@ -1,6 +1,7 @@
 /** Which nodes are reverted after c-m3 has failed with a change. */
 import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
+import type { NodeIntent } from "../../../src/health/intent.ts";
 import type { Symptom } from "../../../src/health/node-symptoms.ts";
 import { toBoard } from "../../../src/operations/rules/board.ts";
 import { describeCarriers, nextToUndo } from "../../../src/operations/rules/carriers.ts";
@@ -8,16 +9,9 @@ import { canRevert } from "../../../src/operations/rules/judge-failure.ts";
 import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
 import { chooseWitnesses, hasOtherRebooted } from "../../../src/operations/rules/whose-fault.ts";
 import { windDown } from "../../../src/operations/rules/wind-down.ts";
-import { toWork, type Work } from "../../../src/operations/rules/work.ts";
 import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
-import {
-  type ClusterChanges,
-  intent,
-  node,
-  nodeIntent,
-  observedCluster,
-  silent,
-} from "../../support/observed-cluster.ts";
+import type { PlannedTask } from "../../../src/operations/state/planned-task.ts";
+import { type ClusterChanges, intent, node, observedCluster, silent } from "../../support/observed-cluster.ts";
 
 const names = ["c-m1", "c-m2", "c-m3"];
 const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
@@ -30,18 +24,23 @@ interface Case {
   readonly failed?: Partial<NodeRecord>;
   /** What the journal has on c-m1. */
   readonly first?: Partial<NodeRecord>;
-  readonly work?: Partial<Work>;
+  readonly task?: Partial<PlannedTask>;
+  readonly target?: NodeIntent["target"];
+  readonly runnerNode?: string;
   readonly cluster?: ClusterChanges;
   readonly undoable?: readonly string[];
 }
 
-function afterFailure({ autoRevert = true, failed, first, cluster, undoable = names, ...more }: Case) {
+function afterFailure({ autoRevert = true, failed, first, cluster, undoable = names, runnerNode, ...more }: Case) {
   const sync = intent("sync", names);
-  const work = sync.nodes.map((one) => ({
-    ...toWork({ intent: one, summary: "", unchanged: false, revertible: true }, sync, undefined),
-    ...more.work,
+  const tasks = sync.nodes.map((one) => ({
+    intent: { ...one, target: more.target },
+    summary: "",
+    unchanged: false,
+    revertible: true,
+    ...more.task,
   }));
-  const plan = { work, intent: sync, settings: toOperations({ autoRevert }), owned: new Set(names) };
+  const plan = { tasks, runnerNode, intent: sync, settings: toOperations({ autoRevert }), owned: new Set(names) };
 
   const fields = ["flag", "sysctl"];
   const nodes: NodeRecord[] = [
@@ -73,7 +72,7 @@ describe("canRevert()", () => {
     ["while one other member is down", { cluster: { readings: { "c-m1": silent } } }],
     ["in a try, even without autoRevert", { failed: inTry, autoRevert: false }],
     ["that Talos has rolled back with the new config", { failure: showing("system") }],
-    ["that this operation has changed in an earlier run", { work: { unchanged: true } }],
+    ["that this operation has changed in an earlier run", { task: { unchanged: true } }],
   ])("reverts a node %s", (_, one) => {
     expect(judge(one)).toBe(true);
   });
@@ -85,10 +84,10 @@ describe("canRevert()", () => {
     ["after the others have lost the quorum", { cluster: noQuorum }],
     ["that was verified, after the others have lost the quorum", { failure: { action: "watch" }, cluster: noQuorum }],
     ["that was verified, without autoRevert", { failure: { action: "watch" }, autoRevert: false }],
-    ["whose plan has no revert, even in a try", { failed: inTry, work: { revertible: false } }],
-    ["that would take the runner down", { work: { takesRunnerDown: true } }],
+    ["whose plan has no revert, even in a try", { failed: inTry, task: { revertible: false } }],
+    ["that would take the runner down", { runnerNode: "c-m3" }],
     ["without a good config", { failed: { phase: { kind: "changing", before: { ...before, config: undefined } } } }],
-    ["that another operation has changed", { work: { unchanged: true }, failed: { steps: ["cordon", "uncordon"] } }],
+    ["that another operation has changed", { task: { unchanged: true }, failed: { steps: ["cordon", "uncordon"] } }],
     [
       "that Talos has rolled back, and that got no config",
       { failure: showing("system"), failed: { steps: ["reboot"] } },
@@ -101,7 +100,7 @@ describe("canRevert()", () => {
 
 describe("describeCarriers()", () => {
   const both = ["c-m1", "c-m2"];
-  const upgrade = nodeIntent("c-m3", { target: { image: "installer:v1.13.9", version: "v1.13.9" } });
+  const upgrade = { target: { image: "installer:v1.13.9", version: "v1.13.9" } };
 
   it.each<[string, Case, readonly string[]]>([
     ["names a node that shares one field with the bad change", { first: { fields: ["flag", "label"] } }, both],
@@ -110,7 +109,7 @@ describe("describeCarriers()", () => {
     ["leaves out a node with other fields", { first: { fields: ["label"] } }, ["c-m2"]],
     ["leaves out a node that wasn't verified", { first: { verified: undefined } }, ["c-m2"]],
     ["names none after a failure that did no harm", { failure: { symptoms: undefined } }, []],
-    ["names none if a new Talos may be the cause", { work: { intent: upgrade } }, []],
+    ["names none if a new Talos may be the cause", upgrade, []],
   ])("%s", (_, one, carriers) => {
     const { failures, board } = afterFailure(one);
     expect([...describeCarriers(failures, board).keys()]).toEqual(carriers);
@@ -142,12 +141,7 @@ describe("windDown()", () => {
 
   it.each<[string, Case, Partial<Situation>, object]>([
     ["finishes an interrupted revert", reverting, interrupted, starts("revert", "c-m3")],
-    [
-      "doesn't finish it on the runner's node",
-      { ...reverting, work: { takesRunnerDown: true } },
-      interrupted,
-      { kind: "blame" },
-    ],
+    ["doesn't finish it on the runner's node", { ...reverting, runnerNode: "c-m3" }, interrupted, { kind: "blame" }],
     [
       "reverts an earlier node only while no other one changes",
       { failure: { action: "watch" } },

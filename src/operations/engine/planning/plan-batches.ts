@@ -3,22 +3,22 @@
 import type { Node, OperationSettings, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
-import { ownedBy, toBoard } from "../../rules/board.ts";
+import { type Member, ownedBy, toBoard } from "../../rules/board.ts";
 import {
-  type Candidate,
   type Capacity,
   capacityOf,
+  changeOf,
   fitsBeside,
+  groupUnfinished,
   isOneByOne,
-  listUnfinished,
   shortlist,
 } from "../../rules/order-work.ts";
-import { toWork } from "../../rules/work.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
 import { newEntry } from "../../state/node-lifecycle.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import { workOf } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
+import type { PlannedTask } from "../../state/planned-task.ts";
 import { type ExecutablePlan, type Pass, replaceFindings } from "./executable-plan.ts";
 import type { OperationPlan, OperationSpec } from "./operation-spec.ts";
 
@@ -54,9 +54,12 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
 
-  const finish = ({ intent: { node }, change, revertible }: Candidate) => {
+  const finish = (member: Member<PlannedTask>) => {
+    const { node } = member.task.intent;
     if (node.role !== "worker") return;
-    if (revertible && !verified[change]) canaries.add(node);
+
+    const change = changeOf(member);
+    if (member.task.revertible && !verified[change]) canaries.add(node);
     verified[change] = (verified[change] ?? 0) + 1;
     back.add(node.name);
   };
@@ -66,13 +69,15 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
     // A journal's steps belong to its first round.
     const board = boardOf(pass, plan, cluster.operations, pass === passes[0] ? previous : undefined);
     const { survey, ...limits } = capacityOf(board);
-    let pending = listUnfinished(board);
-    while (pending.length > 0) {
-      const down = survey.down.filter((name) => !back.has(name));
-      const batch = chooseBatch(pending, { ...limits, survey: { ...survey, down }, verified });
-      list.push({ ...describeBatch(batch, pass, survey), round });
-      batch.forEach(finish);
-      pending = pending.filter((candidate) => !batch.includes(candidate));
+    for (let pending of groupUnfinished(board)) {
+      while (pending.length > 0) {
+        const down = survey.down.filter((name) => !back.has(name));
+        const capacity = { ...limits, survey: { ...survey, down }, verified };
+        const batch = chooseBatch(shortlist(pending, 0, capacity, board), capacity);
+        list.push({ ...describeBatch(batch, pass, survey), round });
+        batch.forEach(finish);
+        pending = pending.filter((member) => !batch.includes(member));
+      }
     }
   }
   return { list, canaries };
@@ -81,25 +86,25 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
 function boardOf(pass: Pass, plan: ExecutablePlan, settings: OperationSettings, record: OperationRecord | undefined) {
   const { intent, runnerNode, prepared, reverts, fixes, evictedApps } = plan;
   const rounds = plan.rounds?.slice(plan.passes?.indexOf(pass));
-  const work = pass.tasks.filter(({ unchanged }) => !unchanged).map((task) => toWork(task, intent, runnerNode));
-  const nodes = record?.nodes ?? work.map(({ name }) => newEntry(name, workOf(rounds)));
+  const tasks = pass.tasks.filter(({ unchanged }) => !unchanged);
+  const planned = tasks.map((task) => task.intent.node);
+  const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(rounds)));
   const seen = { cluster: prepared.observation, running: new Set<string>() };
   return toBoard(
-    { work, intent, settings, owned: ownedBy(intent) },
+    { tasks, runnerNode, intent, settings, owned: ownedBy(intent) },
     { nodes, rounds, reverts, fixes, evictedApps },
     seen,
   );
 }
 
-function chooseBatch(pending: readonly Candidate[], capacity: Capacity): readonly Candidate[] {
-  const batch: Candidate[] = [];
-  for (const candidate of shortlist(pending, 0, capacity))
-    if (fitsBeside(candidate, batch, capacity)) batch.push(candidate);
+function chooseBatch(next: readonly Member<PlannedTask>[], capacity: Capacity): readonly Member<PlannedTask>[] {
+  const batch: Member<PlannedTask>[] = [];
+  for (const member of next) if (fitsBeside(member, batch, capacity)) batch.push(member);
   return batch;
 }
 
 function describeBatch(
-  batch: readonly Candidate[],
+  batch: readonly Member<PlannedTask>[],
   { isKubernetes }: Pass,
   { zones }: WorkerSurvey,
 ): Omit<PlannedBatch, "round"> {
@@ -107,14 +112,14 @@ function describeBatch(
   const zone = zones.get(nodes[0] ?? "");
   return {
     nodes,
-    role: batch[0]?.intent.node.role ?? "worker",
+    role: batch[0]?.task.intent.node.role ?? "worker",
     zone: zone?.isOwn === false ? zone.name : undefined,
-    work: isKubernetes ? "kubernetes" : longestWork(batch),
+    work: isKubernetes ? "kubernetes" : longestWork(batch.map(({ task }) => task)),
   };
 }
 
 /** Names the kind of work that decides how long a batch takes. */
-export function longestWork(batch: readonly Pick<Candidate, "intent">[]): TaskKind {
+export function longestWork(batch: readonly PlannedTask[]): TaskKind {
   const disruptive = batch.map(({ intent }) => intent).filter(({ disrupts }) => disrupts);
   if (disruptive.length === 0) return "config";
   return disruptive.some(({ target }) => target?.image) ? "upgrade" : "reboot";

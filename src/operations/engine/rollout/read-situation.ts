@@ -9,14 +9,14 @@ import { UserError } from "../../../shared/errors.ts";
 import { checkStop, type Execution, reasonOf } from "../../execution/execution.ts";
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
 import { isRereadDue } from "../../execution/poll-cluster.ts";
-import { type Board, type Glance, toBoard } from "../../rules/board.ts";
+import { type Board, type Glance, type Member, toBoard } from "../../rules/board.ts";
 import { canRunChecks, checkObstacles } from "../../rules/judge-checks.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
-import { type Candidate, findNext, needsWindow } from "../../rules/order-work.ts";
+import { findNext, needsWindow } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
 import type { Reason } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
-import type { TaskStatus } from "../../state/planned-task.ts";
+import type { PlannedTask, TaskStatus } from "../../state/planned-task.ts";
 import { awaitsBeforeJobs } from "../../steps/run-hooks.ts";
 import type { CheckJobs } from "./check-jobs.ts";
 import type { RunningActions } from "./running-actions.ts";
@@ -60,14 +60,14 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
     const board = toBoard(plan, journal.current(), { cluster, running });
     const next = actions.failures.size > 0 ? [] : findNext(board).next.filter(({ name }) => atHand.has(name));
 
-    const readOne = async ({ name }: Candidate) =>
+    const readOne = async ({ name }: Member) =>
       [name, await readStatus(actions.task(name), cluster, execution)] as const;
     const statuses = new Map(await pMap(next, readOne, { concurrency }));
     const checks = await readChecks(board, checkJobs, execution);
     const apps = await readDueApps(board, execution);
     const waitsAtEnd = next.length === 0 && (Boolean(checks?.length) || listMissing(apps).length > 0);
-    const hasMoreToDo = next.some(({ unchanged }) => !unchanged) || waitsAtEnd;
-    const hold = hasMoreToDo ? await readHold(next, running) : undefined;
+    const hasMoreToDo = next.some(({ task }) => !task.unchanged) || waitsAtEnd;
+    const hold = hasMoreToDo ? await readHold(next, board) : undefined;
 
     return {
       ...{ cluster, statuses, checks, apps, hold, running, startedAt },
@@ -92,21 +92,23 @@ export function createSituationReader(plan: Rollout, activity: Activity, executi
 
 /** Reads the nodes that are next, as the last observation has shown them. Before the end, it reads every node once. */
 function createClusterReader(plan: Rollout, actions: RunningActions, { journal, observer }: Execution) {
+  const planned = plan.tasks.map(({ intent }) => intent.node);
   let last: ClusterObservation | undefined;
   let hasReadAll = false;
 
   const findAtHand = (running: ReadonlySet<string>) => {
-    if (last === undefined) return plan.work.filter(({ name }) => !isFinished(journal.entry(name))).slice(0, 1);
+    if (last === undefined) return planned.filter(({ name }) => !isFinished(journal.entry(name))).slice(0, 1);
 
     const queue = findNext(toBoard(plan, journal.current(), { cluster: last, running }));
     // A budget also counts the pods that the running nodes still have.
-    return queue.capacity.evictions ? [...queue.next, ...queue.running] : queue.next;
+    const members = queue.capacity.evictions ? [...queue.next, ...queue.running] : queue.next;
+    return members.map(({ task }) => task.intent.node);
   };
 
   const read = async (running: ReadonlySet<string>) => {
     const atHand = findAtHand(running);
     const isEnding = running.size === 0 && (atHand.length === 0 || actions.failures.size > 0);
-    last = await (isEnding && !hasReadAll ? observer.all() : observer.around(atHand.map(({ intent }) => intent.node)));
+    last = await (isEnding && !hasReadAll ? observer.all() : observer.around(atHand));
     hasReadAll ||= isEnding;
     return { cluster: last, atHand: new Set(atHand.map(({ name }) => name)) };
   };
@@ -158,9 +160,9 @@ async function readChecks(
 function createHoldReader({ reasonToPause, clock }: Execution) {
   let clearedAt = Number.NEGATIVE_INFINITY;
 
-  return async (next: readonly Candidate[], running: ReadonlySet<string>) => {
-    const isRecent = running.size > 0 && clock.now() - clearedAt < holdValidMs;
-    const disrupts = next.some(needsWindow);
+  return async (next: readonly Member<PlannedTask>[], board: Board<Glance>) => {
+    const isRecent = board.seen.running.size > 0 && clock.now() - clearedAt < holdValidMs;
+    const disrupts = next.some((member) => needsWindow(member, board));
     const reason = await reasonToPause?.({ disrupts, trustsCommit: isRecent });
     if (reason !== undefined) clearedAt = Number.NEGATIVE_INFINITY;
     else if (!isRecent) clearedAt = clock.now();

@@ -9,7 +9,6 @@ import { givesUpOnApps, withOverdue, withoutSettled } from "../../rules/await-ap
 import { decide } from "../../rules/decide.ts";
 import { isForCheck, outdatesChecks } from "../../rules/judge-checks.ts";
 import type { Decision, JournalUpdate, Rollout, RolloutEnd, Situation, Wait } from "../../rules/rollout.ts";
-import { toWork } from "../../rules/work.ts";
 import { hasGoneWrong } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
@@ -139,8 +138,8 @@ function isEnding(decision: Decision): decision is RolloutEnd {
 }
 
 function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerNode, owned }: Execution): Rollout {
-  const work = tasks.map((task) => toWork(task, intent, runnerNode));
-  return { work, intent, settings: cluster.operations, owned, mayBeOff: findOptionalWorkers(cluster, nodes).mayBeOff };
+  const { mayBeOff } = findOptionalWorkers(cluster, nodes);
+  return { tasks, runnerNode, intent, settings: cluster.operations, owned, mayBeOff };
 }
 
 /** Checks for a later round, or for a later cluster that learns only from an unfinished journal that a check Job fails. */
@@ -170,15 +169,17 @@ async function end(
   }
 }
 
-function showFinished({ work }: Rollout, { journal, progress }: Execution): void {
-  for (const { name } of work) if (isFinished(journal.entry(name))) progress.node(name, "done");
+function showFinished({ tasks }: Rollout, { journal, progress }: Execution): void {
+  const nodes = tasks.map(({ intent }) => intent.node);
+  for (const { name } of nodes) if (isFinished(journal.entry(name))) progress.node(name, "done");
 }
 
-function showUnfinished({ work }: Rollout, { state }: ExecutionResult, execution: Execution): void {
+function showUnfinished({ tasks }: Rollout, { state }: ExecutionResult, execution: Execution): void {
   const { journal, progress } = execution;
   const failed = new Set(progress.current().nodes.flatMap((node) => (hasGoneWrong(node.state) ? [node.name] : [])));
   const changed = changedNodes(journal.nodes());
-  for (const { name } of work) {
+  const nodes = tasks.map(({ intent }) => intent.node);
+  for (const { name } of nodes) {
     const entry = journal.entry(name);
     if (isFinished(entry) || failed.has(name)) continue;
 

@@ -1,0 +1,17 @@
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
+
+/** Each decision may ask about every task, and a task never changes. */
+const hashes = new WeakMap<PlannedTask, string>();
+
+/** Returns a hash that is the same for all nodes of one role that get the same kind of change. */
+export function kindOfChange(task: PlannedTask): string {
+  const known = hashes.get(task);
+  if (known !== undefined) return known;
+
+  const { node, target } = task.intent;
+  const change = JSON.stringify([node.role, task.summary, target?.image, target?.schematicId, task.changes]);
+  const hash = sha256(change).slice(0, 12);
+  hashes.set(task, hash);
+  return hash;
+}
