@@ -1,15 +1,28 @@
+/**
+ * Finds credentials by their position in a URL, because a short password doesn't look like a secret.
+ *
+ * | Part | URL | Redacted |
+ * |---|---|---|
+ * | login | `https://me:pw@host` | `https://<secret>@host` |
+ * | token in the path | `https://host/hooks/plum` | `https://host/hooks/<secret>` |
+ * | each query value | `https://host?ref=main&plum` | `https://host?ref=<secret>&<secret>` |
+ * | fragment | `https://host#plum` | `https://host#<secret>` |
+ *
+ * The text must start with the URL's scheme. `find-shapes.ts` searches all other text.
+ */
 import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
 
-const url = /^[a-z][a-z0-9+.-]*:\/\/(?:([^/?#]*)@)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/dis;
-
-/** Returns the parts of a URL that may hold a credential. */
+/**
+ * Returns the parts of a URL that may hold a credential, so that they can be redacted in other text too.
+ *
+ * For example, `https://me:p%21@host` gives `me:p!` and `p!`, because an error may quote only the decoded password.
+ */
 export function urlSecrets(text: string): readonly string[] {
-  const user = url.exec(text)?.[1];
-  const password = user ? [decode(user.slice(user.indexOf(":") + 1))] : [];
-  // A segment like `talos001` may be a node's name, which has to stay readable elsewhere.
-  const isName = ({ start, value }: ValueMatch) => text[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
-  return [...findCredentials(text).flatMap((part) => (isName(part) ? [] : [part.value])), ...password];
+  const credentials = findCredentials(text).filter((part) => !mayBeNodeName(part, text));
+  const login = url.exec(text)?.groups?.["login"];
+  const passwords = login ? [passwordOf(login)] : [];
+  return [...credentials.map(({ value }) => value), ...passwords];
 }
 
 /** Redacts a setting that may be a URL. */
@@ -17,38 +30,99 @@ export function redactUrl(text: string, secrets: Scrubber): string {
   return secrets.replace(text, "setting", findCredentials(text));
 }
 
-/** Finds user and password, tokens in the path, query values and the fragment. */
+/** In `https://host/talos001`, the path is redacted. But a node named `talos001` has to stay readable elsewhere. */
+function mayBeNodeName({ start, value }: ValueMatch, text: string): boolean {
+  return text[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
+}
+
+/** A login without a colon is a token, so all of it counts. */
+function passwordOf(login: string): string {
+  return decode(login.slice(login.indexOf(":") + 1));
+}
+
+// `new URL()` can't replace these patterns: it rewrites the text, and doesn't tell where each part was.
+const scheme = "[a-z][a-z0-9+.-]*://";
+/** Ends at the last `@` before the path, so the login of `https://me:p@w@host` is `me:p@w`. */
+const optionalLogin = "(?:(?<login>[^/?#]*)@)?";
+const hostAndPath = "(?<hostAndPath>[^?#]*)";
+const optionalQuery = "(?:[?](?<query>[^#]*))?";
+const optionalFragment = "(?:#(?<fragment>.*))?";
+const url = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}${optionalFragment}$`, "dis");
+
+type UrlPart = "login" | "hostAndPath" | "query" | "fragment";
+
+const wholePart = /(?<value>.+)/dgs;
+const pathSegment = /(?<value>[^/]+)/dg;
+/** `name=value`, or only a value. */
+const queryParameter = /(?:[^&=]*=)?(?<value>[^&]*)/dg;
+
 function findCredentials(text: string): readonly ValueMatch[] {
   const match = url.exec(text);
   if (match === null) return [];
 
-  const parts = (group: number, pattern: RegExp) =>
-    [...(match[group] ?? "").matchAll(pattern)].map(({ 0: whole, 1: part = whole, index }) => {
-      const end = (match.indices?.[group]?.[0] ?? 0) + index + whole.length;
-      return { start: end - part.length, end, value: decode(part) };
-    });
-
-  const tokens = parts(2, /[^/]+/g).filter(isToken);
-  const query = parts(3, /(?:[^&=]*=)?([^&]*)/g);
-  return [...parts(1, /.+/gs), ...tokens, ...query, ...parts(4, /.+/gs)].filter(({ value }) => value !== "");
+  return [
+    ...findValues(match, "login", wholePart),
+    ...findValues(match, "hostAndPath", pathSegment).filter(isToken),
+    ...findValues(match, "query", queryParameter),
+    ...findValues(match, "fragment", wholePart),
+  ];
 }
 
-const beforeToken = /^(?:token|(?:api)?key|secret|pass(?:word)?|(?:web)?hooks?)$/i;
-const wordWithDigits = /^(?:v\d+(?:alpha|beta|rc)\d*|(?:alpha|beta|sha|aarch|riscv|oauth|route)\d+)$|k8s/;
+/** Finds each non-empty `value` of a pattern in one part of a URL. The positions count from the start of the URL. */
+function findValues(match: RegExpExecArray, part: UrlPart, pattern: RegExp): readonly ValueMatch[] {
+  const text = match.groups?.[part] ?? "";
+  const [offset] = match.indices?.groups?.[part] ?? [0];
 
-/** Judges a path segment; the first of `segments` is the host. Long tokens are found by their shape instead. */
+  return [...text.matchAll(pattern)].flatMap(({ indices }) => {
+    const [start, end] = indices?.groups?.["value"] ?? [0, 0];
+    if (start === end) return [];
+    return { start: offset + start, end: offset + end, value: decode(text.slice(start, end)) };
+  });
+}
+
+const gitHosts = new Set(["github.com", "raw.githubusercontent.com", "gitlab.com"]);
+const manifestFile = /\.(?:ya?ml|json)$/;
+const tokenLabel = /^(?:token|key|apikey|secret|pass|password|hooks?|webhooks?)$/i;
+
+/**
+ * Guesses whether a segment of the path is a token. The first of `segments` is the host. The first rule that fits wins:
+ *
+ * | Segment | Example | Token? |
+ * |---|---|---|
+ * | the host | `server01` | no |
+ * | the owner or name of a repository | `github.com/onedr0p/cluster01` | no |
+ * | a manifest | `host/secret/cluster01.yaml` | no |
+ * | follows a label | `host/hooks/plum` | yes |
+ * | has a word that looks generated | `host/my-hunter2` | yes |
+ * | any other | `host/plum` | no |
+ */
 function isToken({ value: segment }: ValueMatch, index: number, segments: readonly ValueMatch[]): boolean {
-  // The owner and the name of a repository are public.
-  const isRepository = index <= 2 && /^(?:github|raw\.githubusercontent|gitlab)\.com$/.test(segments[0]?.value ?? "");
-  if (index === 0 || isRepository || /\.(?:ya?ml|json)$/.test(segment)) return false;
-  if (index > 1 && beforeToken.test(segments[index - 1]?.value ?? "")) return true;
-  const words = segment
-    .split(/[-_.]/)
-    .filter((word) => word.length >= 6 && word.length < 40 && !wordWithDigits.test(word));
-  return words.some((word) => (/\d/.test(word) && /[a-z]/i.test(word)) || /(?:[a-z]{1,2}[A-Z]{1,3}){3}/.test(word));
+  const isHost = index === 0;
+  const isRepository = index <= 2 && gitHosts.has(segments[0]?.value ?? "");
+  if (isHost || isRepository || manifestFile.test(segment)) return false;
+
+  const followsLabel = index > 1 && tokenLabel.test(segments[index - 1]?.value ?? "");
+  return followsLabel || segment.split(/[-_.]/).some(looksGenerated);
 }
 
-/** Decoded, a secret is recognised elsewhere too. */
+/** Words that have digits but aren't tokens, such as `v1alpha1`, `sha256` and `myk8slab`. */
+const technicalWords = [/^v\d+(?:alpha|beta|rc)\d*$/, /^(?:alpha|beta|sha|aarch|riscv|oauth|route)\d+$/, /k8s/];
+/** Three quick changes to upper case, as in `aBcdEFgH`. The words in `getNodeConfigFile` are too long for that. */
+const alternatingCase = /(?:[a-z]{1,2}[A-Z]{1,3}){3}/;
+
+const minTokenLength = 6;
+/** From this length on, `find-shapes.ts` decides, because it knows which digests are public. */
+const minDigestLength = 40;
+
+function looksGenerated(word: string): boolean {
+  if (word.length < minTokenLength || word.length >= minDigestLength) return false;
+  if (technicalWords.some((pattern) => pattern.test(word))) return false;
+
+  const hasLettersAndDigits = /[a-z]/i.test(word) && /\d/.test(word);
+  return hasLettersAndDigits || alternatingCase.test(word);
+}
+
+/** Decodes escapes such as `%21`. A part with an invalid escape stays as it is. */
 function decode(part: string): string {
   try {
     return decodeURIComponent(part);

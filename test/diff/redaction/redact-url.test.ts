@@ -1,0 +1,60 @@
+import { describe, expect, test } from "vitest";
+import { KnownSecrets } from "../../../src/diff/redaction/known-secrets.ts";
+import { redactUrl, urlSecrets } from "../../../src/diff/redaction/redact-url.ts";
+
+const redact = (url: string) => redactUrl(url, new KnownSecrets(false));
+const digest = "0a1b".repeat(10);
+
+describe("redactUrl()", () => {
+  test.each([
+    ["https://me:pw@host", "https://<secret>@host"],
+    ["https://me:p@w@host", "https://<secret>@host"],
+    ["https://host?ref=main&plum", "https://host?ref=<secret>&<secret>"],
+    ["https://host#plum", "https://host#<secret>"],
+    ["https://host/hooks/plum", "https://host/hooks/<secret>"],
+    ["https://host/my-hunter2", "https://host/<secret>"],
+    ["https://host/aBcdEFgH", "https://host/<secret>"],
+    ["https://host/talos001", "https://host/<secret>"],
+    ["https://github.com/a/b/plum42", "https://github.com/a/b/<secret>"],
+  ])("turns %s into %s", (url, redacted) => {
+    expect(redact(url)).toBe(redacted);
+  });
+
+  test.each([
+    "https://server01",
+    "https://github.com/onedr0p/cluster01",
+    "https://host/secret/cluster01.yaml",
+    "https://host/plum",
+    "https://hooks/plum",
+    "https://host/amd64",
+    "https://host/v1alpha1",
+    "https://host/sha256",
+    "https://host/myk8slab",
+    "https://host/getNodeConfigFile",
+    "https://host?uuid=&hostname=",
+  ])("keeps %s", (url) => {
+    expect(redact(url)).toBe(url);
+  });
+
+  test("shows a digest only if it is public", () => {
+    const url = `https://host/${digest}`;
+    const secrets = new KnownSecrets(false);
+    secrets.addPublic(digest);
+
+    expect(redactUrl(url, secrets)).toBe(url);
+    expect(redact(url)).not.toContain(digest);
+  });
+});
+
+describe("urlSecrets()", () => {
+  test.each([
+    ["https://me:p%21@host", ["me:p!", "p!"]],
+    ["https://plum@host", ["plum"]],
+    ["https://host?a=100%", ["100%"]],
+    ["https://host/talos001", []],
+    ["https://host?a=talos001", ["talos001"]],
+    ["see https://host#plum", []],
+  ])("finds in %s: %j", (url, secrets) => {
+    expect(new Set(urlSecrets(url))).toEqual(new Set(secrets));
+  });
+});
