@@ -1,5 +1,6 @@
 /** The syntax of https://pkg.go.dev/text/template, without `define`, `template` and `block`. */
-import { checkSize, GoTemplateError, type GoValue, unsupportedGoFeature } from "./values.ts";
+import { type Cursor, type Part, splitTemplate } from "./split-template.ts";
+import { GoTemplateError, type GoValue, unsupportedGoFeature } from "./values.ts";
 
 export type GoStatement = { readonly line: number } & (
   | { readonly kind: "text"; readonly text: string }
@@ -28,17 +29,6 @@ export type Operand =
   /** `from` is a variable, `.`, or a pipeline in parentheses. */
   | { readonly kind: "path"; readonly from: string | Pipeline; readonly fields: readonly string[] };
 
-/** The current line, for errors. */
-export interface Cursor {
-  line: number;
-}
-
-/** A piece of text, or the tokens between `{{` and `}}`. */
-interface Part {
-  readonly line: number;
-  readonly content: string | string[];
-}
-
 interface Parser {
   readonly parts: Iterator<Part, undefined>;
   readonly cursor: Cursor;
@@ -51,46 +41,9 @@ export function parseGoTemplate(
   cursor: Cursor,
   isFunction: Parser["isFunction"],
 ): readonly GoStatement[] {
-  const { body, closing } = parseBody({ parts: split(source, cursor), cursor, isFunction });
+  const { body, closing } = parseBody({ parts: splitTemplate(source, cursor), cursor, isFunction });
   if (closing !== undefined) throw new GoTemplateError(`unexpected ${closing[0]}`);
   return body;
-}
-
-const token =
-  /[ \t\r\n]*?[ \t\r\n]-\}\}[ \t\r\n]*|[ \t\r\n]*(?:\}\}|("(?:[^"\\\n]|\\.)*"|`[^`]*`|:=|[=|,(]|(?:[-+$)\p{L}\w.][\p{L}\w.]*)(?![-+$"`])))/uy;
-const comment = /\/\*(?:(?!\*\/).)*\*\/(?:\}\}|[ \t\r\n]-\}\}[ \t\r\n]*)/sy;
-
-function* split(source: string, cursor: Cursor): Generator<Part, undefined> {
-  let offset = 0;
-  let line = 1;
-  const take = (pattern: RegExp) => {
-    pattern.lastIndex = offset;
-    const match = pattern.exec(source);
-    offset += match?.[0].length ?? 0;
-    line += match?.[0].match(/\n/g)?.length ?? 0;
-    return match;
-  };
-
-  while (offset < source.length) {
-    const start = line;
-    const [, text = "", opening, trim] = take(/(.*?)(\{\{(-[ \t\r\n])?|$)/sy) ?? [];
-    yield { line: start, content: trim ? text.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, "") : text };
-    cursor.line = line;
-    if (!opening || take(comment)) continue;
-
-    const tokens: string[] = [];
-    let match = take(token);
-    while (match?.[1] !== undefined) {
-      tokens.push(match[1]);
-      checkSize(tokens.length, 5000);
-      match = take(token);
-    }
-    if (match === null) {
-      const hint = 'Close it with }}. For a key with a dash, write index .Data "my-key".';
-      throw new GoTemplateError("an action has an unexpected character or no end", hint);
-    }
-    yield { line: cursor.line, content: tokens };
-  }
 }
 
 /** Reads up to the next `else` or `end`, and returns its tokens too. */
@@ -116,33 +69,61 @@ function parseAction(tokens: string[], parser: Parser): GoStatement {
   const pipeline = parsePipeline(operands, parser);
   if (operands.length > 0) throw new GoTemplateError(`unexpected ${operands[0]}`);
   if (!isBlock) return { kind: "action", pipeline, line };
+  return { kind, pipeline, ...parseBranches(kind, parser), line };
+}
 
+/**
+ * Reads the rest of a block, including its `end`.
+ *
+ * In `{{ if 0 }}a{{ else if 1 }}b{{ end }}`, the second `if` becomes the `otherwise` of the first, and reads the only `end`.
+ */
+function parseBranches(kind: Block["kind"], parser: Parser): Pick<Block, "body" | "otherwise"> {
+  const { line } = parser.cursor;
   const { body, closing = [] } = parseBody(parser);
-  if (closing[0] === "else" && closing[1] === kind)
-    return { kind, pipeline, body, otherwise: [parseAction(closing.slice(1), parser)], line };
+  const isChained = closing[0] === "else" && closing[1] === kind;
+  if (isChained) return { body, otherwise: [parseAction(closing.slice(1), parser)] };
 
   const last = closing.join() === "else" ? parseBody(parser) : { body: [], closing };
-  if (last.closing?.join() === "end") return { kind, pipeline, body, otherwise: last.body, line };
+  if (last.closing?.join() === "end") return { body, otherwise: last.body };
 
   parser.cursor.line = line;
   throw new GoTemplateError(`this ${kind} has no matching end`);
 }
 
-/** Parses a pipeline with its variables, and removes the tokens that it reads. */
+/**
+ * Parses a pipeline with its variables, and removes the tokens that it reads.
+ *
+ * For example, `$a := .s | trunc 2` declares `$a`, and has the commands `.s` and `trunc 2`.
+ */
 function parsePipeline(tokens: string[], parser: Parser): Pipeline {
-  const head = /^\$\S* (, \$\S* )?:?=/.exec(tokens.slice(0, 4).join(" "))?.[0].split(" ") ?? [];
-  tokens.splice(0, head.length);
+  const assignment = takeAssignment(tokens);
 
   const commands: Pipeline["commands"][number][] = [];
   do {
     const command: [Operand, ...Operand[]] = [parseOperand(tokens, parser)];
-    while (/^[^|)]/.test(tokens[0] ?? "")) command.push(parseOperand(tokens, parser));
+    while (!endsCommand(tokens[0])) command.push(parseOperand(tokens, parser));
     commands.push(command);
   } while (tokens[0] === "|" && tokens.shift());
 
-  return { variables: head.filter((word) => word.startsWith("$")), declares: head.includes(":="), commands };
+  const variables = assignment.filter((token) => token.startsWith("$"));
+  return { variables, declares: assignment.includes(":="), commands };
 }
 
+/** Removes and returns the tokens of a leading `$a :=`, `$a =` or `$k, $v :=`. */
+function takeAssignment(tokens: string[]): readonly string[] {
+  const isVariable = (index: number) => tokens[index]?.startsWith("$");
+  const isOperator = (index: number) => tokens[index] === ":=" || tokens[index] === "=";
+
+  if (isVariable(0) && isOperator(1)) return tokens.splice(0, 2);
+  if (isVariable(0) && tokens[1] === "," && isVariable(2) && isOperator(3)) return tokens.splice(0, 4);
+  return [];
+}
+
+function endsCommand(token: string | undefined): boolean {
+  return token === undefined || token === "|" || token.startsWith(")");
+}
+
+/** Parses one operand, and removes its tokens. Literals come before paths, because `.5` is a number. */
 function parseOperand(tokens: string[], parser: Parser): Operand {
   const text = tokens.shift();
   if (text === undefined) throw new GoTemplateError("a value is missing");
@@ -164,14 +145,23 @@ function parseOperand(tokens: string[], parser: Parser): Operand {
   throw /^\p{L}/u.test(text) ? unsupportedGoFeature(`the function ${text}`) : new GoTemplateError(`unexpected ${text}`);
 }
 
+// The limits on the digits keep an integer within Go's int64.
+const decimal = /^[-+]?[1-9]\d{0,17}$/;
+const octal = /^0[0-7]{0,20}$/;
+const hexadecimal = /^0x[\da-f]{1,15}$/i;
+const float = /^[-+]?\d*\.\d+$/;
+
+/** Returns undefined if the token isn't a literal. As in Go, `010` is 8 and `0x1f` is 31. */
 function parseLiteral(text: string): GoValue | undefined {
   if (text === "nil") return null;
   if (text === "true" || text === "false") return text === "true";
-  if (/^([-+]?[1-9]\d{0,17}|0[0-7]{0,20}|0x[\da-f]{1,15})$/i.test(text)) return BigInt(text.replace(/^0(?=\d)/, "0o"));
-  if (/^[-+]?\d*\.\d+$/.test(text)) return Number(text);
+  if (decimal.test(text) || hexadecimal.test(text)) return BigInt(text);
+  if (octal.test(text)) return BigInt(`0o${text}`);
+  if (float.test(text)) return Number(text);
 
   if (text.startsWith("`")) return text.slice(1, -1).replaceAll("\r", "");
   try {
+    // Only JSON's escapes are supported. Unlike JSON, Go allows a plain tab in a string.
     return text.startsWith('"') ? String(JSON.parse(text.replaceAll("\t", "\\t"))) : undefined;
   } catch {
     throw unsupportedGoFeature(`an escape in ${text}`);

@@ -3,14 +3,8 @@
 import { type SourceLocation, UserError } from "../../../shared/errors.ts";
 import { newVariableHint } from "../../../shared/init-hints.ts";
 import { callFunction, functions, type TemplateFunction } from "./functions.ts";
-import {
-  type Block,
-  type Cursor,
-  type GoStatement,
-  type Operand,
-  type Pipeline,
-  parseGoTemplate,
-} from "./parse-template.ts";
+import { type Block, type GoStatement, type Operand, type Pipeline, parseGoTemplate } from "./parse-template.ts";
+import type { Cursor } from "./split-template.ts";
 import {
   asGoList,
   asString,

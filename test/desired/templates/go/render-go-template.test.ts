@@ -21,6 +21,15 @@ describe("renderGoTemplate()", () => {
     expect(render(template).text).toBe(text);
   });
 
+  test.each([
+    ["{{ if 0 }}a{{ else if 1 }}b{{ end }}", "b"],
+    ["{{ $a := .s | trunc 2 }}{{ $a }}", "a."],
+    ["{{ $a := 1 }}{{ $a = (.map).a }}{{ $a }}", "x"],
+    ['{{ "a\tb" }}', "a\tb"],
+  ])("renders %s as %s", (template, text) => {
+    expect(render(template).text).toBe(text);
+  });
+
   test.each(go.refused)("refuses %s like Go", (template) => {
     expect(userError(() => render(`\n${template}`))).toMatchObject({
       code: "template_invalid",
