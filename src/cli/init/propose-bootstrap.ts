@@ -12,7 +12,17 @@ import { findVariables } from "../../operations/bootstrap/apps/find-variables.ts
 import { kustomizationNames } from "../../operations/bootstrap/apps/read-kustomization.ts";
 import { isReference } from "../../talos/references/find-references.ts";
 
-/** Adds the `bootstrap` settings to a proposal. A variable whose value is unknown becomes a remark. */
+/**
+ * Adds the `bootstrap` settings to a proposal.
+ *
+ * For example, a helmfile uses the variable `ZONE`. The recipe is only read and never run, so its value may be unknown:
+ *
+ * | The recipe has | `bootstrap.variables.ZONE` |
+ * |---|---|
+ * | `export ZONE=example.test` | `example.test` |
+ * | `export ZONE=$(op read op://lab/site/zone)` | `op://lab/site/zone` |
+ * | `export ZONE=$(hostname -d)` | none; a remark asks you to set it |
+ */
 export async function withBootstrap(proposal: Proposal, texts: Texts, context: RenderContext): Promise<Proposal> {
   const layout = await findAppsLayout({ config: { base: `${proposal.folder}config.yaml` } }, context.files);
   const paths = await context.files.list(layout.directory);
@@ -40,33 +50,46 @@ export async function withBootstrap(proposal: Proposal, texts: Texts, context: R
   };
 }
 
-const resourceFolder = /(?<=[/ "'])(kustomize|resources)(\/[\w.-]+)*(?! build)(?=\/?([\s"'\\]|$))/g;
+const buildCommand = /\b(?:kustomize|kubectl) .*/g;
+const assignedVariable = /(?<= )[A-Z][A-Z_]*(?==)/g;
+
+const segmentStart = `(?<=[/ "'])`;
+const subfolders = String.raw`(?:/[\w.-]+)*`;
+/** In `kustomize build`, the first word is the program, not the folder. */
+const notTheProgram = "(?! build)";
+const pathEnd = String.raw`(?=/?(?:[\s"'\\]|$))`;
+const resourceFolder = new RegExp(`${segmentStart}(?:kustomize|resources)${subfolders}${notTheProgram}${pathEnd}`, "g");
 
 /**
  * Finds the kustomizations in the folders `kustomize` and `resources` that a recipe builds, and the variables that it
  * assigns in the same command.
  *
- * Others may be for another cluster, or need the apps first, such as the recovery of a database.
+ * For example, `kustomize build kustomize/site | OP_ACCOUNT=other op inject` builds `bootstrap/kustomize/site`, and
+ * assigns `OP_ACCOUNT`. `kubectl apply -k databases` doesn't count, because a kustomization in another folder may need
+ * the apps first. A kustomization that no recipe builds may be for another cluster.
  */
 function findBuilds(paths: readonly string[], { directory }: AppsLayout, recipes: readonly Recipe[]) {
-  const commands = recipes.flatMap(({ text }) => withoutComments(text).match(/\b(kustomize|kubectl) .*/g) ?? []);
+  const commands = recipes.flatMap(({ text }) => withoutComments(text).match(buildCommand) ?? []);
   const builds = commands.flatMap((command) => {
-    const assigned = command.match(/(?<= )[A-Z][A-Z_]*(?==)/g) ?? [];
+    const assigned = command.match(assignedVariable) ?? [];
     return (command.match(resourceFolder) ?? []).map((path) => ({ folder: posix.join(directory, path), assigned }));
   });
   return builds.filter(({ folder }) => kustomizationNames.some((name) => paths.includes(`${folder}/${name}`)));
 }
 
+const helmfileOrTemplate = /helmfile.*\.ya?ml$|\.gotmpl$/;
+
 /** Returns a file that uses each variable of the resources and helmfiles, by the variable's name. */
 async function findUsedVariables(paths: readonly string[], layout: AppsLayout, texts: Texts, context: RenderContext) {
   const inputs = layout.resources.flatMap((file) => findInputs(file, texts)).filter(({ kind }) => kind === "variable");
-  const templates = paths.filter((path) => /helmfile.*\.ya?ml$|\.gotmpl$/.test(path));
+  const templates = paths.filter((path) => helmfileOrTemplate.test(path));
   return new Map([
     ...inputs.map(({ name, file }) => [name, file] as const),
     ...findVariables(await readTexts(context, templates)),
   ]);
 }
 
+/** Traces the recipes that call `helmfile` or `kubectl apply`, to learn which variables they export. */
 function followApplyingRecipes(recipes: readonly Recipe[], texts: Texts): readonly Trace[] {
   return recipes
     .filter(({ text }) => /\b(helmfile|kubectl apply) /.test(text))
@@ -77,38 +100,60 @@ function followApplyingRecipes(recipes: readonly Recipe[], texts: Texts): readon
     });
 }
 
-/** Finds the value that the recipes export, if they agree. A path into your checkout wouldn't work. */
+/**
+ * Finds the value that the recipes export for a variable.
+ *
+ * There is none if one recipe exports `ZONE=a` and another `ZONE=b`. `ZONE=$(pwd)` gives none either, because a path
+ * into your checkout wouldn't work on a runner.
+ */
 function findValue(name: string, traces: readonly Trace[], layout: AppsLayout): string | undefined {
   const values = traces.flatMap((trace) =>
     trace.environments.flatMap((variables) => {
       const passed = variables.get(name);
-      return passed === undefined
-        ? []
-        : [trace.known(passed) ?? findReference(trace.describe(passed), trace.texts, layout)];
+      if (passed === undefined) return [];
+      return [trace.known(passed) ?? findReference(trace.describe(passed), trace.texts, layout)];
     }),
   );
+
   const [value, other] = new Set(values);
   const isAgreed = other === undefined && !values.includes(undefined);
   return isAgreed && !value?.includes(root) ? value : undefined;
 }
 
-const secretCommand =
-  /^kubectl (?=.*\bget secrets? )(?<words>[^|]*?)jsonpath=\{\.data\.(?<key>\w+)\}(?<rest>[^|]*)\| base64 (-d|--decode)$/;
+const opRead = /^op read (?<reference>op:\/\/\S+)$/;
 
-/** Finds the secret reference behind `op read`, or behind a command that reads a key of one of the resources' Secrets. */
+const kubectlGetSecret = String.raw`kubectl (?=.*\bget secrets? )`;
+const dataKey = String.raw`jsonpath=\{\.data\.(?<key>\w+)\}`;
+const pipeToDecode = String.raw`\| base64 (?:-d|--decode)`;
+const secretCommand = new RegExp(`^${kubectlGetSecret}(?<before>[^|]*?)${dataKey}(?<after>[^|]*)${pipeToDecode}$`);
+
+/**
+ * Finds the secret reference behind `op read`, or behind a command that reads a key of one of the resources' Secrets.
+ *
+ * For example, `kubectl get secret -n flux site -o jsonpath={.data.ZONE} | base64 -d` reads the Secret `flux/site`.
+ * If the resources give that Secret `ZONE: ak://site/ZONE`, the result is `ak://site/ZONE`. A plain value such as
+ * `hunter2` gives no result, because a secret must not be copied into the settings.
+ * @param command without the shell's quotes
+ */
 function findReference(command: string, texts: Texts, { resources }: AppsLayout): string | undefined {
-  const direct = /^op read (op:\/\/\S+)$/.exec(command)?.[1];
-  const { words = "", key, rest = "" } = secretCommand.exec(command)?.groups ?? {};
-  if (key === undefined) return direct;
+  const { reference } = opRead.exec(command)?.groups ?? {};
+  if (reference !== undefined) return reference;
 
-  const args = `${words} ${rest}`.split(/[ =]/);
-  const valueIn = (document: string, field: string) =>
-    new RegExp(`^ +${field}: *["']?([^\\s"']+)["']? *$`, "m").exec(document)?.[1] ?? "?";
+  const { before = "", key, after = "" } = secretCommand.exec(command)?.groups ?? {};
+  if (key === undefined) return undefined;
+
+  const args = `${before} ${after}`.split(/[ =]/);
   const secrets = resources
     .flatMap((file) => texts.get(file)?.split(/^---$/m) ?? [])
     .filter((document) => /^stringData:/m.test(document))
-    .filter((document) => ["name", "namespace"].every((field) => args.includes(valueIn(document, field))));
+    .filter((document) => ["name", "namespace"].every((field) => args.includes(readField(document, field))));
+  return secrets.map((document) => readField(document, key)).find(isReference);
+}
 
-  // A plain value isn't copied, because it is a secret.
-  return secrets.map((document) => valueIn(document, key)).find(isReference);
+/** Reads the first indented `field: word`, or returns `?`. The document may be a template, so it isn't parsed as YAML. */
+function readField(document: string, field: string): string {
+  const optionalQuote = `["']?`;
+  const word = String.raw`(?<word>[^\s"']+)`;
+  const line = new RegExp(`^ +${field}: *${optionalQuote}${word}${optionalQuote} *$`, "m");
+  return line.exec(document)?.groups?.["word"] ?? "?";
 }

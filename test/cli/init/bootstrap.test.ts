@@ -44,6 +44,28 @@ describe("proposeSettings() reads the bootstrap recipe", () => {
     expect(text).toContain("Not carried over: ZONE, which bootstrap/helmfile/door.gotmpl uses");
   });
 
+  test.for([
+    ["a", { variables: { ZONE: "a" } }],
+    ["b", undefined],
+  ] as const)("and compares ZONE=a with another recipe's ZONE=%s", async ([value, expected]) => {
+    const { bootstrap } = await propose("export ZONE=a", {
+      "bootstrap/site.sh": `export ZONE=${value}\nhelmfile sync`,
+    });
+    expect(bootstrap).toEqual(expected);
+  });
+
+  test.for([
+    ["kubectl apply -k kustomize/", "kustomize"],
+    ["kubectl apply -k './resources/site'", "resources/site"],
+    ["kubectl version && kustomize build resources/site", "resources/site"],
+    ["kubectl apply -k databases; kubectl apply -k my-kustomize; kubectl apply -k resources/site", "resources/site"],
+  ] as const)("and finds one folder in %s", async ([recipe, built]) => {
+    const folders = ["kustomize", "resources/site", "databases"];
+    const files = folders.map((folder) => [`bootstrap/${folder}/kustomization.yaml`, "resources: []"]);
+    const { bootstrap } = await propose(recipe, Object.fromEntries(files));
+    expect(bootstrap).toEqual({ resources: ["bootstrap/resources.yaml.j2", `bootstrap/${built}`] });
+  });
+
   test("and adds the kustomizations that it builds as resources", async () => {
     const folders = ["kustomize", "kustomize/site", "kustomize/other-site", "databases"];
     const { bootstrap } = await propose(
