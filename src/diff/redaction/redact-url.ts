@@ -20,8 +20,7 @@ import type { ValueMatch } from "./match-values.ts";
  */
 export function urlSecrets(text: string): readonly string[] {
   const credentials = findCredentials(text).filter((part) => !mayBeNodeName(part, text));
-  const login = url.exec(text)?.groups?.["login"];
-  const passwords = login ? [passwordOf(login)] : [];
+  const passwords = findLogins(text).map(({ start, end }) => passwordOf(text.slice(start, end)));
   return [...credentials.map(({ value }) => value), ...passwords];
 }
 
@@ -49,6 +48,17 @@ const optionalQuery = "(?:[?](?<query>[^#]*))?";
 const optionalFragment = "(?:#(?<fragment>.*))?";
 const url = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}${optionalFragment}$`, "dis");
 
+/** A bracket starts an IPv6 address, and a comma starts the next URL of a list. */
+const user = "[^/?#:[,]*";
+const notAPort = String.raw`(?!\d+[/?#,])`;
+const unescapedPassword = "[^@/?#]*[/?#][^@]*";
+/**
+ * A login whose password has a plain `/`, `?` or `#`. In `https://me:p#w@host`, `url` takes `me:p` for the host.
+ *
+ * `https://host:8443/app@main` has no login, so a password with only digits before that character isn't found.
+ */
+const unescapedLogin = new RegExp(`^${scheme}(?<login>${user}:${notAPort}${unescapedPassword})@`, "di");
+
 type UrlPart = "login" | "hostAndPath" | "query" | "fragment";
 
 const wholePart = /(?<value>.+)/dgs;
@@ -61,11 +71,16 @@ function findCredentials(text: string): readonly ValueMatch[] {
   if (match === null) return [];
 
   return [
-    ...findValues(match, "login", wholePart),
+    ...findLogins(text),
     ...findValues(match, "hostAndPath", pathSegment).filter(isToken),
     ...findValues(match, "query", queryParameter),
     ...findValues(match, "fragment", wholePart),
   ];
+}
+
+function findLogins(text: string): readonly ValueMatch[] {
+  const matches = [url.exec(text), unescapedLogin.exec(text)].filter((match) => match !== null);
+  return matches.flatMap((match) => findValues(match, "login", wholePart));
 }
 
 /** Finds each non-empty `value` of a pattern in one part of a URL. The positions count from the start of the URL. */

@@ -9,6 +9,11 @@ describe("redactUrl()", () => {
   test.each([
     ["https://me:pw@host", "https://<secret>@host"],
     ["https://me:p@w@host", "https://<secret>@host"],
+    ["https://me:p/w@host/a", "https://<secret>@host/a"],
+    ["https://me:p#w@host", "https://<secret>"],
+    ["https://me:p?w@host", "https://<secret>"],
+    ["https://me:pw@host/app@main", "https://<secret>@host/app@main"],
+    ["https://a,https://me:pw@b", "https://a,https://<secret>@b"],
     ["https://host?ref=main&plum", "https://host?ref=<secret>&<secret>"],
     ["https://host#plum", "https://host#<secret>"],
     ["https://host/hooks/plum", "https://host/hooks/<secret>"],
@@ -21,6 +26,8 @@ describe("redactUrl()", () => {
   });
 
   test.each([
+    "https://host:8443/app@main",
+    "https://[fd00::1]/app@main",
     "https://server01",
     "https://github.com/onedr0p/cluster01",
     "https://host/secret/cluster01.yaml",
@@ -49,6 +56,7 @@ describe("redactUrl()", () => {
 describe("urlSecrets()", () => {
   test.each([
     ["https://me:p%21@host", ["me:p!", "p!"]],
+    ["https://me:p/w@host", ["me:p/w", "p/w"]],
     ["https://plum@host", ["plum"]],
     ["https://host?a=100%", ["100%"]],
     ["https://host/talos001", []],
