@@ -65,6 +65,8 @@ const wholePart = /(?<value>.+)/dgs;
 const pathSegment = /(?<value>[^/]+)/dg;
 /** `name=value`, or only a value. */
 const queryParameter = /(?:[^&=]*=)?(?<value>[^&]*)/dg;
+/** Base64 such as `?aHVudGVyMjI=` reads like a name without a value. Unlike `?uuid=`, it looks generated. */
+const paddedParameter = /(?:^|&)(?<value>[^&=]+={1,2})(?=&|$)/dg;
 
 function findCredentials(text: string): readonly ValueMatch[] {
   const match = url.exec(text);
@@ -74,6 +76,7 @@ function findCredentials(text: string): readonly ValueMatch[] {
     ...findLogins(text),
     ...findValues(match, "hostAndPath", pathSegment).filter(isToken),
     ...findValues(match, "query", queryParameter),
+    ...findValues(match, "query", paddedParameter).filter(({ value }) => looksGenerated(value)),
     ...findValues(match, "fragment", wholePart),
   ];
 }

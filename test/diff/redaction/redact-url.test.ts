@@ -15,6 +15,8 @@ describe("redactUrl()", () => {
     ["https://me:pw@host/app@main", "https://<secret>@host/app@main"],
     ["https://a,https://me:pw@b", "https://a,https://<secret>@b"],
     ["https://host?ref=main&plum", "https://host?ref=<secret>&<secret>"],
+    ["https://host?aHVudGVyMjI=", "https://host?<secret>"],
+    ["https://host?uuid=&aHVudGVyMg==", "https://host?uuid=&<secret>"],
     ["https://host#plum", "https://host#<secret>"],
     ["https://host/hooks/plum", "https://host/hooks/<secret>"],
     ["https://host/my-hunter2", "https://host/<secret>"],
