@@ -45,7 +45,7 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
   ]);
 
   const pairs: ClusterPair[] = [];
-  for (const match of matchClusters(heads, bases).filter(isRead)) {
+  for (const match of matchClusters(heads, bases).filter(hasNoGuess)) {
     const pair = await completePair(match, revisions, signal);
     const isTaken = pairs.some(({ cluster }) => cluster.name === pair.cluster.name);
     const name = isTaken ? `${pair.cluster.name}-${pairs.length + 1}` : pair.cluster.name;
@@ -55,21 +55,25 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
 
   if (pairs.length === 0) return [await withoutLayout(revisions.head)];
 
-  // A file may be left only to a cluster that gets a diff.
-  const withNeighbors = (pair: ClusterPair) => {
-    const neighborPaths = pairs
-      .filter((other) => other !== pair)
-      .flatMap(sidesOf)
-      .flatMap(configPaths);
-    return { ...pair, cluster: { ...pair.cluster, neighborPaths } };
-  };
-  const complete = pairs.map(withNeighbors).map((pair) => withoutMoved(pair, heads, bases));
+  const complete = pairs.map((pair) => withNeighbors(pair, pairs)).map((pair) => withoutMoved(pair, heads, bases));
   return choosePairs(complete, options);
 }
 
 const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
 
-/** Leaves the nodes that move to another cluster to that one's diff, and says so. They aren't removed. */
+/** A diff skips the files of its neighbors, so only clusters that get their own diff count as neighbors. */
+function withNeighbors(pair: ClusterPair, pairs: readonly ClusterPair[]): ClusterPair {
+  const others = pairs.filter((other) => other !== pair);
+  const neighborPaths = others.flatMap(sidesOf).flatMap(configPaths);
+  return { ...pair, cluster: { ...pair.cluster, neighborPaths } };
+}
+
+/**
+ * Takes the nodes that move to another cluster out of the base, so that the diff doesn't show them as removed.
+ *
+ * For example, `plum` leaves `east`, and its IP address appears in `west`. The diff of `east` then says "Moved to the
+ * cluster west: plum". If `west` already had that address, the clusters only use the same subnet, and `plum` is removed.
+ */
 function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: readonly Cluster[]): ClusterPair {
   const { cluster, baseCluster } = pair;
   const targetOf = (node: NodeEntry) => {
@@ -100,7 +104,7 @@ type Match =
   | { readonly head?: undefined; readonly base: Cluster };
 
 /** With a guess on either side, a difference between the sides needn't be a change to the nodes. */
-function isRead({ head, base }: Match): boolean {
+function hasNoGuess({ head, base }: Match): boolean {
   return [head, base].every((side) => !side?.detected?.isGuess);
 }
 
@@ -122,19 +126,31 @@ function matchClusters(heads: readonly Cluster[], bases: readonly Cluster[]): re
   ];
 }
 
-/** Clusters often use the same node names, so the same files count more. `main` is only a default name. */
+/**
+ * Scores how likely two clusters are the same. With 0, they have nothing in common.
+ *
+ * Clusters often use the same node names, so files and the cluster's name count more. `main` is only a default name.
+ * For example, the base has the cluster `west` in `west/topf.yaml`, with the node `fig`:
+ *
+ * | File in the head | Cluster | Node | Score |
+ * |---|---|---|---|
+ * | `west/topf.yaml` | `orchard` | `plum` | 6, for the file and its folder |
+ * | `sunset/topf.yaml` | `west` | `plum` | 2, for the name |
+ * | `north/topf.yaml` | `north` | `fig` | 1, for the node |
+ */
 function similarity(head: Cluster, base: Cluster): number {
   const isShared = (node: NodeEntry) =>
     base.nodes.some(({ name, address }) => name === node.name || (address !== undefined && address === node.address));
-  const signs = [
-    [4, head.config.base === base.config.base],
-    [2, posix.dirname(head.config.base) === posix.dirname(base.config.base)],
-    [2, head.name === base.name && head.name !== "main"],
-    [1, head.nodes.some(isShared)],
-  ] as const;
-  return signs.reduce((sum, [weight, isSeen]) => (isSeen ? sum + weight : sum), 0);
+
+  let score = 0;
+  if (head.config.base === base.config.base) score += 4;
+  if (posix.dirname(head.config.base) === posix.dirname(base.config.base)) score += 2;
+  if (head.name === base.name && head.name !== "main") score += 2;
+  if (head.nodes.some(isShared)) score += 1;
+  return score;
 }
 
+/** Gives a match both of its sides, with only the nodes that can be compared. */
 async function completePair(match: Match, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
   if (match.head === undefined) {
     const [baseCluster, cluster] = await findOtherSide(match.base, revisions.base, revisions.head, signal);
@@ -152,7 +168,18 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
   return { cluster, baseCluster };
 }
 
-/** Finds out why the other revision lacks a cluster: it is broken there, not understood, or really absent. */
+/**
+ * Decides what to compare if only the revision `own` has a cluster. For example, only the base has one:
+ *
+ * | The head | Sides with nodes | The diff shows |
+ * |---|---|---|
+ * | has a `topf.yaml` with a syntax error | both | the error |
+ * | still has a node's patches, but no known layout | none | the changed files |
+ * | has a new `talos.tf` instead | none | the changed files |
+ * | has none of these | the base | removed nodes |
+ *
+ * @returns the cluster for `own`, then the cluster for `other`
+ */
 async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
   const { config } = cluster;
   const absent = { ...cluster, nodes: [], config: { ...config, todo: [] } };
@@ -163,21 +190,28 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
   if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, borrowed] as const;
 
   const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
-  return [hasItsFiles || (await mayBeReplaced(own, other, signal)) ? absent : cluster, absent] as const;
+  const mayStillExist = hasItsFiles || (await mayBeReplaced(own, other, signal));
+  if (mayStillExist) return [absent, absent] as const;
+  return [cluster, absent] as const;
 }
 
-/** Checks whether the other revision may build the same nodes in a way that isn't understood. */
+/** Checks for a file that only the other revision has, and that may build the same nodes with another tool. */
 async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
   const { builders, mayBeInput } = await findPrograms(other, signal);
-  const includes = (path: string) =>
-    (mayBeTalosFile(path) && /talos/i.test(path)) ||
-    (!isForOthers(path) && (mayBeInput(path) || builders.some(({ isInput }) => isInput(path))));
+  const isTalosFile = (path: string) => mayBeTalosFile(path) && /talos/i.test(path);
+  const isProgramInput = (path: string) => mayBeInput(path) || builders.some(({ isInput }) => isInput(path));
+  const includes = (path: string) => isTalosFile(path) || (!isForOthers(path) && isProgramInput(path));
 
   const ownPaths = new Set(await own.list("", { signal }));
   return (await findChangedFiles(other, own, { includes, signal })).some((path) => !ownPaths.has(path));
 }
 
-/** Leaves out the nodes that the other side has the files of, but doesn't list. They are neither new nor removed. */
+/**
+ * Leaves out the nodes that the other side has the files of, but doesn't list.
+ *
+ * For example, a pull request overwrites `nodes/plum.yaml` with a Kubernetes manifest, so `plum` is no longer detected.
+ * The file is still there, so the diff must not say that `plum` is removed.
+ */
 async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: RepositoryFiles, signal: AbortSignal) {
   const paths = new Set(await otherFiles.list("", { signal }));
   const hasOwnFiles = cluster.config.patches.some(({ path, optional }) => !optional && path.includes("{node}"));
@@ -194,6 +228,7 @@ function filesOf({ config }: Cluster, node: NodeEntry): readonly string[] {
   return paths.length > 0 ? paths : [config.base];
 }
 
+/** Keeps the pairs that have the name and the selected nodes. If no pair has those nodes, only the name counts. */
 function choosePairs(pairs: readonly ClusterPair[], { name, selectors }: PairOptions): readonly ClusterPair[] {
   const named = pairs.filter((pair) => name === undefined || sidesOf(pair).some((side) => side.name === name));
   if (named.length === 0) {
@@ -207,6 +242,7 @@ function choosePairs(pairs: readonly ClusterPair[], { name, selectors }: PairOpt
   return matching.length > 0 ? matching : named;
 }
 
+/** Returns a pair without nodes, whose diff compares the files one by one. */
 async function withoutLayout(files: RepositoryFiles): Promise<ClusterPair> {
   // Settings must name a base and a node. Neither is ever read.
   const nodes = [{ name: "none", role: undefined, address: undefined }];
