@@ -1,7 +1,13 @@
 /** Mode try: the config is active immediately, and the node reverts it unless it is confirmed in time. */
 
 import { UserError } from "../../shared/errors.ts";
-import { factsOf, type NodeContext, type NodeView, type StepContext } from "../execution/node-task.ts";
+import {
+  factsOf,
+  type NodeContext,
+  type NodeView,
+  type StepContext,
+  type WaitContext,
+} from "../execution/node-task.ts";
 import { apiSeconds, poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { limitOf } from "../rules/obstacles.ts";
@@ -63,7 +69,7 @@ export async function tryConfig(
   await confirm(context, config, revertsAt);
 }
 
-async function requireWayIn(context: StepContext): Promise<void> {
+async function requireWayIn(context: WaitContext): Promise<void> {
   const isOpen = async () => ((await isLockedOut(context)) ? undefined : true);
   if (!(await poll(isOpen, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
 }

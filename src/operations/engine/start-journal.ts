@@ -12,8 +12,7 @@ import { findSymptoms } from "../../health/node-conditions.ts";
 import { isRevertOf } from "../rules/board.ts";
 import { listArrived } from "../rules/interrupted-change.ts";
 import { hasRebootedFor, hasSentComponent } from "../state/node-attempt.ts";
-import type { NodeEvent } from "../state/node-lifecycle.ts";
-import { newEntry, transition } from "../state/node-lifecycle.ts";
+import { type NodeEvent, newEntry, transition } from "../state/node-lifecycle.ts";
 import type { WorkName } from "../state/operation.ts";
 import {
   type Baseline,

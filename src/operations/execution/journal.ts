@@ -6,10 +6,8 @@ import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
-import type { NodeEvent, Write } from "../state/node-lifecycle.ts";
-import { transition } from "../state/node-lifecycle.ts";
-import type { NodeRecord, OperationRecord, Round } from "../state/operation-record.ts";
-import { workOf } from "../state/operation-record.ts";
+import { type NodeEvent, transition, type Write } from "../state/node-lifecycle.ts";
+import { type NodeRecord, type OperationRecord, type Round, workOf } from "../state/operation-record.ts";
 import { retry, retryKubernetes } from "./poll.ts";
 
 export type StepRecord = Omit<Write, "kind" | "at">;

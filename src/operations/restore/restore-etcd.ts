@@ -10,7 +10,7 @@ import type { ClusterObservation, ObservedNode } from "../../health/observation.
 import { factsIn } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { StepContext, WaitContext } from "../execution/node-task.ts";
+import type { WaitContext } from "../execution/node-task.ts";
 import { retry, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
@@ -154,7 +154,7 @@ async function waitUntilEmpty(context: WaitContext, step: "install" | "reboot"):
 const uploadRetrySeconds = 60;
 
 /** Uploads the snapshot to the node, and bootstraps etcd from it. */
-function recover(context: StepContext, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
+function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
   const { node } = context;
   const { nodeControl } = context.ports;
 
@@ -177,7 +177,7 @@ function recover(context: StepContext, snapshot: VerifiedSnapshot, execution: Ex
 }
 
 /** Waits until etcd and Kubernetes answer. Talos has only accepted the snapshot so far. */
-function waitForApi(context: StepContext): Promise<void> {
+function waitForApi(context: WaitContext): Promise<void> {
   return waitFor(context, "verify", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {
       const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
@@ -193,7 +193,7 @@ function waitForApi(context: StepContext): Promise<void> {
 }
 
 function waitFor(
-  context: StepContext,
+  context: WaitContext,
   step: "install" | "reboot" | "verify",
   findProblem: (observed: ObservedNode) => Promise<string | undefined>,
 ): Promise<void> {

@@ -3,7 +3,7 @@
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
-import { type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { Rollout, Situation } from "./rollout.ts";
 

@@ -116,7 +116,6 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
 function plansRevert({ entry, task, takesRunnerDown }: Member): boolean {
   if (!task?.revertible || takesRunnerDown) return false;
 
-  const isFromAnotherOperation =
-    task.unchanged && !entry.attempt?.hasChanged;
+  const isFromAnotherOperation = task.unchanged && !entry.attempt?.hasChanged;
   return !isFromAnotherOperation;
 }

@@ -2,8 +2,7 @@ import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
-import type { NodeTask } from "../execution/node-task.ts";
-import { factsOf, rebootedSince } from "../execution/node-task.ts";
+import { factsOf, type NodeTask, rebootedSince } from "../execution/node-task.ts";
 import { disruptNode } from "../steps/disrupt-node.ts";
 import { waitUntilGone } from "../steps/wait-for-node.ts";
 

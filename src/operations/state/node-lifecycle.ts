@@ -14,7 +14,6 @@
 
 import { isComponent, wasTouched, withStep } from "./node-attempt.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import type { NodeRecord } from "./operation-record.ts";
 import {
   type Attempt,
   type Baseline,
@@ -23,6 +22,7 @@ import {
   isUnplannedBoot,
   keptConfigs,
   type NodePhase,
+  type NodeRecord,
   openChangeOf,
 } from "./operation-record.ts";
 

@@ -4,7 +4,7 @@ import { firstLabel } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation, EtcdMember } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { StepContext, WaitContext } from "../execution/node-task.ts";
+import type { WaitContext } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 
 const removalSeconds = 60;
@@ -48,7 +48,7 @@ export async function removeMember(context: WaitContext, member: EtcdMember | un
  * Another member may have failed since the gates were checked.
  * @returns the node of a healthy member
  */
-async function waitForQuorumWithout(context: StepContext, { id }: EtcdMember): Promise<Node> {
+async function waitForQuorumWithout(context: WaitContext, { id }: EtcdMember): Promise<Node> {
   const findHealthy = async () => {
     const voters = etcdMembers((await observePeers(context)).nodes).filter(
       (member) => member.id !== id && !member.isLearner,
@@ -65,14 +65,14 @@ async function waitForQuorumWithout(context: StepContext, { id }: EtcdMember): P
   });
 }
 
-function observePeers({ node: { name }, observation, ports, signal }: StepContext) {
+function observePeers({ node: { name }, observation, ports, signal }: WaitContext) {
   const others = observation.nodes.flatMap(({ node }) =>
     node.role === "controlplane" && node.name !== name ? [node] : [],
   );
   return observeCluster(others, ports.probes, { signal });
 }
 
-async function readMembers(context: StepContext): Promise<readonly EtcdMember[] | undefined> {
+async function readMembers(context: WaitContext): Promise<readonly EtcdMember[] | undefined> {
   return etcdSources((await observePeers(context)).nodes).find(({ facts }) => facts.members)?.facts.members;
 }
 

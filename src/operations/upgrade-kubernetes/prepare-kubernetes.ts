@@ -30,10 +30,10 @@ import { isWritten } from "../state/object-change.ts";
 import { desiredKubernetesVersion } from "./desired-version.ts";
 import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";
 import { listObjects, sourceOfUpgrade } from "./list-objects.ts";
-import type { KubernetesRound } from "./plan-kubernetes.ts";
 import {
   type KubernetesNodePlan,
   type KubernetesPlan,
+  type KubernetesRound,
   type KubernetesTarget,
   type LiveKubernetesNode,
   lowestVersion,

@@ -165,7 +165,7 @@ export function describePreparation(
 
 function describeResumed({ id, requester, nodes }: OperationRecord): string {
   const stops = nodes.flatMap((node) =>
-    node.step && !isFinished(node) ? [`${node.name} stopped at the step ${node.step}.`] : [],
+    node.attempt && !isFinished(node) ? [`${node.name} stopped at the step ${node.attempt.step}.`] : [],
   );
   return [`This resumes operation ${id}, which ${requester} requested.`, ...stops].join(" ");
 }

@@ -1,8 +1,7 @@
 /** The operations that the law of interruptions is tested on. */
 
 import { needsNoReboot, needsReboot } from "../../support/world/sync-configs.ts";
-import type { World, WorldNode, WorldOptions } from "../../support/world/world.ts";
-import { threeAndOne } from "../../support/world/world.ts";
+import { threeAndOne, type World, type WorldNode, type WorldOptions } from "../../support/world/world.ts";
 
 export interface Subject {
   readonly name: string;

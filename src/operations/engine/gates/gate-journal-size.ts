@@ -10,8 +10,7 @@ import type { KubernetesPod, NodeFacts } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { maxJournalBytes, maxPlainBytes, maxUnpackedBytes, packJournal } from "../../../shared/pack-journal.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
-import type { NodeEvent } from "../../state/node-lifecycle.ts";
-import { newEntry, transition } from "../../state/node-lifecycle.ts";
+import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle.ts";
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 

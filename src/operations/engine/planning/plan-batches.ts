@@ -15,8 +15,7 @@ import {
 } from "../../rules/order-work.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
 import { newEntry } from "../../state/node-lifecycle.ts";
-import type { OperationRecord } from "../../state/operation-record.ts";
-import { workOf } from "../../state/operation-record.ts";
+import { type OperationRecord, workOf } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { type ExecutablePlan, type Pass, replaceFindings } from "./executable-plan.ts";

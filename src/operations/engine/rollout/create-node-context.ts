@@ -12,7 +12,6 @@ import {
   type NodeView,
   rebootedSince,
   type Verification,
-  type WaitContext,
 } from "../../execution/node-task.ts";
 import type { Detail } from "../../execution/record-progress.ts";
 import { hasOurCordon, isRevertOf } from "../../rules/board.ts";
@@ -21,8 +20,7 @@ import { bootedSystem } from "../../state/booted-system.ts";
 import type { Write } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
-import type { DrainOptions } from "../../steps/cordon-and-drain.ts";
-import { cordonAndDrain } from "../../steps/cordon-and-drain.ts";
+import { cordonAndDrain, type DrainOptions } from "../../steps/cordon-and-drain.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
@@ -99,7 +97,7 @@ export function createNodeContext(
 }
 
 function verifyChange(
-  context: WaitContext,
+  context: NodeContext,
   options: Verification | undefined,
   isWatched: boolean,
   execution: Execution,
