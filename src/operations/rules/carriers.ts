@@ -54,7 +54,7 @@ export function nextToUndo(failures: Failures, board: Board, isProven: boolean):
 }
 
 function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
-  return revertible !== undefined && !revertible.disruption && !revertible.before.keptUntilReboot;
+  return revertible !== undefined && !revertible.hasRebooted && !revertible.before.keptUntilReboot;
 }
 
 /** Gives a reason for each node that keeps the config. */

@@ -108,11 +108,11 @@ export const attemptSchema = storedObject({
 
 /** A verified change that is still safe to take off, if the node fails later or the change harms another node. */
 export const revertibleSchema = storedObject({
-  /** Without the results of the probes, which are too large to keep for every node. */
+  /** Every node has one, so it has a `shortHash` of the config, and no results of probes. */
   before: baselineSchema,
-  /** The `hashState` of the node as the change has left it. */
-  after: z.string(),
-  disruption: z.optional(disruptionSchema),
+  /** The `bootedSystem` after the change. */
+  system: z.string(),
+  hasRebooted: z.boolean(),
 });
 
 /** A node's entry. `phase` and `attempt` are about its current work, and the other fields outlast that work. */

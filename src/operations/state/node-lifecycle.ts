@@ -12,7 +12,7 @@
  * - `reverted`: the change is off again, because it has harmed another node.
  */
 
-import { isComponent, wasTouched, withStep } from "./node-attempt.ts";
+import { hasRebootedFor, isComponent, wasTouched, withStep } from "./node-attempt.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
 import {
   type Attempt,
@@ -264,8 +264,8 @@ function watched(entry: NodeRecord, boot: string | undefined, hasTask: boolean):
 function revert(entry: NodeRecord, { cause, failure, before }: Revert): NodeRecord {
   const phase = { ...openChangeOf(entry), work: entry.phase.work, kind: "reverting", cause, failure, before } as const;
   // The change may be from an earlier work, and its revert may reboot the node only if the change has done so.
-  const { disruption } = entry.revertible ?? {};
-  const attempt = disruption ? withStep(entry.attempt, disruption.by, disruption.at) : entry.attempt;
+  const hasEarlierReboot = entry.revertible?.hasRebooted && !hasRebootedFor(entry);
+  const attempt = hasEarlierReboot ? withStep(entry.attempt, "reboot", 0) : entry.attempt;
   return { ...entry, phase, attempt, revertible: undefined };
 }
 

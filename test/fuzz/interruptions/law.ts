@@ -40,7 +40,7 @@ export async function checkLaw(subject: Subject, interruption: Interruption, exp
   if (differences.length === 0) return { kind: "same", text };
 
   const isExtraReboot = differences.every(({ field }) => field === "one more reboot");
-  if (isExtraReboot && isBeforeInstaller(interruption, expected)) return { kind: "install unknown", text };
+  if (isExtraReboot && isInstallUnknown(interruption, expected)) return { kind: "install unknown", text };
   return { kind: isReportedLoss(subject, differences, actual) ? "previous config lost" : "broken", text };
 }
 
@@ -63,10 +63,15 @@ function listDifferences(actual: Ending, expected: Ending): Difference[] {
   return [...(actual.outcome === expected.outcome ? [] : [{ field: "outcome" }]), ...violations, ...ofNodes];
 }
 
-/** The node has noted an install, but the installer hasn't started. Only a reboot can show that. */
-function isBeforeInstaller({ kind, at }: Interruption, { writes }: Ending): boolean {
+/**
+ * The node has noted the start of an install, but not its end, so it reboots to find out. If it comes back with its old
+ * Talos, the install is repeated. That is so if the installer has never started, or if the new Talos doesn't boot.
+ */
+function isInstallUnknown({ kind, at }: Interruption, { writes, reason }: Ending): boolean {
   const firstUnsent = kind === "kill before" || kind === "lost request" ? at : at + 1;
-  return kind !== "pause" && writes[firstUnsent]?.startsWith("install ") === true;
+  // Two more writes follow the installer: the fallback, and the result.
+  const from = reason?.message.includes("rolled back") ? firstUnsent - 2 : firstUnsent;
+  return kind !== "pause" && writes.slice(from, firstUnsent + 1).some((write) => write.startsWith("install "));
 }
 
 /** A new process lacks the previous config, if that differs in more than an image. The report has to name each such node. */

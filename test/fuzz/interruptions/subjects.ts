@@ -42,6 +42,23 @@ const breaksLate = (part: Part, isBad: (one: WorldNode) => boolean) => (world: W
   };
 };
 
+const breaksCheck = (isBad: (one: WorldNode) => boolean) => ({
+  settings: "    checks: [{ apiVersion: v1, kind: Ingress, expr: status.ok, onFailure: revert }]\n",
+  spoil: (world: World) => {
+    world.resources = () => [{ status: { ok: !world.nodes.some(isBad) } }];
+  },
+});
+
+/** The other nodes have the problem too, so only the revert shows that the config is the cause. */
+function breaksAllPods(world: World): void {
+  world.work.lacks = (_, skill) => skill === "pod-network" && world.nodes.some(hasSysctl);
+}
+
+/** The world's faults happen once, and this one has to happen at each attempt. */
+function neverBoots(world: World): void {
+  Object.defineProperty(world.at("m2"), "fault", { get: () => "rolls-back", set: () => undefined });
+}
+
 const sysctl = { sysctl: 2, machine: needsNoReboot };
 const reboots = { machine: needsReboot };
 const talos = { talos: "v1.13.9" };
@@ -73,6 +90,8 @@ export const subjects: readonly Subject[] = [
   { name: "bad config", change: sysctl, spoil: breaks("kubelet", hasSysctl) },
   { name: "bad config for the network", command: "apply all", change: sysctl, spoil: breaks("network", hasSysctl) },
   { name: "bad config on the last node", change: sysctl, spoil: breaks("kubelet", onlyOn("m1", hasSysctl)) },
+  { name: "bad config for a check", change: sysctl, ...breaksCheck(hasSysctl) },
+  { name: "bad config for the pods of all nodes", change: sysctl, spoil: breaksAllPods },
   { name: "bad config with a reboot", command: "sync", change: reboots, spoil: breaks("kubelet", has("needs-reboot")) },
   { name: "bad Talos", change: talos, spoil: breaks("kubelet", runsNewTalos) },
   { name: "bad Talos for etcd", command: "upgrade all", change: talos, spoil: breaks("etcd", runsNewTalos) },
@@ -80,8 +99,9 @@ export const subjects: readonly Subject[] = [
   {
     name: "bad Talos that doesn't boot",
     change: talos,
-    spoil: (world) => Object.assign(world.at("m2"), { fault: "rolls-back" }),
+    spoil: neverBoots,
   },
+  { name: "bad Talos for a check", change: talos, ...breaksCheck(runsNewTalos) },
   { name: "bad API server", change: kubernetes, spoil: breaks("kube-apiserver", has("kube-apiserver:v1.34.2")) },
   {
     name: "bad controller manager that fails late",

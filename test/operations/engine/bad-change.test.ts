@@ -194,6 +194,7 @@ describe("the revert after a kill", () => {
 
   it.each([
     { when: "the new config is staged", writes: 1 },
+    { when: "the node has booted, and only its installer image is new", writes: 2 },
     { when: "the previous config is staged", writes: 3 },
     { when: "the rollback has begun", writes: 4 },
   ])("restores the config, and rolls back once, if $when", async ({ writes }) => {
@@ -205,13 +206,14 @@ describe("the revert after a kill", () => {
   });
 
   it("rolls Talos back, and says that the previous config is lost", async () => {
-    const { reason } = await continueAfter(upgrade, 2);
-    expect(reason?.message).toMatch(/w1 runs v1\.13\.8, .* new config/);
+    const { reason } = await continueAfter(syncing({}, { talos: "v1.13.9", machine: needsNoReboot }), 2);
+    expect(reason?.message).toContain("w1 went back to v1.13.8. w1 keeps the new config");
+    expect(reason?.hint).toMatch(/off w1.*git revert 0000000/);
   });
 
   it("writes nothing if the lost config was the only way back", async () => {
     const { scene, reason } = await continueAfter(syncing({}, { machine: needsReboot }), 2);
-    expect(reason).toMatchObject({ code: "canary_not_reverted", message: expect.stringContaining("was lost") });
+    expect(reason).toMatchObject({ code: "canary_not_reverted", hint: expect.stringMatching(/off w1.*git revert/) });
     expect(changesIn(scene)).toEqual(["apply-staged w1", "reboot w1"]);
   });
 });

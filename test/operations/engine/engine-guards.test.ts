@@ -141,7 +141,7 @@ it("a revert that has lost the previous config says so, and doesn't claim to hav
 
   expect((await scene.continue())?.progress.reason).toMatchObject({
     code: "canary_not_reverted",
-    message: expect.stringContaining("The revert has failed. Its previous config was lost"),
+    message: expect.stringContaining("w1 keeps the new config"),
   });
 });
 

@@ -83,7 +83,8 @@ function fullestEntry(
 ): NodeRecord {
   const { name } = node;
   const hash = (purpose: string) => sha256(`${purpose} ${name}`);
-  const time = (purpose: string) => Number.parseInt(hash(purpose).slice(0, 9), 16);
+  // 28 bits are three days in milliseconds, or eight years in seconds.
+  const time = (purpose: string) => Number.parseInt(hash(purpose).slice(0, 7), 16);
   const system = facts ? bootedSystem(facts) : "";
   // Each round of a sync sends a config, and a revert sends one more.
   const configs = Math.min(rounds + 1, keptConfigs);
@@ -91,25 +92,26 @@ function fullestEntry(
 
   const start = { bootTime: time("boot"), system, lastSave: hash("save").slice(0, 8) };
   const at = time("disrupted");
-  const small = {
-    config: hash("previous"),
-    system,
-    kubernetesName: facts?.kubernetesName,
-    symptoms: [],
-    passedChecks: true,
-  };
+  const config = sent[0] ?? "";
+  const small = { config: shortHash(config), system, symptoms: [], passedChecks: true };
   const abilities = { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at };
-  const before = { ...small, abilities, extensions: facts?.extensions.map((extension) => extension.name) };
+  const before = {
+    ...small,
+    config,
+    abilities,
+    kubernetesName: facts?.kubernetesName,
+    extensions: facts?.extensions.map((extension) => extension.name),
+  };
 
   const events: readonly NodeEvent[] = [
     { kind: "begin", before, fields: typicalHashes.map((text) => text.slice(0, 6)) },
     { kind: "write", step: "reboot", at, first: { start, image: target?.image, cordon: "removed" } },
-    ...sent.map((config) => ({ kind: "write", step: "apply", at, sends: shortHash(config) }) as const),
+    ...sent.map((one) => ({ kind: "write", step: "apply", at, sends: shortHash(one) }) as const),
     {
       kind: "complete",
       hasWorked: true,
       verified: { boot: hash("boot id").slice(-8), podKeys: typicalHashes.slice(0, 2) },
-      revertible: { before: small, after: shortHash(hash("after")), disruption: { by: "reboot", at } },
+      revertible: { before: small, system, hasRebooted: true },
     },
   ];
   return events.reduce(transition, newEntry(name, "nodes"));

@@ -9,10 +9,11 @@ import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext, WaitContext } from "../../execution/node-task.ts";
-import { hashState } from "../../state/bad-changes.ts";
-import { parseBootedSystem } from "../../state/booted-system.ts";
+import { isOwnConfig } from "../../rules/own-config.ts";
+import { bootedSystem, parseBootedSystem } from "../../state/booted-system.ts";
 import { hasRebootedFor } from "../../state/node-attempt.ts";
 import type { NodeRecord } from "../../state/operation-record.ts";
+import { shortHash } from "../../state/operation-record.ts";
 import { findPreviousConfig } from "./previous-config.ts";
 import type { Restoration } from "./restore-node.ts";
 
@@ -37,8 +38,9 @@ export async function readRevertible(context: WaitContext, execution: Execution)
   if (mayUpgradeEtcd(node, { ...live, version: parseBootedSystem(before.system).version, config }, live))
     return undefined;
 
-  const small = { ...before, abilities: undefined, effects: undefined, endpoints: undefined, extensions: undefined };
-  return { before: small, after: hashState(live), disruption: entry.attempt.disruption };
+  const { image, system, symptoms, passedChecks, keptUntilReboot } = before;
+  const small = { config: shortHash(before.config), image, system, symptoms, passedChecks, keptUntilReboot };
+  return { before: small, system: bootedSystem(live), hasRebooted: hasRebootedFor(entry) };
 }
 
 /**
@@ -52,17 +54,25 @@ export async function beginLateRevert(
   execution: Execution,
 ): Promise<boolean> {
   const { journal, previousStates } = execution;
-  const { revertible } = journal.entry(node.name) ?? {};
-  const live = await readOnce({ ...execution, node });
-  const before = previousStates.get(node.name)?.before ?? revertible?.before;
+  const entry = journal.entry(node.name);
+  const before = previousStates.get(node.name)?.before ?? entry?.revertible?.before;
+  const canRestore = (live: LiveNode) =>
+    !runsSystem(live, parseBootedSystem(before?.system)) ||
+    findPreviousConfig(node.name, live, execution) !== undefined;
 
-  const isUntouched = live && live.persistentConfig === undefined && hashState(live) === revertible?.after;
-  const isPossible =
-    isUntouched &&
-    (!runsSystem(live, parseBootedSystem(before?.system)) ||
-      findPreviousConfig(node.name, live, execution) !== undefined);
+  const live = await readOnce({ ...execution, node });
+  const isPossible = live !== undefined && isUntouched(live, entry) && canRestore(live);
   journal.note(node.name, isPossible ? { kind: "revert", cause, failure, before } : { kind: "keep" });
-  return isPossible === true;
+  return isPossible;
+}
+
+/** Checks that the node is still as the change has left it. */
+function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
+  const { revertible, sent = [] } = entry ?? {};
+  if (revertible === undefined || live.persistentConfig !== undefined) return false;
+
+  const latest = sent.at(-1) ?? revertible.before.config;
+  return runsSystem(live, parseBootedSystem(revertible.system)) && isOwnConfig(live.config, [], latest);
 }
 
 async function readOnce({

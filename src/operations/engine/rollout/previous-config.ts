@@ -3,7 +3,7 @@ import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { patchImage } from "../../../talos/images/patch-image.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { isOwnConfig } from "../../rules/own-config.ts";
-import { baselineOf } from "../../state/operation-record.ts";
+import { baselineOf, isSameHash } from "../../state/operation-record.ts";
 
 /**
  * Finds the config that a node had before its change. Undefined if it is lost.
@@ -23,7 +23,7 @@ export function findPreviousConfig(
   if (before?.config === undefined) return undefined;
 
   const copies = [previousStates.get(name)?.config, live.persistentConfig, live.config];
-  const copy = copies.find((config) => config && sha256(config) === before.config);
+  const copy = copies.find((config) => config && isSameHash(sha256(config), before.config));
   if (copy !== undefined || before.image === undefined || !isOwnConfig(live.config, entry?.sent)) return copy;
 
   const { field, reference } = before.image;
