@@ -6,15 +6,13 @@ import {
 } from "../../src/action/plan-phase/judge-drift.ts";
 import type { Conflict } from "../../src/operations/rules/last-applied.ts";
 import type { PendingOperation, PendingPush } from "../../src/report/sync-state.ts";
+import { complete, entryAfter } from "../support/entry-after.ts";
 
 const names = ["m1", "m2", "m3"];
 
 /** An operation on m1 and m2 that has got as far as m1. */
 function operation(state: PendingOperation["state"], command = "sync"): PendingOperation {
-  const nodes = [
-    { name: "m1", phase: { kind: state === "waits" ? "done" : "failed" } },
-    { name: "m2", phase: { kind: "waiting" } },
-  ];
+  const nodes = [entryAfter("m1", [state === "waits" ? complete : { kind: "fail" }]), entryAfter("m2")];
   return { state, text: "", record: Object({ command, nodes }) };
 }
 

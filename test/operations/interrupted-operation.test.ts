@@ -27,7 +27,7 @@ describe("continueOperation()", () => {
   ])("doesn't repeat %s when the first continue is killed too", async (command, write) => {
     const scene = await killedAfter(write, command);
     await scene.continue({ process: scene.world.process("second", { at: 3, after: true }) });
-    expect(scene.world.record?.nodes).toMatchObject([{ step: "uncordon" }]);
+    expect(scene.world.record?.nodes).toMatchObject([{ attempt: { step: "uncordon" } }]);
     expect((await scene.continue())?.progress.state).toBe("succeeded");
     expect(count(scene, write)).toBe(1);
   });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { describeJournal, type JournalContext } from "../../src/report/describe-journal.ts";
+import { begin, checksPassed, complete, entryAfter, write } from "../support/entry-after.ts";
 
 const now = Date.parse("2026-03-25T12:00:00Z");
 const windows = [{ days: ["sat"], from: "02:00", to: "05:00", timezone: "Europe/Berlin" }] as const;
@@ -18,17 +19,17 @@ const waiting: OperationRecord = {
   pausedFor: "outside_window",
   digest: "",
   digestParts: {},
-  nodes: [{ name: "node-1", phase: { kind: "pending" } }],
+  nodes: [entryAfter("node-1")],
   approval,
 };
-const changing = [{ name: "node-1", phase: { kind: "changing" } }] as const;
+const changing = [entryAfter("node-1", [begin])];
 const forPerson = "stopped: paused, the next window opens Saturday 02:00 (Europe/Berlin)";
 
 test.each<[string, Partial<OperationRecord>, Partial<JournalContext>, string]>([
   ["a closed window", {}, {}, "waiting: scheduled, starts Saturday 02:00 (Europe/Berlin)"],
   [
     "a window that has closed halfway",
-    { nodes: [{ name: "node-1", phase: { kind: "done" }, steps: ["upgrade"] }] },
+    { nodes: [entryAfter("node-1", [begin, write("upgrade"), complete, checksPassed])] },
     {},
     "waiting: scheduled, continues Saturday 02:00 (Europe/Berlin)",
   ],

@@ -113,7 +113,7 @@ describe("operate() apply", () => {
     const scene = await operateScene({ config: live, desired: files });
     const killed = scene.world.process("first", { at: 8 });
     await scene.operate("apply m2", { process: killed });
-    expect(scene.world.record?.nodes).toMatchObject([{ name: "m2", step: "drain" }]);
+    expect(scene.world.record?.nodes).toMatchObject([{ name: "m2", attempt: { step: "drain" } }]);
     scene.world.at("m2").config = Buffer.from(live.replace("main", "other"));
     const result = await scene.continue();
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "plan_changed" } });

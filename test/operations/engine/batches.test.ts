@@ -507,7 +507,7 @@ it("stores one journal at a time, and each step before it starts", async () => {
   process.afterWrite = (what) => {
     const [, step, name] = /^(cordon|reboot|uncordon) (\S+)$/.exec(what) ?? [];
     const entry = world.record?.nodes.find((node) => node.name === name);
-    if (step !== undefined && entry?.step !== step) unrecorded.push(what);
+    if (step !== undefined && entry?.attempt?.step !== step) unrecorded.push(what);
   };
 
   expect((await scene.operate("reboot workers", { process }))?.progress.state).toBe("succeeded");

@@ -27,7 +27,7 @@ function killedAfter({ world }: Scene, write: string) {
 function killedBefore({ world }: Scene, name: StepName) {
   const process = world.process("killed");
   process.afterWrite = () => {
-    process.dead = world.record?.nodes.some(({ step }) => step === name) === true;
+    process.dead = world.record?.nodes.some(({ attempt }) => attempt?.step === name) === true;
   };
   return { process };
 }

@@ -3,6 +3,7 @@ import { openJournal } from "../../../src/operations/execution/journal.ts";
 import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { UserError } from "../../../src/shared/errors.ts";
+import { complete, entryAfter } from "../../support/entry-after.ts";
 
 const record: OperationRecord = {
   version: 1,
@@ -15,10 +16,7 @@ const record: OperationRecord = {
   state: "running",
   digest: "d",
   digestParts: {},
-  nodes: [
-    { name: "m1", phase: { kind: "pending" } },
-    { name: "m2", phase: { kind: "pending" } },
-  ],
+  nodes: [entryAfter("m1"), entryAfter("m2")],
 };
 const abortable = { signal: new AbortController().signal };
 const code = (error: unknown) => (error instanceof UserError ? error.code : error);
@@ -39,9 +37,7 @@ function scene() {
       ...(previous && { previous }),
       save: async (page) => {
         // The cluster stores JSON, and may reorder the fields.
-        cluster.record = JSON.parse(
-          JSON.stringify(page, Object.keys(page).reverse().concat("name", "phase", "kind", "step", "steps")),
-        );
+        cluster.record = JSON.parse(JSON.stringify(Object.fromEntries(Object.entries(page).reverse())));
       },
       check: () => undefined,
       release: async ({ keep }) => {
@@ -76,14 +72,14 @@ describe("openJournal() after the lock was lost", () => {
     await journal.write("m1", { step: "reboot" }, abortable);
     cluster.lost.abort();
     await journal.write("m1", { step: "uncordon" }, abortable);
-    expect(cluster.record?.nodes[0]).toMatchObject({ step: "uncordon" });
+    expect(cluster.record?.nodes[0]?.attempt).toMatchObject({ step: "uncordon" });
   });
 
   it("stops and keeps the record if another run has resumed the operation", async () => {
     const { cluster, journal } = scene();
     await journal.write("m1", { step: "drain" }, abortable);
     cluster.lost.abort();
-    const left: OperationRecord = { ...record, state: "failed", nodes: [{ name: "m1", phase: { kind: "done" } }] };
+    const left: OperationRecord = { ...record, state: "failed", nodes: [entryAfter("m1", [complete])] };
     cluster.record = left;
     const going = journal.write("m1", { step: "reboot" }, abortable);
     await expect(going.catch(code)).resolves.toBe("lock_held");
@@ -96,7 +92,7 @@ describe("openJournal() after the lock was lost", () => {
     { state: "handed-over", keeps: true, stored: "handed-over" },
   ] as const)("stores that the operation has $state", async ({ state, keeps, stored }) => {
     const { cluster, journal } = scene();
-    await journal.write("m1", { step: "verify" }, abortable);
+    await journal.write("m1", { step: "uncordon" }, abortable);
     cluster.lost.abort();
     await journal.close(state, keeps);
     expect(cluster.record?.state).toBe(stored);
@@ -104,7 +100,7 @@ describe("openJournal() after the lock was lost", () => {
 
   it("stores the end even if the lock expires during the release", async () => {
     const { cluster, journal } = scene();
-    await journal.write("m1", { step: "verify" }, abortable);
+    await journal.write("m1", { step: "uncordon" }, abortable);
     cluster.expiresInRelease = true;
     await journal.close("succeeded", false);
     expect(cluster.record).toBeUndefined();
@@ -112,7 +108,7 @@ describe("openJournal() after the lock was lost", () => {
 
   it("closes without touching the record of a later operation", async () => {
     const { cluster, journal } = scene();
-    await journal.write("m1", { step: "verify" }, abortable);
+    await journal.write("m1", { step: "uncordon" }, abortable);
     cluster.lost.abort();
     cluster.record = { ...record, id: "later" };
     await journal.close("succeeded", false);

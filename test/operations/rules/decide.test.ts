@@ -8,7 +8,17 @@ import { hashFailures } from "../../../src/operations/rules/judge-checks.ts";
 import { kindOfChange } from "../../../src/operations/rules/kind-of-change.ts";
 import { judgePlan, meaningOf, obstacles } from "../../../src/operations/rules/obstacles.ts";
 import type { Decision, FailedCheck, Failure, Situation } from "../../../src/operations/rules/rollout.ts";
-import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
+import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
+import {
+  before,
+  begin,
+  checksPassed,
+  complete,
+  completeRevertible,
+  entryAfter,
+  revert,
+  write,
+} from "../../support/entry-after.ts";
 import {
   type ClusterChanges,
   intent,
@@ -22,10 +32,10 @@ const workers = ["c-w1", "c-w2", "c-w3", "c-w4"];
 const names = [...workers, "c-m1", "c-m2", "c-m3"];
 const hourMs = 3_600_000;
 
-const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
-const done = { phase: { kind: "done" }, verified: true } as const;
-const stable = { phase: { kind: "stable", before }, verified: true, step: "uncordon" } as const;
-const changing = { phase: { kind: "changing", before }, step: "reboot", steps: ["cordon", "reboot"] } as const;
+const reboot = [write("cordon"), write("reboot")];
+const changing = [begin, ...reboot];
+const stable = [...changing, write("uncordon"), complete];
+const done = [...stable, checksPassed];
 const drained = { unschedulable: true, cordon: { operation: "this", at: "" } };
 const reason = { code: "outside_window", message: "" };
 
@@ -51,7 +61,7 @@ interface Case {
   readonly name: string;
   readonly reboots?: boolean;
   readonly settings?: Parameters<typeof toOperations>[0];
-  readonly entries?: Readonly<Record<string, Partial<NodeRecord>>>;
+  readonly entries?: Readonly<Record<string, readonly NodeEvent[]>>;
   readonly journal?: Partial<Journaled>;
   /** How many workers have been verified with the change. */
   readonly verified?: number;
@@ -71,14 +81,14 @@ function decideFor(
   const plan = { tasks, intent: sync, settings: toOperations(settings), owned: new Set(names) };
 
   const record = {
-    nodes: names.map((name): NodeRecord => ({ name, phase: { kind: "pending" }, ...entries[name] })),
+    nodes: names.map((name) => entryAfter(name, entries[name])),
     verifiedKinds: Object.fromEntries(tasks.slice(0, workers.length).map((task) => [kindOfChange(task), verified])),
     knownFailures: [],
     ...journal,
   };
   const situation: Situation = {
     ...{ cluster: observedCluster(names, cluster), statuses: new Map(names.map((name) => [name, "pending"])) },
-    ...{ checks: [], running: new Set(), isFailing: false, failures: new Map(), reversible: new Set(), startedAt: 0 },
+    ...{ checks: [], running: new Set(), isFailing: false, failures: new Map(), startedAt: 0 },
     waitingSince: Object.assign(new Map(), { get: () => 0 }),
     ...seen,
   };
@@ -267,13 +277,13 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     },
     {
       name: "in a try is always reverted",
-      entries: { "c-w1": { ...changing, phase: { ...changing.phase, revertsAt: 1 } } },
+      entries: { "c-w1": [begin, { ...write("apply"), revertsAt: 1 }] },
       seen: failing(unhealthy("silent")),
       expected: "revert c-w1",
     },
     {
       name: "with an old symptom pauses",
-      entries: { "c-w1": { ...changing, phase: { kind: "changing", before: { ...before, symptoms: ["node"] } } } },
+      entries: { "c-w1": [{ ...begin, before: { ...before, symptoms: ["node"] } }, ...reboot] },
       seen: failing(unhealthy("node")),
       expected: "pause waiting",
     },
@@ -291,8 +301,8 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     },
     {
       name: "of a verified node is reverted with one",
-      entries: { "c-w1": done },
-      seen: { ...failing(unhealthy("node", "watch")), reversible: new Set(["c-w1"]) },
+      entries: { "c-w1": [...changing, write("uncordon"), completeRevertible, checksPassed] },
+      seen: failing(unhealthy("node", "watch")),
       expected: "revert c-w1",
     },
   ],
@@ -327,7 +337,7 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       entries: {
         "c-w1": done,
         "c-w2": done,
-        "c-w3": { phase: { kind: "reverting", failure: "it is not Ready", before } },
+        "c-w3": [begin, revert],
       },
       seen: { running: new Set(["c-w3"]) },
       expected: "wait",

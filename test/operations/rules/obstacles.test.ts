@@ -11,6 +11,7 @@ import { judgePlan, type Obstacle, type ObstacleName, obstacles } from "../../..
 import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
 import { waitOrPause } from "../../../src/operations/rules/wait-or-pause.ts";
 import { judgeLosses } from "../../../src/operations/rules/whose-fault.ts";
+import { begin, entryAfter } from "../../support/entry-after.ts";
 import { intent, nodeIntent, observedCluster } from "../../support/observed-cluster.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
@@ -58,13 +59,11 @@ const sync = intent(
 );
 const tasks = sync.nodes.map((one) => ({ intent: one, summary: "", unchanged: false, revertible: true }));
 const plan = { tasks, intent: sync, settings, owned: new Set(names) };
-const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
-const journal = { nodes: names.map((name) => ({ name, phase: { kind: "changing", before } as const })) };
+const journal = { nodes: names.map((name) => entryAfter(name, [begin])) };
 const seen: Situation = {
   ...{ cluster: observedCluster(names), statuses: new Map(), checks: [], running: new Set(), isFailing: false },
   ...{
     failures: new Map(),
-    reversible: new Set(),
     startedAt: 0,
     waitingSince: Object.assign(new Map(), { get: () => 0 }),
   },

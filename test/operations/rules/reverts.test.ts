@@ -9,29 +9,44 @@ import { canRevert } from "../../../src/operations/rules/judge-failure.ts";
 import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
 import { chooseWitnesses, hasOtherRebooted } from "../../../src/operations/rules/whose-fault.ts";
 import { windDown } from "../../../src/operations/rules/wind-down.ts";
-import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
+import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
 import type { PlannedTask } from "../../../src/operations/state/planned-task.ts";
+import {
+  before,
+  begin,
+  checksPassed,
+  complete,
+  completeRevertible,
+  entryAfter,
+  revert,
+  write,
+} from "../../support/entry-after.ts";
 import { type ClusterChanges, intent, node, observedCluster, silent } from "../../support/observed-cluster.ts";
 
 const names = ["c-m1", "c-m2", "c-m3"];
-const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
+const applying = (fields: readonly string[]) => [{ ...begin, fields }, write("apply")];
+const passing = [completeRevertible, checksPassed];
+const changing = applying(["flag", "sysctl"]);
+const done = [...changing, ...passing];
+const failsLate = { failed: done, failure: { action: "watch" } } as const;
 const showing = (kind: Symptom["kind"]) => ({ symptoms: [{ kind, text: "" }] });
 
 interface Case {
   readonly autoRevert?: boolean;
   readonly failure?: Partial<Failure>;
   /** What the journal has on c-m3. */
-  readonly failed?: Partial<NodeRecord>;
+  readonly failed?: readonly NodeEvent[];
   /** What the journal has on c-m1. */
-  readonly first?: Partial<NodeRecord>;
+  readonly first?: readonly NodeEvent[];
+  /** What the journal has on c-m2. */
+  readonly second?: readonly NodeEvent[];
   readonly task?: Partial<PlannedTask>;
   readonly target?: NodeIntent["target"];
   readonly runnerNode?: string;
   readonly cluster?: ClusterChanges;
-  readonly undoable?: readonly string[];
 }
 
-function afterFailure({ autoRevert = true, failed, first, cluster, undoable = names, runnerNode, ...more }: Case) {
+function afterFailure({ autoRevert = true, cluster, runnerNode, ...more }: Case) {
   const sync = intent("sync", names);
   const tasks = sync.nodes.map((one) => ({
     intent: { ...one, target: more.target },
@@ -42,23 +57,19 @@ function afterFailure({ autoRevert = true, failed, first, cluster, undoable = na
   }));
   const plan = { tasks, runnerNode, intent: sync, settings: toOperations({ autoRevert }), owned: new Set(names) };
 
-  const fields = ["flag", "sysctl"];
-  const nodes: NodeRecord[] = [
-    { name: "c-m1", phase: { kind: "done" }, verified: true, fields, ...first },
-    { name: "c-m2", phase: { kind: "done" }, verified: true, fields },
-    { name: "c-m3", phase: { kind: "changing", before }, steps: ["apply"], fields, ...failed },
-  ];
+  const { first = done, second = done, failed = changing } = more;
+  const nodes = [entryAfter("c-m1", first), entryAfter("c-m2", second), entryAfter("c-m3", failed)];
   const failure: Failure = { code: "node_timeout", message: "", action: "change", ...showing("node"), ...more.failure };
   const failures = new Map([["c-m3", failure]]);
   const seen: Situation = {
     ...{ cluster: observedCluster(names, cluster), statuses: new Map(), checks: [], running: new Set(), startedAt: 0 },
-    ...{ isFailing: true, failures, reversible: new Set(names), undoable: new Set(undoable), waitingSince: new Map() },
+    ...{ isFailing: true, failures, waitingSince: new Map() },
   };
   return { failure, failures, board: toBoard(plan, { nodes }, seen) };
 }
 
 describe("canRevert()", () => {
-  const inTry = { phase: { kind: "changing", before, revertsAt: 1 } } as const;
+  const inTry = [begin, { ...write("apply"), revertsAt: 1 }];
   const noQuorum = { readings: { "c-m1": silent, "c-m2": silent } };
 
   function judge(one: Case) {
@@ -68,7 +79,7 @@ describe("canRevert()", () => {
 
   it.each<[string, Case]>([
     ["with a new symptom", {}],
-    ["that fails after it was verified", { failure: { action: "watch" } }],
+    ["that fails after it was verified", failsLate],
     ["while one other member is down", { cluster: { readings: { "c-m1": silent } } }],
     ["in a try, even without autoRevert", { failed: inTry, autoRevert: false }],
     ["that Talos has rolled back with the new config", { failure: showing("system") }],
@@ -82,15 +93,18 @@ describe("canRevert()", () => {
     ["whose revert has failed", { failure: { action: "revert" } }],
     ["whose undo has failed", { failure: { action: "undo" } }],
     ["after the others have lost the quorum", { cluster: noQuorum }],
-    ["that was verified, after the others have lost the quorum", { failure: { action: "watch" }, cluster: noQuorum }],
-    ["that was verified, without autoRevert", { failure: { action: "watch" }, autoRevert: false }],
+    ["that was verified, after the others have lost the quorum", { ...failsLate, cluster: noQuorum }],
+    ["that was verified, without autoRevert", { ...failsLate, autoRevert: false }],
     ["whose plan has no revert, even in a try", { failed: inTry, task: { revertible: false } }],
     ["that would take the runner down", { runnerNode: "c-m3" }],
-    ["without a good config", { failed: { phase: { kind: "changing", before: { ...before, config: undefined } } } }],
-    ["that another operation has changed", { task: { unchanged: true }, failed: { steps: ["cordon", "uncordon"] } }],
+    ["without a good config", { failed: [{ ...begin, before: { ...before, config: undefined } }, write("apply")] }],
+    [
+      "that another operation has changed",
+      { task: { unchanged: true }, failed: [begin, write("cordon"), write("uncordon")] },
+    ],
     [
       "that Talos has rolled back, and that got no config",
-      { failure: showing("system"), failed: { steps: ["reboot"] } },
+      { failure: showing("system"), failed: [begin, write("reboot")] },
     ],
     ["that Talos has rolled back, without autoRevert", { failure: showing("system"), autoRevert: false }],
   ])("doesn't revert a node %s", (_, one) => {
@@ -103,11 +117,19 @@ describe("describeCarriers()", () => {
   const upgrade = { target: { image: "installer:v1.13.9", version: "v1.13.9" } };
 
   it.each<[string, Case, readonly string[]]>([
-    ["names a node that shares one field with the bad change", { first: { fields: ["flag", "label"] } }, both],
+    [
+      "names a node that shares one field with the bad change",
+      { first: [...applying(["flag", "label"]), ...passing] },
+      both,
+    ],
     ["names them after an interrupted revert", { failure: { action: "revert", symptoms: undefined } }, both],
-    ["leaves out the failed node", { failed: { verified: true } }, both],
-    ["leaves out a node with other fields", { first: { fields: ["label"] } }, ["c-m2"]],
-    ["leaves out a node that wasn't verified", { first: { verified: undefined } }, ["c-m2"]],
+    ["leaves out the failed node", { failed: done }, both],
+    ["leaves out a node with other fields", { first: [...applying(["label"]), ...passing] }, ["c-m2"]],
+    [
+      "leaves out a node that wasn't verified",
+      { first: [...changing, { ...complete, verified: undefined }] },
+      ["c-m2"],
+    ],
     ["names none after a failure that did no harm", { failure: { symptoms: undefined } }, []],
     ["names none if a new Talos may be the cause", upgrade, []],
   ])("%s", (_, one, carriers) => {
@@ -119,7 +141,7 @@ describe("describeCarriers()", () => {
 describe("nextToUndo()", () => {
   it.each<Case & { name: string; isProven?: boolean; next?: string }>([
     { name: "starts with the last carrier", next: "c-m2" },
-    { name: "skips one that can't be undone", undoable: ["c-m1"], next: "c-m1" },
+    { name: "skips one that can't be undone", second: [...changing, complete, checksPassed], next: "c-m1" },
     { name: "undoes none without autoRevert", autoRevert: false },
     { name: "undoes no healthy one without proof", isProven: false },
     {
@@ -135,7 +157,7 @@ describe("nextToUndo()", () => {
 });
 
 describe("windDown()", () => {
-  const reverting = { failed: { phase: { kind: "reverting", before, failure: "" } } } as const;
+  const reverting = { failed: [...changing, revert] };
   const interrupted = { failures: new Map(), isFailing: false };
   const starts = (kind: string, name: string) => ({ actions: [{ kind, node: name }] });
 
@@ -144,7 +166,7 @@ describe("windDown()", () => {
     ["doesn't finish it on the runner's node", { ...reverting, runnerNode: "c-m3" }, interrupted, { kind: "blame" }],
     [
       "reverts an earlier node only while no other one changes",
-      { failure: { action: "watch" } },
+      failsLate,
       { running: new Set(["c-m1"]) },
       { kind: "wait" },
     ],
@@ -161,14 +183,11 @@ describe("windDown()", () => {
   });
 });
 
-it.each<[string, NodeRecord["phase"], string]>([
-  ["prefers a node without the change", { kind: "pending" }, "c-m2"],
-  ["never takes a node that is changing", { kind: "changing", before }, "c-m1"],
-])("chooseWitnesses() %s", (_, phase, witness) => {
-  const entries: NodeRecord[] = [
-    { name: "c-m1", phase: { kind: "done" }, step: "apply" },
-    { name: "c-m2", phase },
-  ];
+it.each<[string, readonly NodeEvent[], string]>([
+  ["prefers a node without the change", [], "c-m2"],
+  ["never takes a node that is changing", [begin], "c-m1"],
+])("chooseWitnesses() %s", (_, events, witness) => {
+  const entries = [entryAfter("c-m1", done), entryAfter("c-m2", events)];
   const nodes = names.map((name) => node(name));
   expect(chooseWitnesses(node("c-m3"), nodes, entries)).toEqual([node(witness)]);
 });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { transition } from "../../../src/operations/state/node-lifecycle.ts";
+import { write } from "../../support/entry-after.ts";
 import type { Scene } from "../../support/world/operate-scene.ts";
 import type { Fault } from "../../support/world/world.ts";
 import { configOf, expectDone, line, scene } from "./scene.ts";
@@ -15,8 +17,9 @@ describe("operate() upgrade-k8s", () => {
       first.dead = what === "pull w1";
     };
     await interrupted.operate(line, { process: first });
-    // As if each node had been killed right before its kubelet changed.
-    world.record &&= { ...world.record, nodes: world.record.nodes.map((node) => ({ ...node, steps: ["kubelet"] })) };
+    // As if each node had been killed right before its first component changed.
+    const events = [{ kind: "assign", work: "kube-apiserver" }, write("static-pods")] as const;
+    world.record &&= { ...world.record, nodes: world.record.nodes.map((entry) => events.reduce(transition, entry)) };
     let reads = 0;
     second.failsRead = (asked) => asked === api && ++reads === 1;
     expect((await interrupted.continue({ process: second }))?.progress.state).toBe("refused");

@@ -2,6 +2,7 @@
 import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { createSigner } from "../../../../src/adapters/talos/talosconfig/create-signer.ts";
+import { entryAfter } from "../../../support/entry-after.ts";
 
 const { kubeconfig, lockNamespace, limits, keys, journal, name, turns } = JSON.parse(process.argv[2] ?? "");
 const abortable = { signal: new AbortController().signal };
@@ -15,7 +16,7 @@ await new Promise((resolve) => process.once("message", resolve).send?.("ready"))
 
 for (let turn = 0; turn < turns; turn++) {
   const held = await acquire();
-  const next = { ...journal, nodes: [...(held.previous?.nodes ?? []), { name, phase: { kind: "pending" } }] };
+  const next = { ...journal, nodes: [...(held.previous?.nodes ?? []), entryAfter(name)] };
   await held.save(next, abortable);
   await held.release({ keep: next });
 }

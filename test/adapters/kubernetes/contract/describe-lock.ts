@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { createAuthority } from "../../../../simulators/certificates/authority.ts";
 import type { LockHolder } from "../../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
+import { begin, storedEntryAfter, write } from "../../../support/entry-after.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { configMap } from "./objects.ts";
@@ -20,7 +21,7 @@ const laptop: LockHolder = { name: "mona on a laptop", identity: "laptop-4711" }
 const journal: OperationRecord = {
   ...{ version: 1, id: "20261123-084026-upgrade-1f3c", command: "upgrade all", cluster: "main", revision: "abc" },
   ...{ requester: "octocat", startedAt: 1, state: "paused", digest: "d", digestParts: { config: "c" } },
-  nodes: [{ name: "talos-m01", phase: { kind: "changing" }, step: "reboot", bootTime: 5 }],
+  nodes: [storedEntryAfter("talos-m01", [begin, write("reboot")])],
 };
 const cancelled = { ...journal, state: "cancelled" };
 const lockHeld = { code: "lock_held" };
@@ -368,7 +369,7 @@ function describeTampering(openServer: OpenServer): void {
     const held = await scene.hold();
     await held.save(journal, abortable);
     const putBack = await copyContents(scene);
-    await held.save({ ...journal, nodes: [{ name: "m1", phase: { kind: "changing" }, step: "reset" }] }, abortable);
+    await held.save({ ...journal, nodes: [storedEntryAfter("m1", [begin, write("reset")])] }, abortable);
     await putBack();
 
     expect(await scene.state()).toMatchObject({ record: undefined, hasInvalidJournal: true });

@@ -3,6 +3,7 @@ import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/crea
 import type { Timers } from "../../../../src/adapters/kubernetes/lock/lease-clock.ts";
 import type { LockHolder } from "../../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
+import { begin, storedEntryAfter, write } from "../../../support/entry-after.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
@@ -18,7 +19,7 @@ const laptop: LockHolder = { name: "mona on a laptop", identity: "laptop-4711" }
 const journal: OperationRecord = {
   ...{ version: 1, id: "20261123-084026-upgrade-1f3c", command: "upgrade all", cluster: "main", revision: "abc" },
   ...{ requester: "octocat", startedAt: 1, state: "running", digest: "d", digestParts: { config: "c" } },
-  nodes: [{ name: "talos-m01", phase: { kind: "changing" }, step: "reboot", bootTime: 5 }],
+  nodes: [storedEntryAfter("talos-m01", [begin, write("reboot")])],
 };
 
 interface SceneOptions {

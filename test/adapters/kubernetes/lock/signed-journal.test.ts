@@ -6,6 +6,7 @@ import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/crea
 import { abortOperation } from "../../../../src/operations/engine/watch-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
 import { maxUnpackedBytes, packJournal } from "../../../../src/shared/pack-journal.ts";
+import { entryAfter, write } from "../../../support/entry-after.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { leaseApi } from "../lease-api.ts";
 
@@ -15,7 +16,7 @@ const timers = { elapsedMs: () => 0, after: () => () => undefined };
 const ignored = { kind: "free", hasInvalidJournal: true };
 const paused: OperationRecord = {
   ...{ version: 1, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "octocat", startedAt: 1 },
-  ...{ state: "paused", digest: "d", digestParts: {}, nodes: [{ name: "m1", phase: { kind: "pending" } }] },
+  ...{ state: "paused", digest: "d", digestParts: {}, nodes: [entryAfter("m1")] },
 };
 
 const long = { ...paused, digest: "x".repeat(300_000) };
@@ -48,10 +49,15 @@ describe("the journal", () => {
     const abilities = { keys: [], at: 1, ...added };
     const before = { system: "v1.13.8", symptoms: [], passedChecks: true, effects, abilities, ...added };
     const requester = { login: "alice", id: 1, ...added };
+    const first = { cordon: "none", ...added } as const;
+    const entry = entryAfter("m1", [
+      { kind: "begin", before },
+      { ...write("reboot"), first },
+    ]);
     const record: OperationRecord = {
       ...paused,
       ...added,
-      nodes: [{ name: "m1", phase: { kind: "changing", before, ...added }, ...added }],
+      nodes: [{ ...entry, phase: { ...entry.phase, ...added }, ...added }],
       rounds: [{ kind: "config", nodes: ["m1"], ...added }],
       doubts: [{ node: "m1", at: 1, ...added }],
       hook: { namespace: "jobs", name: "before", ...added },
