@@ -15,6 +15,7 @@ import { toBoard } from "../../../src/operations/rules/board.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
 import { canRunChecks } from "../../../src/operations/rules/judge-checks.ts";
 import type { Action, Decision } from "../../../src/operations/rules/rollout.ts";
+import { newEntry } from "../../../src/operations/state/node-lifecycle.ts";
 import { isFinal } from "../../../src/operations/state/operation.ts";
 import {
   baselineOf,
@@ -22,11 +23,12 @@ import {
   type OperationRecord,
   openChangeOf,
 } from "../../../src/operations/state/operation-record.ts";
-import { begin, entryOf, note, step } from "./perform.ts";
+import { begin, entryOf, keepChange, mayLackConfig, note, step } from "./perform.ts";
 import {
   type Fault,
   failedChecks,
   hasApi,
+  hasQuorum,
   isCheckFalse,
   isControlPlane,
   isHarmed,
@@ -103,9 +105,9 @@ function wayTo({ origin }: Pick<Visit, "origin">): string {
 }
 
 function firstState({ names, faults }: Model): State {
-  const journal = { nodes: names.map((name) => ({ name, phase: { kind: "pending" as const } })) };
+  const journal = { nodes: names.map((name) => newEntry(name, "command")) };
   const machines = Object.fromEntries(names.map((name) => [name, {}]));
-  const process = { actions: {}, failures: {}, unchanged: [], reversible: [] };
+  const process = { actions: {}, failures: {}, unchanged: [] };
   return {
     machines,
     faults: [],
@@ -121,10 +123,11 @@ function firstState({ names, faults }: Model): State {
 /** Leaves out what can no longer matter, so that equal states get the same key. */
 function keyOf({ machines, faults, mayRevert, mayBeKilled, journal, stored, process }: State): string {
   const describeEntry = (entry: NodeRecord) => {
-    const { phase, verified, step, steps, disruptedAt } = entry;
-    const { symptoms, passedChecks } = baselineOf(entry) ?? {};
-    const log = phase.kind === "done" ? [] : [step, steps, disruptedAt, openChangeOf(entry)?.change];
-    return [phase.kind, verified, symptoms, passedChecks, log];
+    const { phase, verified, attempt, revertible } = entry;
+    const { symptoms, passedChecks } = baselineOf(entry) ?? revertible?.before ?? {};
+    const effects = attempt && [attempt.hasChanged, attempt.cordon, attempt.config, attempt.disruption?.by];
+    const log = phase.kind === "done" ? [] : [effects, openChangeOf(entry)?.change];
+    return [phase.kind, verified !== undefined, revertible !== undefined, symptoms, passedChecks, log];
   };
   const describeJournal = ({ nodes, knownFailures, verifiedKinds }: State["journal"]) => [
     nodes.map(describeEntry),
@@ -132,14 +135,7 @@ function keyOf({ machines, faults, mayRevert, mayBeKilled, journal, stored, proc
     verifiedKinds,
   ];
   const describeNode = ([name, { isRebooting, isCordoned, hasChange, wasChanged }]: [string, Machine]) => [
-    [
-      isRebooting,
-      isCordoned,
-      hasChange,
-      wasChanged,
-      process.unchanged.includes(name),
-      process.reversible.includes(name),
-    ],
+    [isRebooting, isCordoned, hasChange, wasChanged, process.unchanged.includes(name)],
     [process.actions[name]?.kind, process.actions[name]?.steps, process.failures[name]],
   ];
 
@@ -162,12 +158,22 @@ function movesOf(model: Model, state: State): readonly Move[] {
   for (const [name, { kind, steps }] of Object.entries(state.process.actions)) {
     const mayBeStale = kind === "change" && steps[0] === "note cordon" && model.onFailure !== "no check";
     if (mayBeStale) moves.push([`${name} asks again`, (next) => void delete next.process.actions[name]]);
+    if (mayLackConfig(name, state)) moves.push([`${name} keeps its change`, (next) => keepChange(name, next)]);
     moves.push([`${name}: ${steps[0]}`, (next) => step(name, model, next)]);
   }
   for (const name of model.names.filter((one) => state.machines[one]?.isRebooting)) {
-    moves.push([`${name} boots`, (next) => Object.assign(next.machines[name] ?? {}, { isRebooting: undefined })]);
+    moves.push([`${name} boots`, (next) => boot(name, model, next)]);
   }
   return [...moves, ...faultMoves(model, state), ...killMoves(model, state)];
+}
+
+function boot(name: string, model: Model, state: State): void {
+  const hadQuorum = hasQuorum(model, state);
+  state.machines[name] = { ...state.machines[name], isRebooting: undefined };
+
+  // As when `off` ends: a watch has failed without a quorum, which is back before the decision.
+  const hasFailedWatch = Object.values(state.process.failures).some(({ action }) => action === "watch");
+  state.mayRevert ||= hasFailedWatch && !hadQuorum && hasQuorum(model, state);
 }
 
 function faultMoves(model: Model, { faults, faultsLeft, machines, process }: State): readonly Move[] {
@@ -220,9 +226,9 @@ function killMoves(model: Model, { mayBeKilled }: State): readonly Move[] {
 }
 
 /** Starts another process from the stored journal. */
-function restart(how: "continue" | "take over", model: Model, state: State): void {
+function restart(how: "continue" | "take over", model: Model, state: State, { hasFailed = false } = {}): void {
   const unchanged = model.names.filter((name) => state.machines[name]?.hasChange);
-  state.process = { actions: {}, failures: {}, unchanged, reversible: [] };
+  state.process = { actions: {}, failures: {}, unchanged };
 
   // These functions read no more of a plan and a journal than this.
   const plan = {
@@ -233,7 +239,7 @@ function restart(how: "continue" | "take over", model: Model, state: State): voi
   const cluster = { checks: [{ onFailure: model.onFailure }] } as unknown as Cluster;
   state.journal =
     how === "continue"
-      ? { ...stored, ...resumeNodes(plan, stored) }
+      ? { ...stored, ...resumeNodes(plan, { ...stored, state: hasFailed ? "failed" : "running" }) }
       : inheritNodes({ ...plan, knownFailures: inheritFailures(stored, cluster) }, stored);
   state.stored = state.journal;
 
@@ -256,7 +262,6 @@ function ask(model: Model, state: State, isLate: boolean): Decision {
     checks: canRun ? failedChecks(model, state) : undefined,
     isFailing: false,
     failures: new Map(Object.entries(process.failures)),
-    reversible: new Set(process.reversible),
     stop: process.isAborted && { code: "cancelled", message: "" },
     hold: faults.includes("hold") ? { code: "outside_window", message: "" } : undefined,
     waitingSince: new SinceTheStart(),
@@ -276,7 +281,7 @@ function obey(decision: Decision, model: Model, state: State): boolean {
       }
       return false;
     case "settle":
-      for (const name of decision.nodes) note(state, name, { phase: { kind: "done" } });
+      for (const name of decision.nodes) note(state, name, { kind: "checks-passed" });
       state.journal = { ...state.journal, knownFailures: decision.knownFailures };
       return false;
     case "blame":
@@ -302,15 +307,12 @@ function endProcess(decision: Decision, model: Model, state: State): boolean {
       (state.faults.includes("breaks-check") && isCheckFalse(state));
     if (hasHarm || isFinal(decision.reason)) return true;
 
-    for (const name of decision.failed.keys()) {
-      const entry = entryOf(state, name);
-      if (entry?.phase.kind === "changing") note(state, name, { phase: { ...openChangeOf(entry), kind: "failed" } });
-    }
+    for (const name of decision.failed.keys()) note(state, name, { kind: "fail" });
   }
 
   // If the journal can't be stored, the end is the same as a kill.
   state.stored = state.journal;
-  restart("continue", model, state);
+  restart("continue", model, state, { hasFailed: decision.kind === "stop" });
   return false;
 }
 
@@ -333,7 +335,7 @@ function requireDone({ names }: Model, state: State): void {
     "false done: work is left",
   );
 
-  const own = names.filter((name) => entryOf(state, name)?.verified || entryOf(state, name)?.step);
+  const own = names.filter((name) => entryOf(state, name)?.verified || entryOf(state, name)?.attempt);
   assert(!own.some((name) => isHarmed(state, name)), "false done: a node is harmed");
   assert(
     own.length === 0 || !faults.includes("breaks-check") || journal.knownFailures?.length,

@@ -4,8 +4,11 @@ import { findSymptoms } from "../../../src/health/node-conditions.ts";
 import { viewOf } from "../../../src/operations/execution/node-task.ts";
 import { judgeGates } from "../../../src/operations/rules/judge-gates.ts";
 import type { Action, Failure } from "../../../src/operations/rules/rollout.ts";
-import type { StepName } from "../../../src/operations/state/operation.ts";
-import { baselineOf, type NodeRecord, openChangeOf } from "../../../src/operations/state/operation-record.ts";
+import { hasCordoned } from "../../../src/operations/state/node-attempt.ts";
+import { type NodeEvent, transition } from "../../../src/operations/state/node-lifecycle.ts";
+import type { WriteStep } from "../../../src/operations/state/operation.ts";
+import { baselineOf, openChangeOf } from "../../../src/operations/state/operation-record.ts";
+import { complete, write } from "../../support/entry-after.ts";
 import { node, nodeIntent } from "../../support/observed-cluster.ts";
 import { hasApi, isControlPlane, isUp, type Machine, type Model, observe, rolloutOf, type State } from "./state.ts";
 
@@ -18,8 +21,9 @@ const symptomsOf = (model: Model, state: State, name: string) => {
   return findSymptoms(viewOf(name, cluster, undefined), cluster.kubernetes);
 };
 
-export function note(state: State, name: string, change: Partial<NodeRecord>): void {
-  const nodes = state.journal.nodes.map((entry) => (entry.name === name ? { ...entry, ...change } : entry));
+/** Makes every change to an entry, with the real `transition`. */
+export function note(state: State, name: string, event: NodeEvent): void {
+  const nodes = state.journal.nodes.map((entry) => (entry.name === name ? transition(entry, event) : entry));
   state.journal = { ...state.journal, nodes };
 }
 
@@ -31,7 +35,7 @@ export function begin(action: Action, model: Model, state: State): void {
 
   const symptoms = symptomsOf(model, state, name).map(({ kind }) => kind);
   const before = { config: "old", system: "old", symptoms, passedChecks: action.passedChecks };
-  note(state, name, { phase: { kind: "changing", change: action.change, before } });
+  note(state, name, { kind: "begin", change: action.change, before });
 }
 
 function stepsOf(action: Action, { reboots }: Model, state: State): string[] {
@@ -71,6 +75,20 @@ export function step(name: string, model: Model, state: State): void {
   }
 }
 
+/** Checks whether a late revert is about to begin, of a change that an earlier process has made. */
+export function mayLackConfig(name: string, { process }: State): boolean {
+  const isLate = process.actions[name]?.steps[0] === "note revert" && process.failures[name]?.action === "watch";
+  return isLate && process.unchanged.includes(name);
+}
+
+/** Ends a late revert that has nothing to put back, as `revertHarm` does. */
+export function keepChange(name: string, state: State): void {
+  const { actions, failures } = state.process;
+  note(state, name, { kind: "keep" });
+  delete actions[name];
+  failures[name] = { code: "node_failed", message: "kept", action: "revert", symptoms: failures[name]?.symptoms };
+}
+
 function findObstacle(current: string, { kind, node: name }: Action, model: Model, state: State): Failure | undefined {
   if (current === "back" || current === "verify") {
     const symptoms = symptomsOf(model, state, name);
@@ -99,29 +117,26 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
 }
 
 function act(current: string, { kind, node: name }: Action, machine: Machine, model: Model, state: State): void {
-  const write = (step: StepName, more: Partial<NodeRecord> = {}) => {
-    const steps = [...new Set([...(entryOf(state, name)?.steps ?? []), step])].sort();
-    note(state, name, { step, steps, ...more });
+  const store = (step: WriteStep) => {
+    note(state, name, write(step));
     state.stored = state.journal;
   };
 
   if (current === "note revert") {
-    const before = baselineOf(entryOf(state, name)) ?? {
-      config: "old",
-      system: "old",
-      symptoms: [],
-      passedChecks: true,
-    };
-    write("revert", { phase: { kind: "reverting", failure: "harm", before } });
+    const entry = entryOf(state, name);
+    const before = baselineOf(entry) ?? entry?.revertible?.before;
+    assert(before, `nothing to go back to: ${name}`);
+    note(state, name, { kind: "revert", cause: "harm", failure: "harm", before });
+    store("revert");
   }
-  if (current === "note cordon") write("cordon");
-  if (current === "note uncordon") write("uncordon");
-  if (current === "note apply") write("apply");
+  if (current === "note cordon") store("cordon");
+  if (current === "note uncordon") store("uncordon");
+  if (current === "note apply") store("apply");
   if (current === "cordon") machine.isCordoned = true;
   if (current === "uncordon") machine.isCordoned = undefined;
   if (current === "gate") {
     requireRoom(name, kind, model, state);
-    write("reboot", { disruptedAt: 0 });
+    store("reboot");
   }
   if (current !== "switch") return;
 
@@ -155,21 +170,22 @@ function end(action: Action, state: State): void {
   // As `watchNode` does, a watch closes an open change, and removes the cordon that an earlier run has left.
   if (action.kind === "watch" && openChangeOf(entry)?.before) {
     state.machines[name] = { ...state.machines[name], isCordoned: undefined };
-    note(state, name, { phase: { kind: "pending" }, verified: true, step: "uncordon" });
+    note(state, name, write("uncordon"));
   }
+  if (action.kind === "watch") note(state, name, { kind: "watched", boot: undefined, hasTask: true });
   if (action.kind !== "change") return;
 
-  if (action.status === "pending") process.reversible = [...process.reversible, name].sort();
   if (action.change && !isControlPlane(name)) {
     state.journal = {
       ...journal,
       verifiedKinds: { [action.change]: (journal.verifiedKinds?.[action.change] ?? 0) + 1 },
     };
   }
-  const phase = before
-    ? ({ kind: "stable", before } as const)
-    : ({ kind: entry?.step ? "done" : "unchanged" } as const);
-  note(state, name, { phase, verified: before ? true : entry?.verified });
+
+  const attempt = entry?.attempt;
+  const revertible =
+    before && attempt?.hasChanged ? { before, after: "new", disruption: attempt.disruption } : undefined;
+  note(state, name, { ...complete, hasWorked: attempt !== undefined, revertible });
 }
 
 /** As a failed step does, it returns a healthy node to service. */
@@ -177,9 +193,9 @@ function fail({ kind, node: name }: Action, failure: Failure, model: Model, stat
   const { process, machines } = state;
   const entry = entryOf(state, name);
   const isHealthy = symptomsOf(model, state, name).length === 0;
-  if (isHealthy && hasStarted(entry, "cordon") && openChangeOf(entry)) {
+  if (isHealthy && hasCordoned(entry) && openChangeOf(entry)) {
     machines[name] = { ...machines[name], isCordoned: undefined };
-    note(state, name, { step: "uncordon" });
+    note(state, name, write("uncordon"));
   }
 
   delete process.actions[name];

@@ -38,7 +38,6 @@ export interface Process {
   failures: Record<string, Failure>;
   /** The nodes that had the change already when this process planned. */
   unchanged: string[];
-  reversible: string[];
   isAborted?: true;
 }
 
