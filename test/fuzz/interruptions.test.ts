@@ -20,6 +20,7 @@ it.each(subjects)(
 );
 
 it.each([
+  { name: "config", kind: "lost request", write: "save", end: "same" },
   { name: "Kubernetes", kind: "lost answer", write: "apply-no-reboot m2", end: "same" },
   { name: "Kubernetes", kind: "kill before", write: "apply-no-reboot m2", end: "same" },
   { name: "Kubernetes", kind: "lost answer", write: "apply DaemonSet", end: "same" },

@@ -13,6 +13,7 @@ import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { limitOf } from "../rules/obstacles.ts";
 import { confirmsFirst } from "../rules/way-back.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
+import { openChangeOf } from "../state/operation-record.ts";
 import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
 import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
 import { restartStages, unhealthy, watchSeconds } from "../steps/verify-node.ts";
@@ -20,6 +21,8 @@ import { restartStages, unhealthy, watchSeconds } from "../steps/verify-node.ts"
 /** Confirming has to reach the node before its timer ends. */
 const shareToVerify = 0.7;
 const confirmSeconds = 90;
+/** A resumed try has little time, so it keeps less of it in reserve than `confirmSeconds`. */
+const resumedConfirmSeconds = 15;
 const gateSeconds = 60;
 /** How long to wait for an answer before confirming. */
 const answerSeconds = 120;
@@ -111,7 +114,11 @@ export function isUnconfirmed({ reading, entry }: NodeView, { unsaved }: ConfigC
 
 /** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
 export async function resumeTry(context: NodeContext, config: Uint8Array): Promise<void> {
-  await context.verify({ config });
+  // After the end of the try, a bad config would look like a node that has recovered.
+  const { revertsAt = Number.POSITIVE_INFINITY } = openChangeOf(context.entry) ?? {};
+  const endsAt = revertsAt - (watchSeconds(context.node, context.limits) + resumedConfirmSeconds) * 1000;
+
+  await context.verify({ config, endsAt });
   await requireGates(context);
   await confirm(context, config);
 }

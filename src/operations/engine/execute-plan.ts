@@ -8,7 +8,14 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { createObserver } from "../execution/create-observer.ts";
-import { checkStop, type Execution, type ExecutionResult, fail, type NextWork } from "../execution/execution.ts";
+import {
+  checkStop,
+  type Execution,
+  type ExecutionResult,
+  fail,
+  type NextWork,
+  reasonOf,
+} from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
@@ -343,8 +350,10 @@ async function changeNodes(
   { plan, ports, previous, spec }: OperationContext,
   execution: Execution,
 ): Promise<ExecutionResult> {
+  let isStored = false;
   try {
     await withReconnect(() => execution.journal.open(execution), execution);
+    isStored = true;
     if (ports.isUnattended && previous && isLostAgain(previous)) throw lostAgain(previous);
     // If this fails, the next operation asks once more.
     await releaseApproval(spec, ports.write.lock, execution).catch(ignoreUserError);
@@ -352,7 +361,9 @@ async function changeNodes(
     return await plan.changeNodes(execution);
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
-    return fail(error, execution);
+    // A run that loses the lock before it has stored its journal has done nothing, so its change hasn't failed.
+    const hasNotStarted = !isStored && error instanceof UserError && error.code === "lock_held";
+    return hasNotStarted ? { state: "refused", reason: reasonOf(error, execution.signal) } : fail(error, execution);
   }
 }
 

@@ -74,7 +74,7 @@ export interface NextWork {
 }
 
 export interface ExecutionResult {
-  readonly state: Exclude<OperationState, "running" | "refused">;
+  readonly state: Exclude<OperationState, "running">;
   readonly reason?: Reason;
   /** An internal error. It is thrown again after the lock is released. */
   readonly bug?: unknown;

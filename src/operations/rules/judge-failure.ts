@@ -5,7 +5,7 @@ import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
 import { type Baseline, baselineOf, type NodeRecord, openChangeOf, waitingCode } from "../state/operation-record.ts";
-import type { Board, Member } from "./board.ts";
+import { answers, type Board, type Member } from "./board.ts";
 import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
 import type { Failure } from "./rollout.ts";
 
@@ -102,7 +102,7 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
   if (entry.phase.kind === "reverting") return true;
 
   const mayRevert = plan.settings.autoRevert && !isExcused(name, failure, board);
-  if (failure.action === "watch") return mayRevert && entry.revertible !== undefined;
+  if (failure.action === "watch") return mayRevert && canRevertLate(member, board);
   if (!plansRevert(member) || baselineOf(entry)?.config === undefined) return false;
 
   if (openChangeOf(entry)?.revertsAt !== undefined) return true;
@@ -110,6 +110,14 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);
   return mayRevert && obstacle !== "node_lost";
+}
+
+/** A late revert must not reboot a node while another one is still down for its own change. */
+function canRevertLate({ name, entry: { revertible } }: Member, { members }: Board): boolean {
+  if (revertible === undefined) return false;
+
+  const isDown = (other: Member) => openChangeOf(other.entry) && other.entry.attempt?.disruption && !answers(other);
+  return !revertible.hasRebooted || ![...members.values()].some((other) => other.name !== name && isDown(other));
 }
 
 /** Checks whether the approved plan covers a revert of the node in this run. */

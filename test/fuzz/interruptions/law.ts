@@ -32,8 +32,8 @@ export async function checkLaw(subject: Subject, interruption: Interruption, exp
   if (typeof actual === "string") return { kind: "broken", text: `${title}: ${actual}` };
 
   const differences = listDifferences(actual, expected);
-  // Without the lock, which is the first write, the operation hasn't started.
-  if (kind.startsWith("lost") && at > 0 && actual.runs > 1) differences.push({ field: "another run" });
+  // An operation has started only after its first two writes: the lock and the journal.
+  if (kind.startsWith("lost") && at > 1 && actual.runs > 1) differences.push({ field: "another run" });
 
   const list = differences.map(({ node, field }) => (node ? `${field} of ${node}` : field)).join(", ");
   const text = `${title}: ${list}. ${actual.outcome}: ${actual.reason?.message ?? ""}`;

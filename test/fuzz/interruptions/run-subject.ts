@@ -49,6 +49,7 @@ export async function runSubject(subject: Subject, interruption?: Interruption):
     const process = Object.assign(world.process(`runner-${runs}`), { shortestSleepMs: 5000 });
     if (runs === 1 && interruption) inject(interruption, process, driver);
     const { state = "unfinished", reason } = await driver.run(process);
+    process.dead = true;
 
     const isOver = finalStates.includes(state) || runs === maxRuns;
     await world.time.elapse((runs === 1 && !isOver && interruption ? interruption.seconds : 1800) * 1000);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import type { OperationResult } from "../../../src/operations/operate.ts";
 import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
@@ -200,7 +201,7 @@ describe("the revert after a kill", () => {
   ])("restores the config, and rolls back once, if $when", async ({ writes }) => {
     const { scene, reason } = await continueAfter(upgrade, writes);
 
-    expect([reason?.code, configOf(scene, "w1")]).toEqual(["canary_failed", config]);
+    expect([reason?.code, parse(configOf(scene, "w1"))]).toEqual(["canary_failed", parse(config)]);
     expect(scene.world.at("w1")).toMatchObject({ runs: { version: "v1.13.8" }, cordon: undefined, staged: undefined });
     expect(changesIn(scene).filter((line) => line.startsWith("rollback"))).toEqual(["rollback w1"]);
   });

@@ -2,8 +2,7 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { nodeSchema } from "../../../src/operations/state/journal-schema.ts";
-import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
-import { newEntry, transition } from "../../../src/operations/state/node-lifecycle.ts";
+import { type NodeEvent, newEntry, transition } from "../../../src/operations/state/node-lifecycle.ts";
 import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
 
 const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
@@ -31,11 +30,11 @@ const events: readonly NodeEvent[] = [
   ...(["hand-over", "checks-passed", "reopen", "fail", "keep", "restored"] as const).map((kind) => ({ kind })),
 ];
 
-const after = (...some: readonly NodeEvent[]) => some.reduce(transition, first);
+const play = (...some: readonly NodeEvent[]) => some.reduce(transition, first);
 
 describe("transition()", () => {
   it("has each arrow of the diagram, which shows all phases and all events that change one", () => {
-    const entries = events.flatMap((one) => events.map((other) => after(one, other)));
+    const entries = events.flatMap((one) => events.map((other) => play(one, other)));
     const moves = entries
       .flatMap((entry) => events.map((event) => [entry.phase.kind, transition(entry, event).phase.kind, event.kind]))
       .filter(([from, to]) => from !== to);
@@ -55,7 +54,7 @@ describe("transition()", () => {
     const stored = (entry: NodeRecord) => nodeSchema.parse(JSON.parse(JSON.stringify(entry)));
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...events)), (some) => {
-        expect(some.reduce((entry, event) => transition(stored(entry), event), first)).toEqual(after(...some));
+        expect(some.reduce((entry, event) => transition(stored(entry), event), first)).toEqual(play(...some));
       }),
     );
   });
@@ -64,12 +63,12 @@ describe("transition()", () => {
     { work: "kubernetes", kind: "stable" },
     { work: "kube-apiserver", kind: "pending" },
   ] as const)("counts a verified node as $kind for the work $work", ({ work, kind }) => {
-    expect(after(begin, verify, { kind: "assign", work }).phase).toMatchObject({ work, kind });
+    expect(play(begin, verify, { kind: "assign", work }).phase).toMatchObject({ work, kind });
   });
 
   it.each<NodeEvent>([{ kind: "assign", work: "kubelet" }, { kind: "hand-over" }, { kind: "fail" }, { kind: "begin" }])(
     "keeps the baseline of an unverified change after $kind",
-    (event) => expect(after(begin, event).phase).toMatchObject({ before }),
+    (event) => expect(play(begin, event).phase).toMatchObject({ before }),
   );
 
   it.each<NodeEvent>([
@@ -79,7 +78,7 @@ describe("transition()", () => {
     { kind: "keep" },
     { kind: "resume", afterFailure: true, sent: [] },
   ])("doesn't let a harmed node go on after $kind", (event) =>
-    expect(after(begin, revert, event).phase.kind).toBe("reverting"),
+    expect(play(begin, revert, event).phase.kind).toBe("reverting"),
   );
 
   it.each<[NodeEvent, boolean]>([
@@ -88,6 +87,6 @@ describe("transition()", () => {
     [{ kind: "resume", afterFailure: false, sent: [] }, true],
     [{ kind: "resume", afterFailure: true, sent: [] }, false],
   ])("after %j, a verified change may still be reverted: %s", (event, expected) => {
-    expect(after(begin, verify, event).revertible !== undefined).toBe(expected);
+    expect(play(begin, verify, event).revertible !== undefined).toBe(expected);
   });
 });

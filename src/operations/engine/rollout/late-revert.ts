@@ -12,8 +12,7 @@ import type { NodeContext, WaitContext } from "../../execution/node-task.ts";
 import { isOwnConfig } from "../../rules/own-config.ts";
 import { bootedSystem, parseBootedSystem } from "../../state/booted-system.ts";
 import { hasRebootedFor } from "../../state/node-attempt.ts";
-import type { NodeRecord } from "../../state/operation-record.ts";
-import { shortHash } from "../../state/operation-record.ts";
+import { type NodeRecord, shortHash } from "../../state/operation-record.ts";
 import { findPreviousConfig } from "./previous-config.ts";
 import type { Restoration } from "./restore-node.ts";
 
