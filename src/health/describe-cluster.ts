@@ -1,7 +1,7 @@
 import { runsSchematic } from "../talos/schematic/compare-schematics.ts";
 import type { ClusterReport, EtcdReport, KubernetesReport, LockReport, NodeReport } from "./cluster-report.ts";
+import { breaksBoot } from "./effects/blocking-mismatches.ts";
 import type { MismatchReport } from "./effects/describe-mismatches.ts";
-import { breaksBoot } from "./effects/judge-mismatches.ts";
 import {
   countVotes,
   type EtcdMemberView,

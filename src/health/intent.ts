@@ -16,7 +16,7 @@ export interface OperationIntent {
   /** In execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
-  /** The damaged nodes that it changes first. Undefined if it doesn't apply the repository's config. */
+  /** The unhealthy nodes that it changes first. Undefined if it doesn't apply the repository's config. */
   readonly repairs?: readonly string[];
   /** What a failed operation has changed, if an earlier run has begun to take that back. */
   readonly unfinishedRevert?: ChangedValues;
@@ -50,7 +50,7 @@ export interface OperationTraits {
   readonly deploysRepository?: boolean;
   /** It runs helm, helmfile and kustomize on the repository's files. */
   readonly runsHelmfile?: boolean;
-  /** It applies the repository's config to running nodes, so it can repair damaged ones. */
+  /** It applies the repository's config to running nodes, so it can repair unhealthy ones. */
   readonly appliesConfig?: boolean;
   /** What it sets on running nodes. If it fails, a sync doesn't repeat those changes by itself. */
   readonly setsParts?: readonly ("talos" | "kubernetes" | "config")[];

@@ -1,5 +1,5 @@
 /**
- * The one verdict on a node's health: an observation comes in, and the conditions that the node doesn't meet go out.
+ * The one definition of a node's health: an observation comes in, and the conditions that the node doesn't meet go out.
  *
  * Reports, notices, gates and the verification all read these, and differ only in what they do about them. The idea
  * is that of Cluster API's conditions.
@@ -58,7 +58,7 @@ export interface Condition extends Symptom {
 /**
  * Lists the conditions that a node doesn't meet, causes before their effects. A healthy node has none.
  *
- * @param kubernetes undefined to judge the node by Talos alone. Only the pods that the reading has can count.
+ * @param kubernetes undefined to evaluate the node by Talos alone. Only the pods that the reading has can count.
  * @param findings what further reads, such as the probes, have found in the cluster
  */
 export function nodeConditions(
@@ -79,7 +79,7 @@ const hasImpact = ({ type }: Condition, impact: Impact) => conditionTypes[type].
 /** Leaves out the conditions about which nothing is known. */
 export const faultsIn = (conditions: readonly Condition[]) => conditions.filter(({ isUnknown }) => !isUnknown);
 
-/** Lists why the node is down, or may be. A changed node has to lose all of these, and the probes judge the rest. */
+/** Lists why the node is down, or may be. A changed node has to lose all of these, and the probes test the rest. */
 export function findSymptoms(observed: ObservedNode, kubernetes: KubernetesReading | undefined): readonly Condition[] {
   return nodeConditions(observed, kubernetes).filter((condition) => hasImpact(condition, "down"));
 }
@@ -189,7 +189,7 @@ function readinessConditions({ ready, unmetConditions }: NodeFacts): readonly Co
   return [failing("MachineReady", `waiting for ${names || "its services"}`, { evidence })];
 }
 
-/** Judges the node as a place for pods. A Node stays Ready with all of these faults. */
+/** Checks whether the node can run pods. A Node stays Ready with all of these faults. */
 function hostConditions(observed: ObservedNode, kubernetes: KubernetesReading): readonly Condition[] {
   const known = findKubernetesNode(observed, kubernetes);
   if (known === undefined) return [];

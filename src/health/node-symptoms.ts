@@ -36,7 +36,7 @@ export interface Symptom {
   /** How to find its usual cause. */
   readonly advice?: string;
   /** What fails because of it, in the form of `text`. */
-  readonly victims?: readonly string[];
+  readonly consequences?: readonly string[];
 }
 
 export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API does not answer" };
@@ -55,7 +55,8 @@ export const isMismatch = (symptom: Symptom | undefined) =>
   ["backing-off", "controller", "effect"].includes(symptom?.kind ?? "");
 
 /** Checks for something that a probe has found on a node that is up. */
-export const isLoss = (symptom: Symptom | undefined) => symptom?.kind === "ability" || symptom?.kind === "elsewhere";
+export const isRegression = (symptom: Symptom | undefined) =>
+  symptom?.kind === "ability" || symptom?.kind === "elsewhere";
 
 /** Sums up the symptoms in one text, which differs whenever one of them does. */
 export const stateOf = (symptoms: readonly Symptom[]): string => symptoms.map(({ text }) => text).join("; ");

@@ -1,4 +1,4 @@
-/** A repair is a change to a damaged node. It goes first, and the damage doesn't block it. */
+/** A repair is a change to a node that answers, but is unhealthy. It goes first, and the node's faults don't block it. */
 
 import type { Node } from "../desired/cluster/cluster.ts";
 import { presentIn } from "./absent-workers.ts";
@@ -14,11 +14,11 @@ import { factsIn } from "./observe-cluster.ts";
 import { requireConsent } from "./require-consent.ts";
 
 /** Names the nodes that answer, but are unhealthy. A silent node can't be repaired, and may only be switched off. */
-export function findDamaged(observation: ClusterObservation): readonly string[] {
-  return [...new Set(findDamage(observation).flatMap(({ node }) => node ?? []))];
+export function findUnhealthyNodes(observation: ClusterObservation): readonly string[] {
+  return [...new Set(findHealthErrors(observation).flatMap(({ node }) => node ?? []))];
 }
 
-function findDamage(observation: ClusterObservation): readonly GateFinding[] {
+function findHealthErrors(observation: ClusterObservation): readonly GateFinding[] {
   const idle = observation.nodes.filter(
     ({ reading }) => reading.kind === "read" && ["booting", "running"].includes(reading.facts.stage),
   );
@@ -28,7 +28,7 @@ function findDamage(observation: ClusterObservation): readonly GateFinding[] {
 /** Checks whether the node's work is a repair. A node that has recovered since the plan passes all gates again. */
 export function isRepair(observation: ClusterObservation, name: string, intent: OperationIntent): boolean {
   if (intent.nodes.some(({ node, repairs }) => repairs && node.name === name)) return true;
-  return intent.repairs?.includes(name) === true && findDamaged(observation).includes(name);
+  return intent.repairs?.includes(name) === true && findUnhealthyNodes(observation).includes(name);
 }
 
 /** Checks that evicted pods would end. That needs the Kubernetes API and the node's kubelet. */
@@ -40,7 +40,7 @@ export function canDrain({ nodes, kubernetes }: ClusterObservation, name: string
   return hasKubelet && findKubernetesNode(observed, kubernetes)?.ready === true;
 }
 
-const damageCodes: ReadonlySet<GateCode> = new Set([
+const unhealthyCodes: ReadonlySet<GateCode> = new Set([
   "kubernetes_unreadable",
   "node_not_ready",
   "node_unreachable",
@@ -50,40 +50,43 @@ const damageCodes: ReadonlySet<GateCode> = new Set([
 const etcdOutageCodes: ReadonlySet<GateCode> = new Set(["etcd_quorum_lost", "etcd_unreadable"]);
 
 /**
- * Turns the errors that only report damage into warnings. The gates that protect etcd's quorum stay errors.
+ * Turns the errors that only report unhealthy nodes into warnings. The gates that protect etcd's quorum stay errors.
  *
  * @param changing the nodes that have to answer and be idle nevertheless
  */
-export function excuseDamage(
+export function tolerateForRepair(
   findings: readonly GateFinding[],
   observation: ClusterObservation,
   changing: readonly string[],
 ): readonly GateFinding[] {
-  const damaged = findDamaged(observation);
-  const isExcused = ({ code, node = "" }: GateFinding) => {
+  const unhealthy = findUnhealthyNodes(observation);
+  const isTolerated = ({ code, node = "" }: GateFinding) => {
     if (code === "downtime_not_accepted") return isApiDown(observation);
     if (code === "budget_blocks_drain") return !canDrain(observation, node);
     if (code === "drain_without_target") return true;
     // The other tool may be waiting for the very node that needs the repair.
     if (code === "upgrader_at_work" || code === "upgrader_unreadable") return true;
     if (etcdOutageCodes.has(code)) return isOnlyEtcdDown(observation);
-    return damageCodes.has(code) && (damaged.includes(node) || !changing.includes(node));
+    return unhealthyCodes.has(code) && (unhealthy.includes(node) || !changing.includes(node));
   };
-  return findings.map((finding) => (isExcused(finding) ? asWarning(finding) : finding));
+  return findings.map((finding) => (isTolerated(finding) ? asWarning(finding) : finding));
 }
 
 /**
- * As `excuseDamage`, for a revert on a healthy node. It excuses less, because that node has something to lose: a node
- * that doesn't answer, a missing Kubernetes API and another upgrader stay errors.
+ * As `tolerateForRepair`, for a revert on a healthy node. It tolerates less, because that node has something to lose: a
+ * node that doesn't answer, a missing Kubernetes API and another upgrader stay errors.
  */
-export function excuseHarm(findings: readonly GateFinding[], observation: ClusterObservation): readonly GateFinding[] {
-  const damaged = findDamaged(observation);
-  const isExcused = ({ code, node = "" }: GateFinding) => {
+export function tolerateForRevert(
+  findings: readonly GateFinding[],
+  observation: ClusterObservation,
+): readonly GateFinding[] {
+  const unhealthy = findUnhealthyNodes(observation);
+  const isTolerated = ({ code, node = "" }: GateFinding) => {
     if (code === "drain_without_target") return true;
-    if (code === "workers_unavailable") return damaged.length > 0;
-    return damageCodes.has(code) && damaged.includes(node);
+    if (code === "workers_unavailable") return unhealthy.length > 0;
+    return unhealthyCodes.has(code) && unhealthy.includes(node);
   };
-  return findings.map((finding) => (isExcused(finding) ? asWarning(finding) : finding));
+  return findings.map((finding) => (isTolerated(finding) ? asWarning(finding) : finding));
 }
 
 /** Checks that etcd has failed on the only control plane node. There is no quorum to lose then, and no snapshot to take. */
@@ -112,16 +115,16 @@ export function gateLastMembers(
     .map((finding) => requireConsent("unhealthy-nodes", { ...finding, message }, intent.consents));
 }
 
-/** Keeps a config from healthy nodes while another node is damaged, because that config may be the cause. */
+/** Keeps a config from healthy nodes while another node is unhealthy, because that config may be the cause. */
 export function gateSpread(cluster: ClusterObservation, { consents, absent }: OperationIntent): readonly GateFinding[] {
   const observation = { ...cluster, nodes: presentIn(cluster.nodes, absent) };
-  const damaged = findDamaged(observation);
-  if (damaged.length === 0) return [];
+  const unhealthy = findUnhealthyNodes(observation);
+  if (unhealthy.length === 0) return [];
 
   const finding = {
     code: "node_damaged" as const,
-    message: `Healthy nodes keep their config while ${damaged.join(", ")} ${damaged.length === 1 ? "is" : "are"} unhealthy`,
-    evidence: findDamage(observation).flatMap(({ evidence }) => evidence),
+    message: `Healthy nodes keep their config while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
+    evidence: findHealthErrors(observation).flatMap(({ evidence }) => evidence),
     hint: "If a change has caused this, revert its commit and run `sync`.",
   };
   return [requireConsent("unhealthy-nodes", finding, consents)];

@@ -22,7 +22,7 @@ import { repairsApi } from "./engine/planning/plan-repair.ts";
 import { prepare } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
 import { releaseUnused } from "./execution/journal.ts";
-import { withWayOn } from "./plan-way-on.ts";
+import { withWorkaround } from "./plan-workaround.ts";
 import { objectTitle } from "./state/object-change.ts";
 import { compactTime } from "./steps/take-snapshot.ts";
 import { definitionOf } from "./table.ts";
@@ -49,7 +49,7 @@ export async function prepareOperation(
     { ...ports, access },
     { signal },
   );
-  const plan = await withWayOn(prepared, spec, { ...ports, access }, { signal });
+  const plan = await withWorkaround(prepared, spec, { ...ports, access }, { signal });
   return withId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
 }
 

@@ -1,13 +1,13 @@
 /** The first sentences of a notice: whether the cluster still serves, and whether the person has to get up. */
 
-import type { Service } from "../health/judge-service.ts";
+import type { Availability } from "../health/assess-availability.ts";
 import { plural } from "../shared/plain-text.ts";
 
 /** For a failure outside an operation, which says nothing about the cluster. */
 export const notObserved = "This run can't tell whether the cluster serves. If your apps work, this can wait.";
 
 /** Says how the cluster is, and how urgent that is. */
-export function describeService(service: Service, { needsPerson }: { readonly needsPerson: boolean }): string {
+export function describeService(service: Availability, { needsPerson }: { readonly needsPerson: boolean }): string {
   if (service.kind !== "serves") return `${describeTrouble(service)}${needsPerson ? " Look at it now." : ""}`;
 
   const { working, total, isAtQuorum } = service;
@@ -16,7 +16,7 @@ export function describeService(service: Service, { needsPerson }: { readonly ne
   return `${state} ${urgency}${isAtQuorum ? " Don't reboot another control plane node." : ""}`;
 }
 
-function describeTrouble(service: Exclude<Service, { readonly kind: "serves" }>): string {
+function describeTrouble(service: Exclude<Availability, { readonly kind: "serves" }>): string {
   switch (service.kind) {
     case "unknown":
       return "The cluster may be down: this run couldn't confirm that it serves.";

@@ -1,4 +1,4 @@
-/** Merges a change whose harm shows only after the first node, and follows the hints. The way back may be interrupted. */
+/** Merges a change whose harm shows only after the first node, and follows the hints. The revert may be interrupted. */
 
 import assert from "node:assert/strict";
 import fc from "fast-check";
@@ -27,7 +27,7 @@ const lastingHarm = fc.record({
   triesAgain: sometimes(40, fc.constantFrom("continue", "sync")),
   /** What else the commit with the revert changes. */
   extra: fc.constantFrom({}, {}, { machine: '  sysctls:\n    vm.swappiness: "1"\n' }, { talos: "v1.13.10" }),
-  /** Counts the writes on the way back. */
+  /** Counts the writes of the revert. */
   kill: sometimes(40, fc.integer({ min: 3, max: 40 })),
   resumes: fc.boolean(),
 });

@@ -93,7 +93,7 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   // The first one may have to report that Talos rolled a node back.
   await runProcess(trial, "repaired-1", {});
   await runProcess(trial, "repaired-2", {});
-  // `--stage` may neither reboot nor install twice. Its refusal names this way on.
+  // `--stage` may neither reboot nor install twice. Its refusal names this workaround.
   if (world.record?.command.includes("--stage") && world.nodes.some(hasUnknownInstall)) {
     const command = trial.scenario.command.replace(" --stage", "");
     await runProcess(trial, "unstaged", {}, { command, isDone: ({ runs }) => runs.version === "v1.13.9" });

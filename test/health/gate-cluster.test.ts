@@ -25,7 +25,7 @@ describe("gateCluster()", () => {
     { used: 100, unused: 100, expected: ["warning etcd_fragmented"] },
     { used: 600, unused: 511, expected: [] },
     { used: 1400, unused: 512, expected: ["warning etcd_fragmented"] },
-  ])("judges a database with $used MiB in use and $unused MiB unused", ({ used, unused, expected }) => {
+  ])("evaluates a database with $used MiB in use and $unused MiB unused", ({ used, unused, expected }) => {
     const sizes = { usedBytes: used * 2 ** 20, databaseBytes: (used + unused) * 2 ** 20 };
     const etcd = { ...etcdFacts("talos-m02", names.slice(0, 3)), ...sizes };
     expect(codes(observedCluster(names, { facts: { "talos-m02": { etcd } } }))).toEqual(expected);

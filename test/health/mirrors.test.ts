@@ -1,7 +1,7 @@
 /** Where a node would look for an image. The expected URLs follow `RegistryHosts` of Talos 1.14. */
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
-import { listMirrorUrls } from "../../src/health/abilities/mirrors.ts";
+import { listMirrorUrls } from "../../src/health/node-probes/mirrors.ts";
 import { parseImageReference } from "../../src/talos/images/image-reference.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { GateCode } from "../../src/health/gate.ts";
 import type { ClusterObservation } from "../../src/health/observation.ts";
-import { canDrain, excuseDamage, findDamaged } from "../../src/health/repair.ts";
+import { canDrain, findUnhealthyNodes, tolerateForRepair } from "../../src/health/repair.ts";
 import { type FactChanges, observedCluster, silent, silentKubernetes } from "../support/observed-cluster.ts";
 
 const three = ["c-m1", "c-m2", "c-m3"];
@@ -28,11 +28,11 @@ const clusters = {
 function excusedIn(code: GateCode): readonly string[] {
   const finding = { code, severity: "error", message: "", evidence: [], node: "c-m1" } as const;
   return Object.entries(clusters)
-    .filter(([, cluster]) => excuseDamage([finding], cluster, ["c-m1"])[0]?.severity !== "error")
+    .filter(([, cluster]) => tolerateForRepair([finding], cluster, ["c-m1"])[0]?.severity !== "error")
     .map(([name]) => name);
 }
 
-describe("excuseDamage()", () => {
+describe("tolerateForRepair()", () => {
   it.each<GateCode>([
     "etcd_quorum",
     "etcd_two_members",
@@ -44,18 +44,18 @@ describe("excuseDamage()", () => {
     "etcd_foreign_member",
     "etcd_members_differ",
     "etcd_members_unexpected",
-  ])("never excuses %s", (code) => {
+  ])("never tolerates %s", (code) => {
     expect(excusedIn(code)).toEqual([]);
   });
 
   it.each<GateCode>(["etcd_quorum_lost", "etcd_unreadable"])(
-    "excuses %s only if there is no quorum to lose",
+    "tolerates %s only if there is no quorum to lose",
     (code) => {
       expect(excusedIn(code)).toEqual(["onlyMemberDown"]);
     },
   );
 
-  it("excuses downtime only if the nodes confirm that the API is down", () => {
+  it("tolerates downtime only if the nodes confirm that the API is down", () => {
     expect(excusedIn("downtime_not_accepted")).toEqual([
       "apiDown",
       "allMembersDown",
@@ -64,18 +64,18 @@ describe("excuseDamage()", () => {
     ]);
   });
 
-  it("doesn't excuse a budget on a node that can be drained", () => {
+  it("doesn't tolerate a budget on a node that can be drained", () => {
     expect(excusedIn("budget_blocks_drain")).not.toContain("healthy");
   });
 
-  it("doesn't excuse the silence of the changing node", () => {
+  it("doesn't tolerate the silence of the changing node", () => {
     expect(excusedIn("node_unreachable")).not.toContain("silent");
   });
 });
 
-it("findDamaged() names neither a silent node nor one that is rebooting", () => {
+it("findUnhealthyNodes() names neither a silent node nor one that is rebooting", () => {
   const facts = { "c-m2": failed("kubelet"), "c-m3": { ...failed("kubelet"), stage: "rebooting" } } as const;
-  expect(findDamaged(observedCluster(three, { facts, readings: { "c-m1": silent } }))).toEqual(["c-m2"]);
+  expect(findUnhealthyNodes(observedCluster(three, { facts, readings: { "c-m1": silent } }))).toEqual(["c-m2"]);
 });
 
 it("canDrain() needs a healthy kubelet and a Ready node", () => {

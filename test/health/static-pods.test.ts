@@ -4,7 +4,7 @@ import { describeCluster } from "../../src/health/describe-cluster.ts";
 import { gateNodeHealth } from "../../src/health/gates/gate-node-health.ts";
 import { findSymptoms } from "../../src/health/node-conditions.ts";
 import type { ClusterObservation, KubernetesPod, StaticPodFacts } from "../../src/health/observation.ts";
-import { findDamaged } from "../../src/health/repair.ts";
+import { findUnhealthyNodes } from "../../src/health/repair.ts";
 import { codesOf, type FactChanges, observedCluster, silentKubernetes } from "../support/observed-cluster.ts";
 
 const mirror = (ready: boolean): KubernetesPod => ({
@@ -30,7 +30,7 @@ describe("withMirrorPods()", () => {
     const report = describeCluster(observation, { cluster: "main", findings: [], checks: 0 });
 
     expect(symptoms[0]?.text).toBe(symptom);
-    expect(findDamaged(observation)).toEqual(isDamaged ? ["talos-m01"] : []);
+    expect(findUnhealthyNodes(observation)).toEqual(isDamaged ? ["talos-m01"] : []);
     expect(report.healthy).toBe(!isDamaged);
   });
 });
@@ -46,6 +46,6 @@ test.each<[string, ClusterObservation, boolean]>([
   ["an unknown pod that KubePrism doesn't reach", cluster("unknown", undefined, { reachesApi: false }), true],
   ["a pod that isn't ready", cluster("not ready"), true],
   ["an absent pod", cluster("absent"), true],
-])("isApiDown() judges %s", (_, observation, isDown) => {
+])("isApiDown() evaluates %s", (_, observation, isDown) => {
   expect(isApiDown(observation)).toBe(isDown);
 });

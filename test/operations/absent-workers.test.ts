@@ -94,21 +94,21 @@ it.each([true, false])("a sync offers join for a silent worker, unless Kubernete
 });
 
 describe("operations.mayBeOff", () => {
-  it("doesn't excuse a worker that Kubernetes shows as Ready", async () => {
+  it("doesn't tolerate a worker that Kubernetes shows as Ready", async () => {
     const scene = await operateScene({ nodes, ...newConfig, settings: mayBeOff });
     scene.world.unreachable.add("w2");
 
     expect(await errorsIn(scene, "sync")).toMatchObject([{ node: "w2", hint: expect.stringContaining("as Ready") }]);
   });
 
-  it("doesn't excuse a worker while only the runner can't reach Kubernetes", async () => {
+  it("doesn't tolerate a worker while only the runner can't reach Kubernetes", async () => {
     const scene = await withWorkerOff({ ...newConfig, settings: mayBeOff });
     scene.world.unreachable.add("kubernetes");
 
     expect(await errorsIn(scene, "sync --without-lock")).toContainEqual(expect.objectContaining({ node: "w2" }));
   });
 
-  it.each(["cordon", "journal"] as const)("doesn't excuse a worker that we took down, by its %s", async (trace) => {
+  it.each(["cordon", "journal"] as const)("doesn't tolerate a worker that we took down, by its %s", async (trace) => {
     const settings = "    operations: { mayBeOff: [workers] }\n";
     const scene = await operateScene({
       nodes,
@@ -130,7 +130,7 @@ describe("operations.mayBeOff", () => {
     expect(scene.world.at("w2").runs.version).toBe("v1.13.8");
   });
 
-  it("doesn't excuse such a worker for `continue`", async () => {
+  it("doesn't tolerate such a worker for `continue`", async () => {
     const settings = "    operations: { mayBeOff: [workers] }\n";
     const scene = await operateScene({ nodes, ...newTalos, settings, faults: { w1: "never-returns" } });
     await scene.operate("sync");

@@ -116,7 +116,7 @@ describe("an app that doesn't come back", () => {
     expect(outcomeOf(result)).toBe("waiting");
   });
 
-  it("isn't excused by a replica that was on a switched-off worker before", async () => {
+  it("isn't tolerated because of a replica that was on a switched-off worker before", async () => {
     const pool = { nodes: nodesNamed("m1", "m2", "m3", "w1"), settings: "    operations: { mayBeOff: [w1] }\n" };
     const { world, operate } = await losing(["app-m2"], starting, pool);
     world.work.lacks = ({ node }, skill) => skill === "app" && node.name === "w1";

@@ -33,7 +33,7 @@ async function afterBadSync(machine = needsNoReboot) {
 }
 
 /** Taking the config off would need a reboot. */
-const withCarriers = () => afterBadSync(needsReboot);
+const withAffectedNodes = () => afterBadSync(needsReboot);
 
 it("a node whose config was taken off again is healthy, but not done", async () => {
   const scene = await afterBadSync();
@@ -56,7 +56,7 @@ it("no further config is taken off after a node has failed without its own", asy
 
 describe("a node that keeps a bad change", () => {
   it("is named by `status` and `health`, with the command", async () => {
-    const scene = await withCarriers();
+    const scene = await withAffectedNodes();
     const report = await inspect(scene);
 
     expect(scene.states).toEqual(["keeps-bad-change", "keeps-bad-change", "failed"]);
@@ -68,28 +68,28 @@ describe("a node that keeps a bad change", () => {
   });
 
   it("is named although it didn't answer when the change was stored", async () => {
-    const scene = await withCarriers();
+    const scene = await withAffectedNodes();
     const { world } = scene;
     world.badChanges = world.badChanges?.map((change) => ({ ...change, nodes: [{ name: "w1" }] }));
     expect(await unhealthy(scene)).toEqual(["w1"]);
   });
 
   it("is still named after a reboot, and after a sync of other nodes", async () => {
-    const scene = await withCarriers();
+    const scene = await withAffectedNodes();
     await scene.operate("reboot w1");
     await scene.operate("sync m1");
     expect(await unhealthy(scene)).toEqual(["w1", "w2"]);
   });
 
   it("is no longer named when it has another config", async () => {
-    const scene = await withCarriers();
+    const scene = await withAffectedNodes();
     scene.options.desired = versionedConfig();
     await scene.operate("apply w1");
     expect(await unhealthy(scene)).toEqual(["w2"]);
   });
 
   it("doesn't hold up the sync that repairs it", async () => {
-    const scene = await withCarriers();
+    const scene = await withAffectedNodes();
     scene.options.desired = versionedConfig();
     expect((await scene.prepare("sync workers")).findings).toEqual([]);
     expect([(await scene.operate("sync workers"))?.progress.state, scene.world.badChanges]).toEqual([
@@ -99,7 +99,7 @@ describe("a node that keeps a bad change", () => {
   });
 
   it("is accepted by a sync that has nothing else to do", async () => {
-    const scene = await withCarriers();
+    const scene = await withAffectedNodes();
     const plan = await scene.prepare("sync w1");
     expect(plan.findings).toMatchObject([{ code: "node_keeps_bad_change", severity: "warning", node: "w1" }]);
     expect(hasWork(plan)).toBe(true);

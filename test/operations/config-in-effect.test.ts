@@ -79,7 +79,7 @@ test.each([
   expect(await operate("sync")).toHaveProperty("progress.state", state);
 });
 
-test("an error from a config that was just reverted doesn't excuse that config", async () => {
+test("an error from a config that was just reverted still counts against that config", async () => {
   const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
   const retriesAt = world.time.now() + 60_000;
   world.controllers = (one) => {

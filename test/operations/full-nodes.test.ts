@@ -18,7 +18,7 @@ describe("nodes that are full until their drain", () => {
   });
 
   it.each(["cluster-dns", "new-pods", "pod-network", "search-list"] as const)(
-    "roll back a release without %s, although no witness has room",
+    "roll back a release without %s, although no reference node has room",
     async (skill) => {
       const { world, operate } = await lacking(upgrade, [skill]);
       world.testPods.isFull = untilDrained;
@@ -54,7 +54,7 @@ describe("a node that stays full", () => {
     expect((await operate("sync"))?.progress).toMatchObject({ state: "succeeded", notes: [untested("m3")] });
   });
 
-  it("doesn't hide a late loss that another verified node can show", async () => {
+  it("doesn't hide a late regression that another verified node can show", async () => {
     const { world, operate } = await lacking(sysctl);
     const isLate = () => world.testPods.requested.some(({ nodeName }) => nodeName === "m1");
     world.work.lacks = (_, skill) => skill === "cluster-dns" && isLate();

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { describeTestPod } from "../../src/adapters/kubernetes/control/test-pod-manifests.ts";
-import type { PodCheck } from "../../src/health/abilities/test-pod.ts";
+import type { PodCheck } from "../../src/health/node-probes/test-pod.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { outputOf } from "./support/run-program.ts";
 

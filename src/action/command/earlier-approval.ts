@@ -11,7 +11,7 @@ import type { Command } from "../../chatops/command.ts";
 import { installsMachines, riskOf } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
-import { describeLapse, findLapse, isFromGit } from "../../operations/state/approval.ts";
+import { describeInvalidReason, findInvalidReason, isFromGit } from "../../operations/state/approval.ts";
 import type { JournalApproval, OperationRecord } from "../../operations/state/operation-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -75,14 +75,14 @@ async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject
 
   const { handled } = await lock.readMerges(context.repository);
   const rights = () => context.rightsOf(approval.requester, cluster);
-  const lapse = await findLapse(approval, {
+  const invalidReason = await findInvalidReason(approval, {
     cluster,
     now: Date.now(),
     abortedAt: state.abortedAt,
     hasPushEnded: handled?.off?.length === 0,
     isPermitted: async () => authorizeCommand(command, cluster, await rights()).kind === "allowed",
   });
-  return lapse && describeLapse(lapse, approval);
+  return invalidReason && describeInvalidReason(invalidReason, approval);
 }
 
 /** From the pause to the dispatch, with the difference between the runner's clock and GitHub's. */

@@ -12,7 +12,7 @@ import type { ApprovedSync } from "../../operations/on-merge/decide-sync.ts";
 import { isCurrent } from "../../operations/on-merge/find-hold.ts";
 import { readPushes } from "../../operations/on-merge/find-push.ts";
 import type { Branch, StoredBranch } from "../../operations/on-merge/merge-ports.ts";
-import { concludeSync, followMerges, mayPass, syncPorts } from "../../operations/on-merge/on-merge.ts";
+import { concludeSync, followMerges, isTransient, syncPorts } from "../../operations/on-merge/on-merge.ts";
 import { rulesOf } from "../../operations/state/approval.ts";
 import { UserError } from "../../shared/errors.ts";
 import { withHeldApprovals } from "../command/approval-history.ts";
@@ -68,7 +68,7 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
   const { state, progress, error } = outcome;
   const end = progress ?? { state, nodes: [], reason: error };
   // A hiccup or another run can come between the decision and the start. A new decision deals with both.
-  const isHiccup = state === "refused" && !isReviewed && end.reason !== undefined && mayPass(end.reason);
+  const isHiccup = state === "refused" && !isReviewed && end.reason !== undefined && isTransient(end.reason);
   if (isHiccup && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
 
   writeOperateOutputs(outcome, publisher);

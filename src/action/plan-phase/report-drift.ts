@@ -5,7 +5,7 @@ import { readDashboard } from "../../adapters/github/dashboard-issue.ts";
 import { readThread } from "../../adapters/github/thread.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
-import type { Service } from "../../health/judge-service.ts";
+import type { Availability } from "../../health/assess-availability.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { isTold } from "../../report/dashboard/render-dashboard.ts";
@@ -182,7 +182,7 @@ async function reportSilence(nodes: readonly string[], { cluster, sha }: Compari
 async function tellOfSilence(
   nodes: readonly string[],
   cluster: Cluster,
-  service: Service | undefined,
+  service: Availability | undefined,
   { publisher }: Job,
 ) {
   const notice = { ...describeSilence(nodes, cluster, service ?? { kind: "unknown" }), url: publisher.links.runUrl };

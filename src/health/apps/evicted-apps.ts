@@ -2,7 +2,7 @@
 
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
-import { isApp, isSteady } from "../abilities/pods.ts";
+import { isApp, isSteady } from "../node-probes/pods.ts";
 import type { KubernetesPod, KubernetesReading } from "../observation.ts";
 import type { evictedAppSchema } from "./evicted-app-schema.ts";
 
@@ -30,7 +30,7 @@ export function listReadyApps(
       ...appOf(own),
       apiVersion: own.ownerApiVersion,
       ready: ready.length,
-      homeless: all.filter((pod) => !ready.includes(pod) && isHomeless(pod, kubernetes)).length || undefined,
+      homeless: all.filter((pod) => !ready.includes(pod) && lacksUsableNode(pod, kubernetes)).length || undefined,
       revisions: [...new Set(all.map(revisionOf))],
       nodes: [node.name],
     };
@@ -38,7 +38,7 @@ export function listReadyApps(
 }
 
 /** Checks whether a pod finds no node, or waits on one that is down. Only a StatefulSet keeps such a pod for good. */
-export function isHomeless(pod: KubernetesPod, kubernetes: KubernetesReading): boolean {
+export function lacksUsableNode(pod: KubernetesPod, kubernetes: KubernetesReading): boolean {
   if (pod.trouble === "no-node") return true;
 
   const nodes = kubernetes.kind === "read" ? kubernetes.facts.nodes : [];

@@ -3,21 +3,21 @@
 import pMap from "p-map";
 import * as z from "zod/mini";
 import { ignoreUserError } from "../../shared/errors.ts";
-import { isApp, isSteady } from "../abilities/pods.ts";
 import { causesFirst } from "../daemon-pods.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
+import { isApp, isSteady } from "../node-probes/pods.ts";
 import type { ClusterObservation, KubernetesPod } from "../observation.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
-import { type EvictedApp, groupByApp, isHomeless, keyOfApp, revisionOf } from "./evicted-apps.ts";
+import { type EvictedApp, groupByApp, keyOfApp, lacksUsableNode, revisionOf } from "./evicted-apps.ts";
 
 export interface AppStatus {
   readonly app: EvictedApp;
   /**
    * - `ready`: as many pods are ready as before the drain.
-   * - `excused`: it has a new version, needs fewer pods, or is bound to a node that is out of service.
+   * - `tolerated`: it has a new version, needs fewer pods, or is bound to a node that is out of service.
    * - `unknown`: Kubernetes hasn't listed its pods.
    */
-  readonly state: "ready" | "excused" | "missing" | "unknown";
+  readonly state: "ready" | "tolerated" | "missing" | "unknown";
   /** A pod that isn't ready. A missing app has none if its controller can't create one. */
   readonly pod?: KubernetesPod;
 }
@@ -65,18 +65,18 @@ async function readStatus(
   const current = pods.filter(isApp);
   const ready = current.filter((pod) => isSteady(pod, source.steadySince ?? Number.POSITIVE_INFINITY));
   if (ready.length >= app.ready) return { state: "ready" };
-  if (current.some((pod) => !app.revisions.includes(revisionOf(pod)))) return { state: "excused" };
+  if (current.some((pod) => !app.revisions.includes(revisionOf(pod)))) return { state: "tolerated" };
 
   const stranded = pods.filter((pod) => !ready.includes(pod) && isStranded(pod, app, source.observation));
   const accounted = ready.length + stranded.length;
-  if (accounted >= app.ready + (app.homeless ?? 0)) return { state: "excused" };
+  if (accounted >= app.ready + (app.homeless ?? 0)) return { state: "tolerated" };
 
   const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
   if (pod !== undefined) return { state: "missing", pod };
 
-  // The pods are known to be gone. A controller that can't be read doesn't excuse that.
+  // The pods are known to be gone. That holds even if their controller can't be read.
   const replicas = await readReplicas(app, source).catch(ignoreUserError);
-  return { state: replicas !== undefined && replicas <= accounted ? "excused" : "missing" };
+  return { state: replicas !== undefined && replicas <= accounted ? "tolerated" : "missing" };
 }
 
 /**
@@ -86,7 +86,7 @@ async function readStatus(
  * w01 cordoned. And Kubernetes doesn't replace the pod of a StatefulSet on a worker that was switched off.
  */
 function isStranded(pod: KubernetesPod, app: EvictedApp, { nodes, kubernetes }: ClusterObservation): boolean {
-  if (pod.trouble !== "no-node") return isHomeless(pod, kubernetes);
+  if (pod.trouble !== "no-node") return lacksUsableNode(pod, kubernetes);
 
   return app.nodes.some((name) => {
     const observed = nodes.find(({ node }) => node.name === name);

@@ -7,8 +7,8 @@ import type { EffectName } from "../../talos/changes/effect-table.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
+import { breaksBoot } from "./blocking-mismatches.ts";
 import { findMismatches } from "./find-mismatches.ts";
-import { breaksBoot } from "./judge-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";
 
 /** The part of the redactor that makes a node's error safe to show. */

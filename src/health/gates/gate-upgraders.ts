@@ -29,7 +29,7 @@ export function gateUpgraderWork(
     if (work === undefined) return [];
 
     const message = `${tool} is at work on ${work.length === 0 ? "the cluster" : shortList(work, 3)}`;
-    const hint = `Let it finish. If it is stuck, ${describeWayOut(upgrader)}.`;
+    const hint = `Let it finish. If it is stuck, ${describeRemedy(upgrader)}.`;
     return [{ code: "upgrader_at_work", severity: "error", message, evidence: [describeObject(upgrader)], hint }];
   });
 }
@@ -49,7 +49,7 @@ export function gateUpgraderConflict(observation: ClusterObservation, changes: V
     if (shared.length === 0) return [];
 
     const message = `${tool} also upgrades ${product} on ${shortList(shared, 3)}`;
-    const hint = `It can take down a second node at the same time, or undo this upgrade. To prevent that, ${describeWayOut(upgrader)}.`;
+    const hint = `It can take down a second node at the same time, or undo this upgrade. To prevent that, ${describeRemedy(upgrader)}.`;
     return [{ code: "upgrader_conflict", severity: "warning", message, evidence: [describeObject(upgrader)], hint }];
   });
 }
@@ -80,7 +80,7 @@ function describeObject({ kind, namespace, name, version }: Upgrader): string {
   return version === undefined ? object : `${object} asks for ${version}`;
 }
 
-function describeWayOut({ tool, kind, name }: Upgrader): string {
+function describeRemedy({ tool, kind, name }: Upgrader): string {
   if (tool !== "tuppr") return `remove its ${kind}, or scale ${tool} to zero`;
   return `remove its ${kind}, or suspend it with \`kubectl annotate ${kind.toLowerCase()} ${name} tuppr.home-operations.com/suspend=true\``;
 }

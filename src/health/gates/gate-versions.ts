@@ -77,7 +77,7 @@ export function gateTalosPath(
   });
 }
 
-/** Checks whether the node is damaged since this upgrade, or has gone back from it. */
+/** Checks whether the node is unhealthy since this upgrade, or has gone back from it. */
 function hasFailedUpgrade(
   { node, reading }: ObservedNode,
   from: string,

@@ -56,7 +56,7 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
   try {
     const objects = await find(check, probe, signal);
     if (objects.length === 0 && !check.allowEmpty) return { finding: matchesNothing(check), objects: ["none"] };
-    return judge(
+    return evaluateCheck(
       check,
       objects.map((object) => ({ name: nameOf(object), result: expression.evaluate(object) })),
     );
@@ -68,7 +68,7 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
 }
 
 /** Never passes on the values of a Secret. Even the reason of an error can quote one, as a missing key. */
-function judge(
+function evaluateCheck(
   check: HealthCheck,
   checked: readonly { readonly name: string; readonly result: CheckEvaluation }[],
 ): Failure | undefined {

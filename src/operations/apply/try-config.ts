@@ -11,7 +11,7 @@ import {
 import { apiSeconds, poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { limitOf } from "../rules/obstacles.ts";
-import { confirmsFirst } from "../rules/way-back.ts";
+import { confirmsFirst } from "../rules/revert-strategy.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
 import { openChangeOf } from "../state/operation-record.ts";
 import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
@@ -29,8 +29,8 @@ const answerSeconds = 120;
 
 /** Checks whether a try protects this change. It must not bring back a failed change, or an outage of the API. */
 export function canTry({ node, reading, observation, before, limits }: NodeContext): boolean {
-  const mayGoBack = before?.config !== undefined && observation.kubernetes.kind === "read";
-  return limits.autoRevert && mayGoBack && !factsOf(node, reading).stagedConfig;
+  const mayRevert = before?.config !== undefined && observation.kubernetes.kind === "read";
+  return limits.autoRevert && mayRevert && !factsOf(node, reading).stagedConfig;
 }
 
 /**
@@ -59,7 +59,7 @@ export async function tryConfig(
 
   if (confirmsFirst(before, seconds !== undefined)) {
     await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
-    await requireWayIn(context);
+    await requireReachable(context);
     await confirm(context, config, revertsAt);
     return context.verify({ config });
   }
@@ -72,7 +72,7 @@ export async function tryConfig(
   await confirm(context, config, revertsAt);
 }
 
-async function requireWayIn(context: WaitContext): Promise<void> {
+async function requireReachable(context: WaitContext): Promise<void> {
   const isOpen = async () => ((await isLockedOut(context)) ? undefined : true);
   if (!(await poll(isOpen, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
 }

@@ -1,5 +1,5 @@
 import type { ClusterObservation } from "../../health/observation.ts";
-import { findDamaged } from "../../health/repair.ts";
+import { findUnhealthyNodes } from "../../health/repair.ts";
 import type { Execution } from "../execution/execution.ts";
 import { pollCluster } from "../execution/poll-cluster.ts";
 
@@ -18,10 +18,10 @@ export async function awaitRecovery(execution: Execution): Promise<void> {
   const seconds = Math.min(recoverySeconds, cluster.operations.restartSeconds);
   await progress.step(undefined, "wait", (detail) => {
     const hasRecovered = async (observation: ClusterObservation) => {
-      const damaged = findDamaged(observation).filter((name) => names.includes(name));
-      if (damaged.length === 0) return true;
+      const unhealthy = findUnhealthyNodes(observation).filter((name) => names.includes(name));
+      if (unhealthy.length === 0) return true;
 
-      detail(`to see whether ${damaged.join(", ")} recovers without the change`);
+      detail(`to see whether ${unhealthy.join(", ")} recovers without the change`);
       return undefined;
     };
     return pollCluster(hasRecovered, execution, { seconds });

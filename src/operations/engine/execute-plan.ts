@@ -19,8 +19,8 @@ import {
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
-import { ownedBy } from "../rules/board.ts";
-import { isLostAgain, listLosses } from "../state/lost-runs.ts";
+import { ownedBy } from "../rules/rollout-scope.ts";
+import { isLostAgain, listLostRuns } from "../state/lost-runs.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   type NodeRecord,
@@ -272,7 +272,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     reverts: plan.reverts,
     fixes: plan.fixes,
     undoes: undoes.length > 0 ? undoes : undefined,
-    losses: previous && listLosses(previous),
+    losses: previous && listLostRuns(previous),
     isResuming: previous?.state === "running" || undefined,
     evictedApps: plan.evictedApps,
     owesAfterJobs: plan.owesAfterJobs || undefined,
@@ -299,7 +299,7 @@ async function executeAndClose(
   // A pause leaves no cordon.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
   const ended = await close(
-    { ...result, reason: reason && withWayBack(reason, result, execution) },
+    { ...result, reason: reason && withRevertAdvice(reason, result, execution) },
     execution.journal,
     context,
   );
@@ -317,7 +317,7 @@ async function executeAndClose(
   };
 }
 
-function withWayBack(reason: Reason, { state }: ExecutionResult, { journal, progress }: Execution): Reason {
+function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal, progress }: Execution): Reason {
   const affected = progress.current().nodes.flatMap((node) => (node.state === "keeps-bad-change" ? node.name : []));
   if (affected.length > 0)
     return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };

@@ -11,7 +11,7 @@ import type { NodeIntent } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { factsIn, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { findDamaged } from "../../health/repair.ts";
+import { findUnhealthyNodes } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeTask } from "../execution/node-task.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
@@ -94,17 +94,17 @@ export async function planNodes(
     intent,
     nodes: inputs.nodes,
     runnerNode: place.name,
-    passes: [{ tasks }],
+    rollouts: [{ tasks }],
     takesSnapshot: needsSnapshot(cluster, changing),
     changeNodes: async (execution) => (await pullFirst(pulls, execution)) ?? rollOut(tasks, execution),
   };
 }
 
-/** Lists the installer images to pull ahead. A damaged node may be unable to, and must not hold up its own upgrade. */
+/** Lists the installer images to pull ahead. An unhealthy node may be unable to, and must not hold up its own upgrade. */
 function listPulls(tasks: readonly NodeTask[], { observation }: PlanInputs): readonly ImagePull[] {
-  const damaged = findDamaged(observation);
+  const unhealthy = findUnhealthyNodes(observation);
   return tasks.flatMap(({ intent: { node }, pulls: image }) =>
-    image === undefined || damaged.includes(node.name) ? [] : [{ node, image }],
+    image === undefined || unhealthy.includes(node.name) ? [] : [{ node, image }],
   );
 }
 

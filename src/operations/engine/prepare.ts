@@ -10,7 +10,7 @@ import type { Abortable } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
-import { judgePlan } from "../rules/obstacles.ts";
+import { tolerateTransientErrors } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
 import { withHandChanges } from "./gates/gate-hand-changes.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
@@ -23,7 +23,7 @@ import { mayGuessReplaced } from "./planning/may-guess-replaced.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
-import { type Attendance, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
+import { type AbsenceInputs, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
 import { withBatches } from "./planning/plan-batches.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { findFailedValues } from "./planning/plan-revert.ts";
@@ -59,10 +59,11 @@ export async function prepare(
   });
   const checked = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
   const gated = withHeldApproval(await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports), spec);
-  const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
+  const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
   // Only a rollout can wait for what isn't ready at its start.
   const hasStarted = spec.previous !== undefined;
-  const findings = hasStarted || plan.passes ? errorsFirst(judgePlan(hinted, { ...ports, hasStarted })) : hinted;
+  const findings =
+    hasStarted || plan.rollouts ? errorsFirst(tolerateTransientErrors(hinted, { ...ports, hasStarted })) : hinted;
   const prepared = {
     ...gated.prepared,
     findings: withRevertHints(findings, plan, spec.previous ?? inputs.found),
@@ -76,7 +77,7 @@ async function readInputs(
   spec: OperationSpec,
   ports: PreparePorts,
   { signal, lock: knownLock }: Abortable & { readonly lock?: LockReading },
-): Promise<PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance }> {
+): Promise<PlanInputs & { readonly lock: LockReading; readonly absenceInputs: AbsenceInputs }> {
   const { command, cluster } = spec;
   const traits = hasConfigs(cluster) ? definition.traits : { ...definition.traits, appliesConfig: false };
   const { access, runner, ...planPorts } = ports;
@@ -95,8 +96,8 @@ async function readInputs(
 
   const lock = knownLock ?? (await readLock(observation, access, { signal }));
   const unfinished = spec.previous ?? unfinishedIn(lock);
-  const attendance = { nodes: revision.nodes, chosen, selectors, observation, unfinished };
-  const absences = findAbsent(spec, attendance);
+  const absenceInputs = { nodes: revision.nodes, chosen, selectors, observation, unfinished };
+  const absences = findAbsent(spec, absenceInputs);
   const absent = absences.map(({ name }) => name);
   const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
 
@@ -121,11 +122,11 @@ async function readInputs(
     observation,
     place,
     lock,
-    attendance,
+    absenceInputs,
   };
 }
 
-function unfinishedIn(lock: LockReading): Attendance["unfinished"] {
+function unfinishedIn(lock: LockReading): AbsenceInputs["unfinished"] {
   if (lock.kind === "unreadable") return "unknown";
   return lock.kind === "person" ? undefined : lock.record;
 }

@@ -168,7 +168,7 @@ async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution
       const left = withLeft(
         withDeliveries(applied, after, deliveries),
         recordable(after, applied, attempt),
-        judgeNewValues(attempt, execution),
+        createOwnValueTest(attempt, execution),
       );
       const ended = { ...left, failures: withFailed(applied.failures, failed, { wasInGit }) };
       return isCancelled ? withCancel(ended, execution.clock.now()) : ended;
@@ -217,7 +217,7 @@ function listFailed({ plan, tried }: Attempt, after: readonly NodeFields[], { jo
 }
 
 /** An unplanned value is ours if it is a version on the way, or comes from our revert. A person may have set any other. */
-function judgeNewValues({ before }: Attempt, execution: Execution) {
+function createOwnValueTest({ before }: Attempt, execution: Execution) {
   const byName = new Map(before.map(({ node, fields }) => [node.name, fields]));
   const reverted = listReverted(execution);
 

@@ -5,7 +5,7 @@ import { sha256 } from "../../diff/digest-plan.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
-import { type BadChange, type Carrier, hashState, listCarriers, withoutNodes } from "../state/bad-changes.ts";
+import { type AffectedNode, type BadChange, hashState, listAffectedNodes, withoutNodes } from "../state/bad-changes.ts";
 import type { NodeState } from "../state/operation.ts";
 import { baselineOf } from "../state/operation-record.ts";
 
@@ -23,7 +23,7 @@ export async function recordBadChanges(
 ): Promise<ExecutionResult> {
   try {
     if (isSync && result.state === "succeeded") await forgetSynced(lock, execution);
-    else await addCarriers(lock, execution);
+    else await addAffectedNodes(lock, execution);
     return result;
   } catch (error) {
     const note = "The cluster couldn't be told which nodes keep the change, so `status` won't name them";
@@ -41,12 +41,12 @@ async function forgetSynced(lock: ClusterLock, execution: Execution): Promise<vo
   );
   const untouched = namesIn("unchanged", execution).filter((name) => !awaitReboot.includes(name));
   const synced = [...namesIn("done", execution), ...untouched];
-  if (!listCarriers(badChanges).some((name) => synced.includes(name))) return;
+  if (!listAffectedNodes(badChanges).some((name) => synced.includes(name))) return;
 
   await lock.saveBadChanges(withoutNodes(badChanges, synced), execution);
 }
 
-async function addCarriers(lock: ClusterLock, execution: Execution): Promise<void> {
+async function addAffectedNodes(lock: ClusterLock, execution: Execution): Promise<void> {
   const reverted = execution.journal
     .nodes()
     .filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
@@ -54,7 +54,7 @@ async function addCarriers(lock: ClusterLock, execution: Execution): Promise<voi
   if (names.length === 0) return;
 
   const [failedOn = "another node"] = namesIn("failed", execution);
-  const change: BadChange = { operation: execution.id, failedOn, nodes: await readCarriers(names, execution) };
+  const change: BadChange = { operation: execution.id, failedOn, nodes: await readAffectedNodes(names, execution) };
   await retryKubernetes(async () => {
     const { badChanges = [] } = await lock.read(execution);
     await lock.saveBadChanges([...withoutNodes(badChanges, names), change], execution);
@@ -65,10 +65,10 @@ function namesIn(state: NodeState, { progress }: Execution): readonly string[] {
   return progress.current().nodes.flatMap((node) => (node.state === state ? [node.name] : []));
 }
 
-function readCarriers(
+function readAffectedNodes(
   names: readonly string[],
   { nodes, journal, ports, signal }: Execution,
-): Promise<readonly Carrier[]> {
+): Promise<readonly AffectedNode[]> {
   return pMap(
     nodes.filter(({ name }) => names.includes(name)),
     async (node) => {

@@ -6,11 +6,11 @@
  * rules apply to all three.
  */
 
-import { apps, resources } from "../../health/abilities/pods.ts";
-import { parseAbilities } from "../../health/abilities/probe-node.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
-import { isRevertOf } from "../rules/board.ts";
+import { apps, resources } from "../../health/node-probes/pods.ts";
+import { parseProbeTargets } from "../../health/node-probes/probe-node.ts";
 import { listArrived } from "../rules/interrupted-change.ts";
+import { isRevertOf } from "../rules/rollout-scope.ts";
 import { hasRebootedFor, hasSentComponent } from "../state/node-attempt.ts";
 import { type NodeEvent, newEntry, transition } from "../state/node-lifecycle.ts";
 import type { WorkName } from "../state/operation.ts";
@@ -26,7 +26,10 @@ import {
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import { findAccepted } from "./planning/plan-repair.ts";
 
-type Start = Pick<OperationRecord, "nodes" | "knownFailures" | "firstRestartAt" | "formerHosts" | "doubts">;
+type Start = Pick<
+  OperationRecord,
+  "nodes" | "knownFailures" | "firstRestartAt" | "formerHosts" | "inconclusiveAttempts"
+>;
 
 /** Goes on where the operation's own journal has stopped. */
 export function resumeNodes(plan: ExecutablePlan, record: OperationRecord): Start {
@@ -41,7 +44,7 @@ export function resumeNodes(plan: ExecutablePlan, record: OperationRecord): Star
     nodes: [...entries.values()],
     knownFailures: record.knownFailures,
     formerHosts: record.formerHosts,
-    doubts: record.doubts,
+    inconclusiveAttempts: record.inconclusiveAttempts,
     firstRestartAt: afterFailure ? undefined : record.firstRestartAt,
   };
 }
@@ -52,7 +55,7 @@ export function resumeNodes(plan: ExecutablePlan, record: OperationRecord): Star
  * For example, a runner is killed right after it has applied a config to m02, and Alice then runs `reboot m03`. m02
  * keeps its baseline, so the new operation verifies m02 before it touches m03.
  *
- * Two kinds of node aren't inherited: an unhealthy node outside the plan, which the gates deal with, and a damaged node
+ * Two kinds of node aren't inherited: an unhealthy node outside the plan, which the gates deal with, and an unhealthy node
  * that the command accepts with `--allow unhealthy-nodes`.
  * @param found the journal of the unfinished operation, if there is one
  */
@@ -72,8 +75,8 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
     entries.set(name, transition(newEntry(name, work), event));
   }
 
-  const { formerHosts, doubts } = found.givenUpBy === undefined ? found : {};
-  return { nodes: [...entries.values()], knownFailures: plan.knownFailures, formerHosts, doubts };
+  const { formerHosts, inconclusiveAttempts } = found.givenUpBy === undefined ? found : {};
+  return { nodes: [...entries.values()], knownFailures: plan.knownFailures, formerHosts, inconclusiveAttempts };
 }
 
 /**
@@ -87,7 +90,7 @@ function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): Node
   const isOnlyStep = reverts.every((one) => one === name) && steps.length <= 1 && steps[0]?.kind !== "kubernetes";
   if (reverts.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
 
-  const meanwhile = { ...before, abilities: undefined, mustLead: undefined };
+  const meanwhile = { ...before, probeTargets: undefined, mustLead: undefined };
   return { kind: "inherit", before: meanwhile, deferred: { ...before, mustLead: undefined } };
 }
 
@@ -100,31 +103,31 @@ function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): Node
  * - The push brings another Kubernetes release, one component after another. m02 owes no old probe, because it would
  *   fail after the first component and never get the one that fixes it.
  */
-function inheritProbes(entry: NodeRecord, { abilities }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
-  if (abilities === undefined) return {};
+function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
+  if (probeTargets === undefined) return {};
 
-  const kept = { ...abilities, hasRebooted: abilities.hasRebooted || hasRebootedFor(entry) };
+  const kept = { ...probeTargets, hasRebooted: probeTargets.hasRebooted || hasRebootedFor(entry) };
   if (!plan.reverts?.includes(entry.name)) {
     const isReplaced = hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found);
-    return isReplaced ? { abilities: undefined, mustLead: undefined } : { abilities: kept };
+    return isReplaced ? { probeTargets: undefined, mustLead: undefined } : { probeTargets: kept };
   }
-  if (!onlyReverts(plan)) return { abilities: kept };
+  if (!onlyReverts(plan)) return { probeTargets: kept };
 
-  const owed = parseAbilities(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
-  return { abilities: { ...kept, keys: owed.map(({ key }) => key) } };
+  const owed = parseProbeTargets(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
+  return { probeTargets: { ...kept, keys: owed.map(({ key }) => key) } };
 }
 
 /** Any other work may bring a part of the failed change to more nodes. */
-function onlyReverts({ passes = [], rounds, reverts }: ExecutablePlan): boolean {
-  return passes.every(({ tasks }, index) =>
+function onlyReverts({ rollouts = [], rounds, reverts }: ExecutablePlan): boolean {
+  return rollouts.every(({ tasks }, index) =>
     tasks.every(
       ({ intent, unchanged }) => unchanged || isRevertOf(intent.node.name, { reverts, rounds: rounds?.slice(index) }),
     ),
   );
 }
 
-function hasWork(name: string, { passes = [] }: ExecutablePlan): boolean {
-  return passes.some(({ tasks }) => tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged));
+function hasWork(name: string, { rollouts = [] }: ExecutablePlan): boolean {
+  return rollouts.some(({ tasks }) => tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged));
 }
 
 /** Checks whether the node's unverified change is a Kubernetes version that the plan no longer wants. */
@@ -145,9 +148,9 @@ function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: Execu
  *
  * An operation without a rollout, such as `restore`, can verify none.
  */
-function findWatchable({ passes, prepared: { observation } }: ExecutablePlan): ReadonlySet<string> {
+function findWatchable({ rollouts, prepared: { observation } }: ExecutablePlan): ReadonlySet<string> {
   const healthy = observation.nodes.filter((observed) => findSymptoms(observed, observation.kubernetes).length === 0);
-  return new Set(passes === undefined ? [] : healthy.map(({ node }) => node.name));
+  return new Set(rollouts === undefined ? [] : healthy.map(({ node }) => node.name));
 }
 
 function newEntries({ intent }: ExecutablePlan, work: WorkName): Map<string, NodeRecord> {

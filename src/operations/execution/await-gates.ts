@@ -1,6 +1,6 @@
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Verdict } from "../rules/judge-gates.ts";
+import type { GateResult } from "../rules/evaluate-gates.ts";
 import { describeWait } from "../rules/wait-or-pause.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import type { Execution } from "./execution.ts";
@@ -8,32 +8,32 @@ import { type ClusterPoll, pollCluster } from "./poll-cluster.ts";
 import type { Detail } from "./record-progress.ts";
 
 /**
- * Asks for a verdict until it is no longer to wait. It is for the gates inside a step, which can't return to the loop.
+ * Evaluates the gates until they pass or refuse. It is for the gates inside a step, which can't return to the loop.
  *
  * @throws UserError `gate_refused`, or `waiting` after the timeout
  */
 export async function awaitGates(
-  judge: (observation: ClusterObservation) => Verdict,
+  evaluate: (observation: ClusterObservation) => GateResult,
   execution: Execution,
   { detail, ...options }: Required<ClusterPoll> & { readonly detail: Detail },
 ) {
   const attempt = async (observation: ClusterObservation) => {
-    const verdict = judge(observation);
-    if (verdict.kind !== "wait") return verdict;
-    detail(`waiting: ${verdict.waits[0]?.message}`);
+    const result = evaluate(observation);
+    if (result.kind !== "wait") return result;
+    detail(`waiting: ${result.waits[0]?.message}`);
     return undefined;
   };
-  requireGo((await pollCluster(attempt, execution, options)) ?? judge(await options.observe()));
+  requirePassed((await pollCluster(attempt, execution, options)) ?? evaluate(await options.observe()));
 }
 
-/** Throws unless the verdict is to go ahead. @throws UserError `gate_refused`, `waiting` */
-export function requireGo(verdict: Verdict): void {
-  if (verdict.kind === "refuse") {
-    const { message, hint } = verdict.reason;
+/** Throws unless the gates have passed. @throws UserError `gate_refused`, `waiting` */
+export function requirePassed(result: GateResult): void {
+  if (result.kind === "refuse") {
+    const { message, hint } = result.reason;
     throw new UserError(message, { code: "gate_refused", hint });
   }
-  if (verdict.kind === "wait") {
-    const { waits } = verdict;
+  if (result.kind === "wait") {
+    const { waits } = result;
     throw new UserError(waits.map(describeWait).join("; and "), { code: waitingCode, hint: waits[0]?.hint });
   }
 }

@@ -66,7 +66,7 @@ class Readings implements Observer {
   readonly #outdated = new Set<string>();
   #turn = 0;
   #queue: Promise<unknown> = Promise.resolve();
-  #next: { readonly atHand: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
+  #next: { readonly currentNodes: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
 
   constructor(nodes: readonly Node[], probes: ClusterProbes, timing: Timing) {
     this.#nodes = nodes;
@@ -77,15 +77,15 @@ class Readings implements Observer {
   /** Calls that wait for their turn share one observation, so a batch of nodes doesn't multiply the reads. */
   around(nodes: readonly Node[]): Promise<ClusterObservation> {
     if (this.#next === undefined) {
-      const atHand = new Set<string>();
+      const currentNodes = new Set<string>();
       const observing = this.#inOrder(() => {
         this.#next = undefined;
-        return this.#turn === 0 ? this.#readAll() : this.#readAround(atHand);
+        return this.#turn === 0 ? this.#readAll() : this.#readAround(currentNodes);
       });
-      this.#next = { atHand, observing };
+      this.#next = { currentNodes, observing };
     }
 
-    for (const { name } of nodes) this.#next.atHand.add(name);
+    for (const { name } of nodes) this.#next.currentNodes.add(name);
     return this.#next.observing;
   }
 
@@ -116,9 +116,9 @@ class Readings implements Observer {
     return observation;
   }
 
-  async #readAround(atHand: ReadonlySet<string>): Promise<ClusterObservation> {
+  async #readAround(currentNodes: ReadonlySet<string>): Promise<ClusterObservation> {
     const { signal } = this.#timing;
-    const isCentral = ({ name, role }: Node) => role === "controlplane" || atHand.has(name);
+    const isCentral = ({ name, role }: Node) => role === "controlplane" || currentNodes.has(name);
     const due = this.#dueWorkers(this.#nodes.filter((node) => !isCentral(node)));
     const chosen = new Set(this.#nodes.filter((node) => isCentral(node) || due.has(node.name)));
     this.#outdated.clear();

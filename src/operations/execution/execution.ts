@@ -5,7 +5,7 @@ import type { KubernetesJob } from "../../desired/config/parse-job.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
-import { isOnlyLate } from "../rules/judge-failure.ts";
+import { isOnlyLate } from "../rules/classify-failure.ts";
 import { tooLong } from "../rules/wait-or-pause.ts";
 import type { NodeState, OperationState, Reason } from "../state/operation.ts";
 import { type Baseline, mayBeCordoned } from "../state/operation-record.ts";

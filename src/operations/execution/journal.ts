@@ -42,7 +42,7 @@ export interface Journal {
   /** Notes a node that takes pods before its change. */
   noteHost(node: string): void;
   /** Notes that a node's try has ended without showing whose fault the problem was. */
-  noteDoubt(node: string): void;
+  noteInconclusiveAttempt(node: string): void;
   /** Counts a node that was verified with this kind of change. The next `write` or `close` stores it. */
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
@@ -248,8 +248,8 @@ export function openJournal(
     noteHost: (node) => {
       record = { ...record, formerHosts: [...new Set([...(record.formerHosts ?? []), node])] };
     },
-    noteDoubt: (node) => {
-      record = { ...record, doubts: [...(record.doubts ?? []), { node, at: clock.now() }] };
+    noteInconclusiveAttempt: (node) => {
+      record = { ...record, inconclusiveAttempts: [...(record.inconclusiveAttempts ?? []), { node, at: clock.now() }] };
     },
     countVerified: (kind) => {
       const { verifiedKinds = {} } = record;

@@ -34,7 +34,7 @@ export function oldNodeObject({ kubernetes }: ClusterObservation, node: Node): K
 /**
  * Refuses while the node's old machine still runs.
  *
- * Kubernetes is a second witness, in case the machine is only cut off from us.
+ * Kubernetes has to confirm it, in case the machine is only cut off from us.
  */
 export function gateOldMachine(observation: ClusterObservation, node: Node): readonly GateFinding[] {
   const { name, address } = node;

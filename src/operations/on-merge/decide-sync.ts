@@ -12,8 +12,8 @@ import { recordedCommand } from "../continue-operation.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
-import { describeLapse, findLapse, isAborted, isFromGit, rulesOf } from "../state/approval.ts";
-import { listCarriers } from "../state/bad-changes.ts";
+import { describeInvalidReason, findInvalidReason, isAborted, isFromGit, rulesOf } from "../state/approval.ts";
+import { listAffectedNodes } from "../state/bad-changes.ts";
 import type { Push } from "../state/merge-schema.ts";
 import {
   awaitsNextRun,
@@ -69,8 +69,8 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
     return idle("An operation continues in another run");
 
   const own = open && isScheduled(journal) && isFor(journal?.approval, open) ? journal : undefined;
-  const carriers = listCarriers(state.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
-  const nodes = own ? statesIn(own, carriers) : [];
+  const affectedNodes = listAffectedNodes(state.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
+  const nodes = own ? statesIn(own, affectedNodes) : [];
   if (open && isAborted(open.at, state.abortedAt))
     return tell(open, { kind: "cancelled", reason: "It was aborted", nodes });
   // Its run was cancelled or killed before it could report.
@@ -196,7 +196,7 @@ async function findApproval(
   if (typeof people === "string") return people;
 
   const approval = { ...common, ...people, kind: "merge", at: open.at } as const;
-  return (await whyLapsed({ approval, command: "sync" }, context)) ?? approval;
+  return (await whyInvalid({ approval, command: "sync" }, context)) ?? approval;
 }
 
 /** An install with an unknown result can't be discarded, so the sync could boot a release that Git no longer wants. */
@@ -228,8 +228,8 @@ type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
 async function decideUnfinished(journal: SignedJournal, context: SyncContext): Promise<SyncDecision> {
   const { approval, revision } = journal;
   const { open } = context;
-  const lapse = await whyLapsed(journal, context);
-  if (lapse !== undefined) return replace(approval, lapse, context);
+  const invalidReason = await whyInvalid(journal, context);
+  if (invalidReason !== undefined) return replace(approval, invalidReason, context);
 
   const newer = open && !isFor(approval, open) ? open : undefined;
   const wait = awaitWindow(journal, newer, context);
@@ -290,18 +290,18 @@ async function replace(
 }
 
 /** An abort or a failure while the Kubernetes API was down has left only a check run. */
-async function whyLapsed({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
+async function whyInvalid({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
   const { cluster, history, open, ports, recent } = context;
   const push = recent.find(({ id }) => id === approval.push);
   const stops = push ? await listStops(push, context) : [];
-  const lapse = await findLapse(approval, {
+  const invalidReason = await findInvalidReason(approval, {
     cluster,
     now: ports.clock.now(),
     abortedAt: Math.max(context.abortedAt ?? 0, ...stops.map(({ at }) => at)),
     hasPushEnded: open === undefined,
     isPermitted: () => history.mayRun(approval.requester, recordedCommand({ command })),
   });
-  return lapse && describeLapse(lapse, approval);
+  return invalidReason && describeInvalidReason(invalidReason, approval);
 }
 
 /** Says why the plan at this commit isn't the rest of the operation, if it isn't. */

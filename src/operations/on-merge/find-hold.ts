@@ -13,7 +13,7 @@ export async function findHold(
 
   for (const name of cluster.after ?? []) {
     const report = await context.readReport(name, soakMs);
-    const reason = report && isCurrent(report, sha, ports.clock.now()) ? judge(report, soakMs) : noReport;
+    const reason = report && isCurrent(report, sha, ports.clock.now()) ? findHoldReason(report, soakMs) : noReport;
     if (reason !== undefined) return `${cluster.name} waits for ${name}, which ${reason}`;
   }
   return undefined;
@@ -28,7 +28,7 @@ export function isCurrent(report: FleetReport, sha: string, now: number): boolea
   return report.sha === sha && now - report.at <= maxReportAgeMs;
 }
 
-function judge(report: FleetReport, soakMs: number): string | undefined {
+function findHoldReason(report: FleetReport, soakMs: number): string | undefined {
   if (report.kind === "held") return report.reason;
 
   const end = report.since + soakMs;

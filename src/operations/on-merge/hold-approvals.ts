@@ -1,5 +1,5 @@
 /**
- * A push can't weaken the approval that judges it: the stricter of the recorded and the new mode applies, once.
+ * A push can't weaken the approval that it needs: the stricter of the recorded and the new mode applies, once.
  *
  * For example, a bot pushes `approvals.change: none`. The reviewers still have to approve the next operation, and its
  * plan tells them of the new setting. That operation then records `none`.

@@ -32,12 +32,12 @@ export type MergeOutcome =
   | "outage";
 
 /** `confirmed`: the nodes match the commit and are healthy now. `soaking`: they were, and weren't asked again. */
-export type Standing =
+export type SoakStatus =
   | { readonly kind: "held"; readonly reason: string }
   | { readonly kind: "soaking" | "confirmed"; readonly since: number };
 
 /** What a cluster tells those that come after it, about one commit at one time. */
-export type FleetReport = Standing & { readonly cluster: string; readonly sha: string; readonly at: number };
+export type FleetReport = SoakStatus & { readonly cluster: string; readonly sha: string; readonly at: number };
 
 /** Gets the report of another cluster, for one that needs this much soak. Undefined if there is none. */
 export type ReadReport = (cluster: string, soakMs: number) => Promise<FleetReport | undefined>;

@@ -58,7 +58,7 @@ async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
       const decision = await decideNow(context);
       if (decision.kind === "execute" || !errorsOf(decision.plan?.findings ?? []).some(obstacleOf)) return decision;
     } catch (error) {
-      if (!(error instanceof UserError && mayPass(error))) throw error;
+      if (!(error instanceof UserError && isTransient(error))) throw error;
     }
     await context.ports.clock.sleep(pauseMs, context.signal);
   }
@@ -66,7 +66,7 @@ async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
 }
 
 /** Checks whether the cause of an error or a refusal may be gone a moment later. */
-export function mayPass({ code }: { readonly code: string }): boolean {
+export function isTransient({ code }: { readonly code: string }): boolean {
   return /^(lock_held|gate_refused|plan_changed|github_failed|secret_store_failed)$|unreachable$/.test(code);
 }
 
@@ -182,7 +182,7 @@ function noticeOf(
   if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
 
   const { code = "", message = "" } = reason ?? {};
-  const isRetried = resumes !== undefined || (isFromGit(origin) && mayPass({ code }));
+  const isRetried = resumes !== undefined || (isFromGit(origin) && isTransient({ code }));
 
   if (code === "lock_held" && isRetried) return undefined;
   if (state === "refused" && code === "cancelled") return { kind: "cancelled", nodes, reason: message };

@@ -14,7 +14,7 @@ import type { Push, Soak } from "../state/merge-schema.ts";
 import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
 import { findHold } from "./find-hold.ts";
 import { isFor, nameOf, readPushes } from "./find-push.ts";
-import { checkedSha, type FleetReport, type OnMergeContext, type Standing } from "./merge-ports.ts";
+import { checkedSha, type FleetReport, type OnMergeContext, type SoakStatus } from "./merge-ports.ts";
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
 
@@ -25,11 +25,11 @@ import { openSigner } from "./signatures.ts";
  */
 export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<FleetReport> {
   const { cluster, sha, ports } = context;
-  const standing = await findStanding(context, soakMs);
-  return { ...standing, cluster: cluster.name, sha, at: ports.clock.now() };
+  const soakStatus = await findSoakStatus(context, soakMs);
+  return { ...soakStatus, cluster: cluster.name, sha, at: ports.clock.now() };
 }
 
-async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
+async function findSoakStatus(context: OnMergeContext, soakMs: number): Promise<SoakStatus> {
   const { history, lock, ports } = context;
   const { stored, recent } = await readPushes(context);
   const [push] = recent;
@@ -55,7 +55,7 @@ async function findStanding(context: OnMergeContext, soakMs: number): Promise<St
   return held(result.reason);
 }
 
-function held(reason: string): Standing {
+function held(reason: string): SoakStatus {
   return { kind: "held", reason };
 }
 
@@ -95,11 +95,11 @@ async function examine(push: Push | undefined, off: readonly string[], context: 
   if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
 
   const plan = await planSync(context);
-  return examineNodes(plan, { failure, excused: findExcused(plan, off) }, context);
+  return examineNodes(plan, { failure, tolerated: findTolerated(plan, off) }, context);
 }
 
 /** Names the absent workers that don't count. One that went off after it got the commit may have failed with it. */
-function findExcused({ findings }: OperationPlan, off: readonly string[]): readonly string[] {
+function findTolerated({ findings }: OperationPlan, off: readonly string[]): readonly string[] {
   return findings
     .filter(isAbsence)
     .flatMap(({ code, node = "" }) => (code === "node_off" && !off.includes(node) ? [] : [node]));
@@ -107,11 +107,11 @@ function findExcused({ findings }: OperationPlan, off: readonly string[]): reado
 
 async function examineNodes(
   plan: OperationPlan,
-  { failure, excused }: { readonly failure: OperationRecord["approval"]; readonly excused: readonly string[] },
+  { failure, tolerated }: { readonly failure: OperationRecord["approval"]; readonly tolerated: readonly string[] },
   context: OnMergeContext,
 ): Promise<Examination> {
   const checks = await runChecks(context.cluster.checks.filter(guardsAll), context.ports.access.kubernetes, context);
-  const health = gateCluster(plan.observation).filter(({ node = "" }) => !excused.includes(node));
+  const health = gateCluster(plan.observation).filter(({ node = "" }) => !tolerated.includes(node));
   const errors = errorsOf([...health, ...checks]);
   if (errors.length > 0) {
     // Messages can quote a node. Codes are safe to publish.
@@ -121,11 +121,11 @@ async function examineNodes(
 
   // No control plane node can show what a commit does to a worker.
   const workers = plan.observation.nodes.filter(({ node }) => node.role === "worker");
-  const lacksWorkers = workers.length > 0 && workers.every(({ node }) => excused.includes(node.name));
+  const lacksWorkers = workers.length > 0 && workers.every(({ node }) => tolerated.includes(node.name));
   if (lacksWorkers) return { kind: "broken", reason: "has left out all its workers" };
 
   const signer = openSigner(plan.configs);
-  const isCompared = plan.configs.every(({ name, desired, live }) => (desired && live) || excused.includes(name));
+  const isCompared = plan.configs.every(({ name, desired, live }) => (desired && live) || tolerated.includes(name));
   const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
   if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
 

@@ -1,5 +1,5 @@
 /** The port that runs test pods. */
-import type { TestPodRequest, TestPodResult } from "../../health/abilities/test-pod.ts";
+import type { TestPodRequest, TestPodResult } from "../../health/node-probes/test-pod.ts";
 import type { Abortable } from "../../health/probes.ts";
 
 export interface TestPod extends TestPodRequest {

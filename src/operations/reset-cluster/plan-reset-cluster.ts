@@ -53,7 +53,7 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
       ...gateReinstall(revision.cluster),
       ...unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
     ],
-    consequences: wiped.length === 0 ? [] : await describeLosses(wipes, source),
+    consequences: wiped.length === 0 ? [] : await describeDataLoss(wipes, source),
     pending: Object.fromEntries(wipes.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join(" ")])),
     run: (execution) => resetCluster(wipes, observation, execution),
     risksEtcd: true,
@@ -80,7 +80,7 @@ function gateUnread({ name }: Node, severity: GateFinding["severity"]): GateFind
   return { code: "node_unreachable", severity, message, evidence: [], hint, node: name };
 }
 
-async function describeLosses(wipes: readonly PlannedWipe[], source: RecoverySource): Promise<readonly string[]> {
+async function describeDataLoss(wipes: readonly PlannedWipe[], source: RecoverySource): Promise<readonly string[]> {
   const { kubernetes } = source.observation;
   const pods = kubernetes.kind === "read" ? kubernetes.facts.pods : [];
   const byPartitions = Map.groupBy(wipes, ({ partitions }) => partitions.join(" and "));

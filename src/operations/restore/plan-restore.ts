@@ -51,7 +51,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
       ...findings,
     ],
     consequences: [
-      ...describeLosses(snapshot, survivors, source),
+      ...describeDataLoss(snapshot, survivors, source),
       ...installs.flatMap(({ consequences }) => consequences),
     ],
     pending: {
@@ -128,7 +128,7 @@ function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): G
   return { ...finding, hint: `${finding.hint} To restore without it, unplug it and remove it from the repository.` };
 }
 
-function describeLosses(
+function describeDataLoss(
   { name, takenAt, signed }: StoredSnapshot,
   survivors: readonly PlannedWipe[],
   { observation }: RecoverySource,

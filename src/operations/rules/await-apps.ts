@@ -5,12 +5,12 @@ import { type EvictedApp, keyOfApp } from "../../health/apps/evicted-apps.ts";
 import { type AppStatus, listMissing } from "../../health/apps/read-app-statuses.ts";
 import { waitingCode } from "../state/operation-record.ts";
 import { missingAppsHint } from "../state/revert-hint.ts";
-import { type Board, type Glance, isRevertOf, type Journaled } from "./board.ts";
 import type { Decision, Wait } from "./rollout.ts";
+import { type ClusterAndActions, isRevertOf, type RolloutJournal, type RolloutScope } from "./rollout-scope.ts";
 
 /** Lists the apps that should be back by now. An app may need its node, so it isn't due while that node is drained. */
-export function listDueApps({ journal, members, seen }: Board<Glance>): readonly EvictedApp[] {
-  const isOver = (name: string) => !seen.running.has(name) && !members.get(name)?.isDrained;
+export function listDueApps({ journal, nodes, state }: RolloutScope<ClusterAndActions>): readonly EvictedApp[] {
+  const isOver = (name: string) => !state.running.has(name) && !nodes.get(name)?.isDrained;
   return (journal.evictedApps ?? [])
     .map((app) => ({ ...app, nodes: app.nodes.filter(isOver) }))
     .filter(({ nodes }) => nodes.length > 0);
@@ -19,10 +19,10 @@ export function listDueApps({ journal, members, seen }: Board<Glance>): readonly
 /**
  * Forgets the apps that are back, so that a later fault of their own isn't held against the change.
  *
- * An excused app stays while another one is missing. For example, a database has no pod only because its operator is
+ * A tolerated app stays while another one is missing. For example, a database has no pod only because its operator is
  * missing too.
  */
-export function settleApps({ seen: { apps = [] } }: Board): Decision | undefined {
+export function settleApps({ state: { apps = [] } }: RolloutScope): Decision | undefined {
   const settled = listMissing(apps).length === 0 ? apps : apps.filter(({ state }) => state === "ready");
   return settled.length === 0 ? undefined : { kind: "settle-apps", settled };
 }
@@ -30,7 +30,7 @@ export function settleApps({ seen: { apps = [] } }: Board): Decision | undefined
 /**
  * Removes the settled apps. One that is also on a node whose work still runs stays for that node.
  *
- * If it is only excused, it keeps all its nodes, because one of them may be the reason for the excuse.
+ * If it is only tolerated, it keeps all its nodes, because one of them may be the reason why it is tolerated.
  */
 export function withoutSettled(apps: readonly EvictedApp[], settled: readonly AppStatus[]): readonly EvictedApp[] {
   const statuses = new Map(settled.map((status) => [keyOfApp(status.app), status]));
@@ -43,7 +43,7 @@ export function withoutSettled(apps: readonly EvictedApp[], settled: readonly Ap
 }
 
 /** Checks whether a decision ends the wait for the missing apps: with a pause, or with a revert that goes on without them. */
-export function givesUpOnApps(next: Decision, journal: Journaled): boolean {
+export function givesUpOnApps(next: Decision, journal: RolloutJournal): boolean {
   if (next.kind === "pause") return next.reason.code === waitingCode;
   return next.kind === "start" && next.actions.some(({ kind, node }) => kind === "change" && isRevertOf(node, journal));
 }

@@ -4,43 +4,43 @@ import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
 import { isUnplannedBoot, openChangeOf, shortBootId } from "../state/operation-record.ts";
-import { type Board, idleMembers, type Member } from "./board.ts";
 import type { Decision, Wait } from "./rollout.ts";
+import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { waitOrPause } from "./wait-or-pause.ts";
 
 /** Finds the verified nodes that are unhealthy now, each with its first symptom. */
-export function findBroken(board: Board): ReadonlyMap<string, Symptom> {
+export function findBroken(scope: RolloutScope): ReadonlyMap<string, Symptom> {
   const broken = new Map<string, Symptom>();
-  for (const [{ name }, symptoms] of findUnwell(board)) {
+  for (const [{ name }, symptoms] of findDegraded(scope)) {
     const symptom = symptoms.find((candidate) => !isMissingAnswer(candidate));
-    if (symptom !== undefined && !board.seen.failures.has(name)) broken.set(name, symptom);
+    if (symptom !== undefined && !scope.state.failures.has(name)) broken.set(name, symptom);
   }
   return broken;
 }
 
 /** Names the first verified node that is unhealthy now. */
-export function firstBroken(board: Board): string | undefined {
-  const [name] = findBroken(board).keys();
+export function firstBroken(scope: RolloutScope): string | undefined {
+  const [name] = findBroken(scope).keys();
   return name;
 }
 
 /** Finds the symptoms of each verified node that has any. An operation without the lock may do without Kubernetes. */
-export function findUnwell(board: Board): ReadonlyMap<Member, readonly Symptom[]> {
-  const { kubernetes } = board.seen.cluster;
-  const doesWithout = kubernetes.kind !== "read" && board.plan.intent.consents.withoutLock;
+export function findDegraded(scope: RolloutScope): ReadonlyMap<RolloutNode, readonly Symptom[]> {
+  const { kubernetes } = scope.state.cluster;
+  const doesWithout = kubernetes.kind !== "read" && scope.plan.intent.consents.withoutLock;
   const expected = doesWithout ? undefined : kubernetes;
 
-  const unwell = new Map<Member, readonly Symptom[]>();
-  for (const member of listVerified(board)) {
-    const symptoms = findSymptoms(member.observed, expected);
-    if (symptoms.length > 0) unwell.set(member, symptoms);
+  const unsteady = new Map<RolloutNode, readonly Symptom[]>();
+  for (const node of listVerified(scope)) {
+    const symptoms = findSymptoms(node.observed, expected);
+    if (symptoms.length > 0) unsteady.set(node, symptoms);
   }
-  return unwell;
+  return unsteady;
 }
 
 /** Lists the idle nodes whose latest change was verified. */
-function listVerified(board: Board): readonly Member[] {
-  return idleMembers(board).filter(({ entry }) => entry.verified && openChangeOf(entry) === undefined);
+function listVerified(scope: RolloutScope): readonly RolloutNode[] {
+  return idleNodes(scope).filter(({ entry }) => entry.verified && openChangeOf(entry) === undefined);
 }
 
 /** Says that a node has failed after it was verified. */
@@ -49,8 +49,8 @@ export function describeLate(name: string, symptom: string | undefined): string 
 }
 
 /** Waits for each verified node that doesn't answer. It may just have been switched off. */
-export function awaitSilent(board: Board): readonly Wait[] {
-  return [...findUnwell(board)].map(([{ name, observed }, symptoms]) => {
+export function awaitSilent(scope: RolloutScope): readonly Wait[] {
+  return [...findDegraded(scope)].map(([{ name, observed }, symptoms]) => {
     const isWorker = observed.node.role === "worker";
     const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
     return {
@@ -62,11 +62,11 @@ export function awaitSilent(board: Board): readonly Wait[] {
 }
 
 /** Finds the verified nodes that have rebooted by themselves since. */
-export function findRestarted(board: Board): readonly Member[] {
-  return listVerified(board).filter((member) => !board.plan.mayBeOff?.includes(member.name) && hasNewBoot(member));
+export function findRestarted(scope: RolloutScope): readonly RolloutNode[] {
+  return listVerified(scope).filter((node) => !scope.plan.mayBeOff?.includes(node.name) && hasNewBoot(node));
 }
 
-function hasNewBoot({ entry, observed: { reading } }: Member): boolean {
+function hasNewBoot({ entry, observed: { reading } }: RolloutNode): boolean {
   const boot = reading.kind === "read" ? shortBootId(reading.facts) : undefined;
   return isUnplannedBoot(entry, boot);
 }
@@ -81,20 +81,20 @@ const togetherSeconds = 60;
  * If m01 reboots once more, or the upgraded m02 reboots later, the new Talos probably crashes. But if m01 and m02 boot
  * within a minute of each other, that counts once, as a power cut.
  */
-export function blameRestart(board: Board, now: number): Decision | undefined {
-  const { firstRestartAt } = board.journal;
+export function blameRestart(scope: RolloutScope, now: number): Decision | undefined {
+  const { firstRestartAt } = scope.journal;
   if (firstRestartAt === undefined) return undefined;
 
-  const isLater = ({ observed: { reading } }: Member) =>
+  const isLater = ({ observed: { reading } }: RolloutNode) =>
     reading.kind === "read" && Math.abs(reading.facts.bootTime - firstRestartAt) > togetherSeconds;
-  const member = findRestarted(board).find((candidate) => candidate.entry.verified?.hasRestarted || isLater(candidate));
-  if (member === undefined) return undefined;
+  const node = findRestarted(scope).find((candidate) => candidate.entry.verified?.hasRestarted || isLater(candidate));
+  if (node === undefined) return undefined;
 
-  const { name, entry, observed } = member;
+  const { name, entry, observed } = node;
   if (!isSettled(observed.reading)) {
     // A revert needs a node that takes writes.
     const message = `${name} has rebooted by itself, and hasn't finished its boot`;
-    return waitOrPause([{ obstacle: "no_answer", message }], board, now);
+    return waitOrPause([{ obstacle: "no_answer", message }], scope, now);
   }
 
   const text = `it has rebooted by itself${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;

@@ -37,8 +37,8 @@ export function findDeliveries(
     const reading = observation?.nodes.find(({ node }) => node.name === name)?.reading;
     const lastSave = reading?.kind === "read" ? reading.facts.lastSave : undefined;
     const delivery = {
-      config: judgeConfig(entry, { ...live, lastSave }, journal),
-      system: judgeSystem(entry, live, journal),
+      config: configDeliveryOf(entry, { ...live, lastSave }, journal),
+      system: systemDeliveryOf(entry, live, journal),
     };
     return [[name, delivery] as const];
   });
@@ -56,7 +56,7 @@ function hasOneOf(hashes: readonly string[], { config, persistentConfig = config
   return isOwnConfig(config, hashes) || isOwnConfig(persistentConfig, hashes);
 }
 
-function judgeConfig(
+function configDeliveryOf(
   entry: NodeRecord,
   { lastSave, ...live }: LiveNode & Pick<NodeFacts, "lastSave">,
   journal: OperationRecord,
@@ -73,7 +73,7 @@ function judgeConfig(
 }
 
 /** A node that isn't done, and runs its old system after a reboot, may have been rolled back by Talos. That is a failure. */
-function judgeSystem(entry: NodeRecord, { version, schematicId }: LiveNode, journal: OperationRecord): Delivery {
+function systemDeliveryOf(entry: NodeRecord, { version, schematicId }: LiveNode, journal: OperationRecord): Delivery {
   if (mayBeReverted(entry, journal)) return "own";
 
   const old = parseBootedSystem(entry.attempt?.start?.system);
@@ -84,9 +84,11 @@ function judgeSystem(entry: NodeRecord, { version, schematicId }: LiveNode, jour
 }
 
 /** Checks whether the operation itself may have taken its change back. */
-function mayBeReverted(entry: NodeRecord, { doubts = [] }: OperationRecord): boolean {
+function mayBeReverted(entry: NodeRecord, { inconclusiveAttempts = [] }: OperationRecord): boolean {
   const { kind } = entry.phase;
   return (
-    kind === "failed" || kind === "reverting" || (!isDone(entry) && doubts.some(({ node }) => node === entry.name))
+    kind === "failed" ||
+    kind === "reverting" ||
+    (!isDone(entry) && inconclusiveAttempts.some(({ node }) => node === entry.name))
   );
 }

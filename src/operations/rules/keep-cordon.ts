@@ -1,19 +1,19 @@
 /** Says whether a rebooted node stays cordoned. The cordon keeps pods from a node on which they wouldn't work. */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
-import { podNetwork, podStart } from "../../health/abilities/new-pod.ts";
-import { podLimit } from "../../health/abilities/pod-limit.ts";
-import { daemonSets } from "../../health/abilities/pods.ts";
-import type { Ability } from "../../health/abilities/probe-node.ts";
 import { isNetworkAgent } from "../../health/daemon-pods.ts";
+import { podNetwork, podStart } from "../../health/node-probes/new-pod.ts";
+import { podLimit } from "../../health/node-probes/pod-limit.ts";
+import { daemonSets } from "../../health/node-probes/pods.ts";
+import type { ProbeTarget } from "../../health/node-probes/probe-node.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
-import { type Loss, quickSeconds } from "./whose-fault.ts";
+import { quickSeconds, type Regression } from "./attribute-regressions.ts";
 
 /**
- * Checks whether an ability is tested before the uncordon. Names usually aren't, because the DNS server may need the node.
+ * Checks whether a probe runs before the uncordon. DNS probes usually don't, because the DNS server may need the node.
  * @param mayFillUp so many pods wait for a node that no test pod may fit after the uncordon
  */
-export function guardsCordon({ probe }: Ability, mayFillUp: boolean): boolean {
+export function guardsCordon({ probe }: ProbeTarget, mayFillUp: boolean): boolean {
   if (mayFillUp && probe.podChecks) return true;
   return [podStart, podNetwork, podLimit, daemonSets].includes(probe);
 }
@@ -26,13 +26,13 @@ export interface CordonFacts {
 }
 
 /**
- * Checks whether a loss is a reason to keep the cordon. It is, unless the cordon may be the reason for the loss.
+ * Checks whether a regression is a reason to keep the cordon. It is, unless the cordon may have caused it.
  *
  * For example, an admission webhook with a local volume can only run on this node. Then no node gets a new pod until
  * the cordon is gone. But if Flannel crashes on this node alone, a waiting app can't help, because it needs Flannel.
- * The verification judges every loss again after the uncordon.
+ * The verification evaluates every regression again after the uncordon.
  */
-export function keepsCordon({ kind, pod, probe }: Loss, { waiting, hasWaited }: CordonFacts): boolean {
+export function keepsCordon({ kind, pod, probe }: Regression, { waiting, hasWaited }: CordonFacts): boolean {
   const mayBeNeededByPods = probe !== daemonSets || pod?.hostNetwork;
   if (!mayBeNeededByPods) return false;
 
@@ -44,7 +44,7 @@ export function keepsCordon({ kind, pod, probe }: Loss, { waiting, hasWaited }: 
 }
 
 /**
- * Returns how long the cordon stays after the last sign that the cause of a loss is on the node.
+ * Returns how long the cordon stays after the last sign that the cause of a regression is on the node.
  *
  * The longer there were such signs, the longer it stays: at least 30 seconds, and at most half of `rebootTimeout`. For
  * example, no pod has started on m02 for five minutes. Then a webhook goes down for one minute, so no pod starts on any

@@ -61,7 +61,7 @@ export function findConflicts(
   return nodes.flatMap(({ node: { name, address }, fields }) =>
     fields.filter(isChange).flatMap((field) => {
       const trial = findTrial(applied.trials, address, field);
-      const cause = judgeChange(field, recordOf(field, applied.nodes[address]), trial);
+      const cause = findConflictCause(field, recordOf(field, applied.nodes[address]), trial);
       if (cause === undefined && !hasFailed(field)) return [];
 
       const others = field.live.filter((value) => value !== field.wanted);
@@ -77,7 +77,7 @@ export function findConflicts(
   );
 }
 
-function judgeChange(
+function findConflictCause(
   { wanted, live }: ComparedField,
   { left, isDue }: FieldRecord,
   trial: Trial | undefined,

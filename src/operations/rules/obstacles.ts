@@ -203,7 +203,7 @@ export function limitOf(name: ObstacleName, settings: OperationSettings): number
 }
 
 /** Turns each error of a plan that the operation would wait for into a warning. The errors that are left refuse it. */
-export function judgePlan(
+export function tolerateTransientErrors(
   findings: readonly GateFinding[],
   { hasStarted, isUnattended }: { readonly hasStarted: boolean; readonly isUnattended?: boolean },
 ): readonly GateFinding[] {

@@ -8,12 +8,19 @@ import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { isDisruptive, type PlannedTask } from "../state/planned-task.ts";
-import { type Board, type Glance, hasTask, isFixOf, isRevertOf, type Member } from "./board.ts";
 import { kindOfChange } from "./kind-of-change.ts";
+import {
+  type ClusterAndActions,
+  hasTask,
+  isFixOf,
+  isRevertOf,
+  type RolloutNode,
+  type RolloutScope,
+} from "./rollout-scope.ts";
 
 /**
  * Why a node goes before others, the most urgent reason first:
- * - `repair`: it is damaged, and its change may be the fix.
+ * - `repair`: it is unhealthy, and its change may be the fix.
  * - `drained`: an earlier run has left it drained.
  * - `fix`: its work replaces a change that it has failed with, or wasn't verified with.
  * - `rescue`: its work takes back a change, and an app is stuck on it. Until then, a budget may protect the other nodes.
@@ -58,26 +65,26 @@ export function isOneByOne({ maxUnavailable = 1, topologyKey }: WorkerLimit): bo
 
 export interface Queue {
   /** The nodes that may go next. The first one goes in any case, as soon as nothing else is running. */
-  readonly next: readonly Member<PlannedTask>[];
-  readonly running: readonly Member<PlannedTask>[];
+  readonly next: readonly RolloutNode<PlannedTask>[];
+  readonly running: readonly RolloutNode<PlannedTask>[];
   readonly capacity: Capacity;
 }
 
 /** Lists the nodes that may go next, and those that are changing. */
-export function findNext(board: Board<Glance>): Queue {
-  const isRunning = ({ name }: Member) => board.seen.running.has(name);
-  const groups = groupUnfinished(board);
+export function findNext(scope: RolloutScope<ClusterAndActions>): Queue {
+  const isRunning = ({ name }: RolloutNode) => scope.state.running.has(name);
+  const groups = groupUnfinished(scope);
   const running = groups.flatMap((group) => group.filter(isRunning));
   const mostUrgent = groups.find((group) => !group.every(isRunning)) ?? [];
-  const pending = mostUrgent.filter((member) => !isRunning(member));
-  const capacity = capacityOf(board);
-  return { next: shortlist(pending, running.length, capacity, board), running, capacity };
+  const pending = mostUrgent.filter((node) => !isRunning(node));
+  const capacity = capacityOf(scope);
+  return { next: selectNextNodes(pending, running.length, capacity, scope), running, capacity };
 }
 
 /** Groups the nodes whose work isn't finished by priority, the most urgent first. A group keeps the order of the plan. */
-export function groupUnfinished(board: Board<Glance>): readonly Member<PlannedTask>[][] {
-  const unfinished = [...board.members.values()].filter(hasTask).filter(({ entry }) => !isFinished(entry));
-  const groups = Map.groupBy(unfinished, (member) => priorityOf(member, board));
+export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonly RolloutNode<PlannedTask>[][] {
+  const unfinished = [...scope.nodes.values()].filter(hasTask).filter(({ entry }) => !isFinished(entry));
+  const groups = Map.groupBy(unfinished, (node) => priorityOf(node, scope));
   return priorities.map((priority) => groups.get(priority)).filter((group) => group !== undefined);
 }
 
@@ -86,13 +93,13 @@ export function groupUnfinished(board: Board<Glance>): readonly Member<PlannedTa
  *
  * The plan's order follows the etcd leader, which may have moved. A drained node must be back before the next drain.
  */
-export function priorityOf(member: Member<PlannedTask>, board: Board<Glance>): Priority {
-  const { name, entry, task, observed, isDrained, takesRunnerDown } = member;
-  if (isRepair(board.seen.cluster, name, board.plan.intent)) return "repair";
+export function priorityOf(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): Priority {
+  const { name, entry, task, observed, isDrained, takesRunnerDown } = node;
+  if (isRepair(scope.state.cluster, name, scope.plan.intent)) return "repair";
   if (takesRunnerDown) return "planned";
   if (isDrained) return "drained";
-  if (isFixOf(name, board.journal)) return "fix";
-  if (isRevertOf(name, board.journal)) return holdsMissingApp(observed, board) ? "rescue" : "revert";
+  if (isFixOf(name, scope.journal)) return "fix";
+  if (isRevertOf(name, scope.journal)) return holdsMissingApp(observed, scope) ? "rescue" : "revert";
   if (task.intent.pausesEtcd && isLeader(observed)) return "leader";
   if (openChangeOf(entry) === undefined) return "planned";
   // If its change has harmed it, the gates of all other nodes would wait for it.
@@ -100,20 +107,23 @@ export function priorityOf(member: Member<PlannedTask>, board: Board<Glance>): P
 }
 
 /** A pod that has found no node, or that nobody has looked for yet, most likely needs the node that it came from. */
-function holdsMissingApp(observed: Member["observed"], { journal, seen }: Board<Glance>): boolean {
-  const known = findKubernetesNode(observed, seen.cluster.kubernetes);
+function holdsMissingApp(
+  observed: RolloutNode["observed"],
+  { journal, state }: RolloutScope<ClusterAndActions>,
+): boolean {
+  const known = findKubernetesNode(observed, state.cluster.kubernetes);
   return (journal.evictedApps ?? []).some(({ stuckOn, nodes }) =>
     stuckOn === undefined ? nodes.includes(observed.node.name) : stuckOn === known?.name,
   );
 }
 
 /** Checks whether the node's work has to wait for a maintenance window. A node that has recovered is no longer repaired. */
-export function needsWindow(member: Member<PlannedTask>, board: Board<Glance>): boolean {
-  return isDisruptive(member.task) && priorityOf(member, board) !== "repair";
+export function needsWindow(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): boolean {
+  return isDisruptive(node.task) && priorityOf(node, scope) !== "repair";
 }
 
 /** Reads the limits from the observation. */
-export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>): Capacity {
+export function capacityOf({ plan, journal, state: { cluster } }: RolloutScope<ClusterAndActions>): Capacity {
   const { kubernetes } = cluster;
   const verified = journal.verifiedKinds ?? {};
   if (kubernetes.kind !== "read" || isOneByOne(plan.settings)) {
@@ -127,7 +137,7 @@ export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>):
 }
 
 /**
- * Chooses the nodes that may go next. Only these are read in full, and `fitsBeside` then judges each.
+ * Chooses the nodes that may go next. Only these are read in full, and passed to `canRunConcurrently`.
  *
  * If the first pending node has to go alone, the list has only that node. Otherwise it has workers of one zone. For
  * example, w01 to w06 in zone a are pending, with `maxUnavailable: 3`. As long as no worker is verified with the
@@ -135,77 +145,84 @@ export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>):
  * of them out.
  * @param pending nodes of one priority
  */
-export function shortlist(
-  pending: readonly Member<PlannedTask>[],
+export function selectNextNodes(
+  pending: readonly RolloutNode<PlannedTask>[],
   running: number,
   capacity: Capacity,
-  board: Board<Glance>,
-): readonly Member<PlannedTask>[] {
+  scope: RolloutScope<ClusterAndActions>,
+): readonly RolloutNode<PlannedTask>[] {
   const [head] = pending;
   if (head === undefined) return [];
   if (head.goesAlone || capacity.isOneByOne) return [head];
 
   const peers = pending.filter(({ goesAlone }) => !goesAlone);
   const inZone = firstZone(peers, capacity.survey);
-  const canary = inZone.find((member) => isCanary(member, capacity));
+  const canary = inZone.find((node) => isCanary(node, capacity));
   // What an interruption has left is finished before a new change begins.
-  const hasLeftovers = priorityOf(head, board) === "drained" && inZone.some(isAdmitted);
+  const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(isAdmitted);
   if (canary !== undefined && !hasLeftovers) return [canary];
 
   const places = Math.max(1, capacity.survey.allowed - running);
   const length = capacity.evictions ? lookAhead * capacity.survey.allowed : places;
   const admitted = inZone.filter(isAdmitted);
-  const others = inZone.filter((member) => !isAdmitted(member));
+  const others = inZone.filter((node) => !isAdmitted(node));
   return [...admitted, ...others].slice(0, length);
 }
 
 /** Keeps the nodes of the first zone by name. That order needs no memory, so a resumed operation finishes its zone. */
-function firstZone(members: readonly Member<PlannedTask>[], survey: WorkerSurvey): readonly Member<PlannedTask>[] {
-  const first = members.reduce((best, member) => (isInEarlierZone(member, best, survey) ? member : best));
-  return members.filter(({ name }) => sharesZone(survey, name, first.name));
+function firstZone(
+  nodes: readonly RolloutNode<PlannedTask>[],
+  survey: WorkerSurvey,
+): readonly RolloutNode<PlannedTask>[] {
+  const first = nodes.reduce((best, node) => (isInEarlierZone(node, best, survey) ? node : best));
+  return nodes.filter(({ name }) => sharesZone(survey, name, first.name));
 }
 
 /** Zones go by name. A node that is a zone of its own goes after all named zones. */
-function isInEarlierZone(one: Member<PlannedTask>, other: Member<PlannedTask>, { zones }: WorkerSurvey): boolean {
+function isInEarlierZone(
+  one: RolloutNode<PlannedTask>,
+  other: RolloutNode<PlannedTask>,
+  { zones }: WorkerSurvey,
+): boolean {
   const [zone, otherZone] = [zones.get(one.name), zones.get(other.name)];
   if (zone === undefined || zone.isOwn) return false;
   return otherZone === undefined || otherZone.isOwn || zone.name < otherZone.name;
 }
 
-function isCanary(member: Member<PlannedTask>, { verified }: Capacity): boolean {
-  return !isAdmitted(member) && !verified[changeOf(member)];
+function isCanary(node: RolloutNode<PlannedTask>, { verified }: Capacity): boolean {
+  return !isAdmitted(node) && !verified[changeOf(node)];
 }
 
 /** The node changes nothing, or this operation has drained it already. So it needs no canary and no budget. */
-function isAdmitted({ task, entry, isDrained }: Member<PlannedTask>): boolean {
+function isAdmitted({ task, entry, isDrained }: RolloutNode<PlannedTask>): boolean {
   return task.unchanged || (isDrained && openChangeOf(entry)?.change !== undefined);
 }
 
 /** Returns the kind of change that has begun on the node, or else the kind that its task plans. */
-export function changeOf({ task, entry }: Member<PlannedTask>): string {
+export function changeOf({ task, entry }: RolloutNode<PlannedTask>): string {
   return openChangeOf(entry)?.change ?? kindOfChange(task);
 }
 
 /** Checks whether a node may start while the others are changing. Alone, only its gates decide. */
-export function fitsBeside(
-  member: Member<PlannedTask>,
-  others: readonly Member<PlannedTask>[],
+export function canRunConcurrently(
+  node: RolloutNode<PlannedTask>,
+  others: readonly RolloutNode<PlannedTask>[],
   capacity: Capacity,
 ): boolean {
   if (others.length === 0) return true;
 
-  const together = [...others, member];
+  const together = [...others, node];
   if (capacity.isOneByOne || together.some(({ goesAlone }) => goesAlone) || !hasRoom(together, capacity)) return false;
-  if (isAdmitted(member)) return true;
+  if (isAdmitted(node)) return true;
   return (
-    isTrusted(changeOf(member), others, capacity) &&
-    fitsBudgets(member, others, capacity) &&
+    isTrusted(changeOf(node), others, capacity) &&
+    fitsBudgets(node, others, capacity) &&
     !canDeadlock(together, capacity)
   );
 }
 
 /** Checks the limit and the zone. The workers that are down count too. */
-function hasRoom(together: readonly Member<PlannedTask>[], { survey }: Capacity): boolean {
+function hasRoom(together: readonly RolloutNode<PlannedTask>[], { survey }: Capacity): boolean {
   const unavailable = [...new Set([...survey.down, ...together.map(({ name }) => name)])];
   const [first = ""] = unavailable;
   return unavailable.length <= survey.allowed && unavailable.every((name) => sharesZone(survey, first, name));
@@ -217,7 +234,7 @@ function hasRoom(together: readonly Member<PlannedTask>[], { survey }: Capacity)
  * A change that is verified on n workers may be under way on n + 1. So batches grow as 1, 2, 4, 8. The first worker
  * with a change is its canary, and no other change runs beside it.
  */
-function isTrusted(change: string, others: readonly Member<PlannedTask>[], { verified }: Capacity): boolean {
+function isTrusted(change: string, others: readonly RolloutNode<PlannedTask>[], { verified }: Capacity): boolean {
   const changing = others.filter(({ task, entry }) => !task.unchanged || openChangeOf(entry) !== undefined);
   if (changing.length === 0) return true;
 
@@ -234,8 +251,12 @@ function isTrusted(change: string, others: readonly Member<PlannedTask>[], { ver
  * has two of its pods and w01 has none, they do: w02 evicts one pod after the other, as it would alone. That exception
  * ends while the budget lacks pods, because w01 may have none only since its drain has evicted them.
  */
-function fitsBudgets(member: Member<PlannedTask>, others: readonly Member<PlannedTask>[], capacity: Capacity): boolean {
-  return [...evictionsOf(member, capacity)].every(([budget, own]) => {
+function fitsBudgets(
+  node: RolloutNode<PlannedTask>,
+  others: readonly RolloutNode<PlannedTask>[],
+  capacity: Capacity,
+): boolean {
+  return [...evictionsOf(node, capacity)].every(([budget, own]) => {
     const byOthers = others.reduce((sum, other) => sum + (evictionsOf(other, capacity).get(budget) ?? 0), 0);
     const hasItToItself = byOthers === 0 && !budget.lacksPods;
     return hasItToItself || own + byOthers <= budget.disruptionsAllowed;
@@ -249,14 +270,14 @@ function fitsBudgets(member: Member<PlannedTask>, others: readonly Member<Planne
  * second pod can leave only when the first one runs elsewhere. If the only free place is the other node, which is
  * cordoned, neither drain ends.
  */
-function canDeadlock(together: readonly Member<PlannedTask>[], capacity: Capacity): boolean {
-  const needsRoom = (member: Member<PlannedTask>) =>
-    [...evictionsOf(member, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
+function canDeadlock(together: readonly RolloutNode<PlannedTask>[], capacity: Capacity): boolean {
+  const needsRoom = (node: RolloutNode<PlannedTask>) =>
+    [...evictionsOf(node, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
   return together.filter(needsRoom).length > 1;
 }
 
 /** Counts the pods of each budget that the node's drain evicts. */
-function evictionsOf({ name, task }: Member<PlannedTask>, { evictions }: Capacity): NodeEvictions {
+function evictionsOf({ name, task }: RolloutNode<PlannedTask>, { evictions }: Capacity): NodeEvictions {
   const counts = task.intent.drains ? evictions?.get(name) : undefined;
   return counts ?? new Map();
 }

@@ -5,21 +5,21 @@
 
 import { isFinished } from "../state/operation-record.ts";
 import { awaitApps } from "./await-apps.ts";
-import { type Board, type Glance, idleMembers, isRevertOf } from "./board.ts";
-import { awaitChecks, toWait } from "./judge-checks.ts";
+import { awaitChecks, toWait } from "./failing-checks.ts";
 import type { Decision, Wait } from "./rollout.ts";
+import { type ClusterAndActions, idleNodes, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
 /** Checks whether a failed change has yet to come off a node. A sync always has an ordinary round after its reverts. */
-export function isReverting({ journal: { rounds, reverts = [] }, members }: Board<Glance>): boolean {
+export function isReverting({ journal: { rounds, reverts = [] }, nodes }: RolloutScope<ClusterAndActions>): boolean {
   if (rounds !== undefined) return rounds[0]?.reverts === true;
-  return reverts.some((name) => members.get(name)?.task !== undefined && !isFinished(members.get(name)?.entry));
+  return reverts.some((name) => nodes.get(name)?.task !== undefined && !isFinished(nodes.get(name)?.entry));
 }
 
 /** After the last revert, the nodes that the failed change had harmed have to pass their verification. */
-export function reopenDeferred(board: Board): Decision | undefined {
-  const nodes = idleMembers(board).flatMap(({ name, entry }) => (entry.deferred ? name : []));
-  return nodes.length === 0 || isReverting(board) ? undefined : { kind: "reopen", nodes };
+export function reopenDeferred(scope: RolloutScope): Decision | undefined {
+  const nodes = idleNodes(scope).flatMap(({ name, entry }) => (entry.deferred ? name : []));
+  return nodes.length === 0 || isReverting(scope) ? undefined : { kind: "reopen", nodes };
 }
 
 const guardHint =
@@ -31,24 +31,24 @@ const guardHint =
  * A check may guard data. For example, m03 has just gone back, and Ceph still recovers from that reboot. Only a check
  * with `onFailure: revert` is known to show the harm of a change, so it holds nothing up.
  */
-export function awaitBeforeRevert(board: Board, now: number): readonly Wait[] {
-  const { checks } = board.seen;
-  if (checks === undefined) return awaitChecks(board, { isDisruptive: true });
+export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
+  const { checks } = scope.state;
+  if (checks === undefined) return awaitChecks(scope, { isDisruptive: true });
 
   const guards = checks.filter(({ check }) => check.onFailure !== "revert");
-  if (guards.length === 0) return awaitMovedApps(board, now);
+  if (guards.length === 0) return awaitMovedApps(scope, now);
   return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
 }
 
 /** The apps that the revert itself has moved get their time. But they never pause it, because they may need its end. */
-function awaitMovedApps(board: Board, now: number): readonly Wait[] {
-  const mayRecover = board.seen.apps?.filter(({ app, pod }) => !app.isOverdue && !awaitsRevert(pod?.node, board));
+function awaitMovedApps(scope: RolloutScope, now: number): readonly Wait[] {
+  const mayRecover = scope.state.apps?.filter(({ app, pod }) => !app.isOverdue && !awaitsRevert(pod?.node, scope));
   const waits = awaitApps(mayRecover);
-  return findOverdue(waits, board, now) ? [] : waits.map((wait) => ({ ...wait, seconds: Number.POSITIVE_INFINITY }));
+  return findOverdue(waits, scope, now) ? [] : waits.map((wait) => ({ ...wait, seconds: Number.POSITIVE_INFINITY }));
 }
 
-function awaitsRevert(kubernetesName: string | undefined, { members, journal }: Board): boolean {
-  return [...members.values()].some(({ name, entry, observed: { reading } }) => {
+function awaitsRevert(kubernetesName: string | undefined, { nodes, journal }: RolloutScope): boolean {
+  return [...nodes.values()].some(({ name, entry, observed: { reading } }) => {
     const isHost = reading.kind === "read" && (reading.facts.kubernetesName ?? name) === kubernetesName;
     return isHost && isRevertOf(name, journal) && !isFinished(entry);
   });

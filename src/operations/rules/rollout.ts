@@ -12,7 +12,7 @@ import type { Reason } from "../state/operation.ts";
 import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";
 import type { ObstacleName } from "./obstacles.ts";
 
-/** The approved plan for one walk through some nodes: a command, a round of a sync, or a Kubernetes component. */
+/** The approved plan for taking one change through some nodes: a command, a round of a sync, or a Kubernetes component. */
 export interface Rollout {
   /** In the order of the plan. */
   readonly tasks: readonly PlannedTask[];
@@ -29,7 +29,7 @@ export interface Rollout {
 }
 
 /** What is known at one moment, apart from the journal. Nothing in it outlives the process. */
-export interface Situation {
+export interface ObservedState {
   readonly cluster: ClusterObservation;
   /** For the nodes that are next: how far their work has come, or why that can't be told. */
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
@@ -109,14 +109,14 @@ export type Decision =
   | { readonly kind: "run-before-jobs" }
   // Without waits, only the end of a running action can change the decision.
   | { readonly kind: "wait"; readonly waits: readonly Wait[] }
-  | JournalUpdate
+  | SettleDecision
   // The deferred verification of these nodes is due.
   | { readonly kind: "reopen"; readonly nodes: readonly string[] }
   | { readonly kind: "blame"; readonly nodes: readonly string[]; readonly failure: Failure }
   | RolloutEnd;
 
-/** These only take note of what was seen. */
-export type JournalUpdate =
+/** These decisions only record an observation in the journal. */
+export type SettleDecision =
   // The checks have passed with the change of these nodes.
   | { readonly kind: "settle"; readonly nodes: readonly string[]; readonly knownFailures: readonly string[] }
   | { readonly kind: "settle-apps"; readonly settled: readonly AppStatus[] };
@@ -130,5 +130,5 @@ export type RolloutEnd =
       readonly reason: Reason;
       readonly failed: ReadonlyMap<string, Reason>;
       /** The other nodes that still have the config that has failed. */
-      readonly carriers?: ReadonlyMap<string, Reason>;
+      readonly affectedNodes?: ReadonlyMap<string, Reason>;
     };

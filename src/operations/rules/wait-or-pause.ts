@@ -4,10 +4,10 @@ import type { ErrorCode } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import { mayBeCordoned, waitingCode, wasCordoned } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
-import { answers, type Board, type Member } from "./board.ts";
-import { findSuspects } from "./judge-checks.ts";
+import { findSuspects } from "./failing-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";
+import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
 /** Only the end of a running action can change the decision. */
 export const waitForActions: Decision = { kind: "wait", waits: [] };
@@ -16,21 +16,21 @@ export const waitForActions: Decision = { kind: "wait", waits: [] };
 const maxLimits = 3;
 
 /** Waits until one of the waits has reached its limit. Then it pauses, unless the obstacle means harm. */
-export function waitOrPause(waits: readonly Wait[], board: Board, now: number): Decision {
-  const overdue = findOverdue(waits, board, now);
+export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: number): Decision {
+  const overdue = findOverdue(waits, scope, now);
   if (overdue === undefined) return { kind: "wait", waits };
-  if (obstacles[overdue.obstacle].meaning === "harm") return blameLatest(overdue, board);
+  if (obstacles[overdue.obstacle].meaning === "harm") return blameLatest(overdue, scope);
 
-  const seconds = secondsOf(overdue, board);
-  const limit = hasLasted(overdue.message, seconds, board, now)
+  const seconds = secondsOf(overdue, scope);
+  const limit = hasLasted(overdue.message, seconds, scope, now)
     ? `The limit for this wait is ${formatLimit(seconds)}`
     : `The reason for the wait keeps changing, and the wait hasn't ended in ${formatLimit(maxLimits * seconds)}`;
-  return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, board);
+  return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
 }
 
 /** Blames the changes that were made since the cluster was last well. */
-function blameLatest(wait: Wait, board: Board): Decision {
-  const nodes = findSuspects(board);
+function blameLatest(wait: Wait, scope: RolloutScope): Decision {
+  const nodes = findSuspects(scope);
   const reason = { code: "node_failed", message: describeWait(wait), hint: wait.hint };
   if (nodes.length === 0) return { kind: "stop", reason, failed: new Map() };
 
@@ -39,17 +39,17 @@ function blameLatest(wait: Wait, board: Board): Decision {
   return { kind: "blame", nodes, failure: { ...reason, message, hint, symptoms: [{ kind: "check", text: message }] } };
 }
 
-function secondsOf({ seconds, obstacle }: Wait, { plan }: Board): number {
+function secondsOf({ seconds, obstacle }: Wait, { plan }: RolloutScope): number {
   return seconds ?? limitOf(obstacle, plan.settings);
 }
 
 /** Finds a wait that has reached its limit. No time is up while an action runs, because that is progress. */
-export function findOverdue(waits: readonly Wait[], board: Board, now: number): Wait | undefined {
-  if (board.seen.running.size > 0) return undefined;
+export function findOverdue(waits: readonly Wait[], scope: RolloutScope, now: number): Wait | undefined {
+  if (scope.state.running.size > 0) return undefined;
   return waits.find(
     (wait) =>
-      hasLasted(wait.message, secondsOf(wait, board), board, now) ||
-      hasLasted(subjectOf(wait), maxLimits * secondsOf(wait, board), board, now),
+      hasLasted(wait.message, secondsOf(wait, scope), scope, now) ||
+      hasLasted(subjectOf(wait), maxLimits * secondsOf(wait, scope), scope, now),
   );
 }
 
@@ -58,8 +58,8 @@ export function subjectOf({ subject, obstacle }: Wait): string {
   return subject ?? obstacle;
 }
 
-function hasLasted(key: string, seconds: number, { seen }: Board, now: number): boolean {
-  return now - (seen.waitingSince.get(key) ?? now) >= seconds * 1000;
+function hasLasted(key: string, seconds: number, { state }: RolloutScope, now: number): boolean {
+  return now - (state.waitingSince.get(key) ?? now) >= seconds * 1000;
 }
 
 function formatLimit(seconds: number): string {
@@ -67,28 +67,28 @@ function formatLimit(seconds: number): string {
 }
 
 /** Returns the drained nodes to service, and then pauses. If one of them has to stay cordoned, it needs a person. */
-export function pause(reason: Reason, board: Board): Decision {
-  if (board.seen.running.size > 0) return waitForActions;
+export function pause(reason: Reason, scope: RolloutScope): Decision {
+  if (scope.state.running.size > 0) return waitForActions;
 
-  const members = [...board.members.values()];
-  if (board.seen.cluster.kubernetes.kind !== "read") {
-    const unknown = members.filter((member) => mayHaveCordon(member, board));
+  const nodes = [...scope.nodes.values()];
+  if (scope.state.cluster.kubernetes.kind !== "read") {
+    const unknown = nodes.filter((node) => mayHaveCordon(node, scope));
     return pauseOrStop(reason, unknown, "kubernetes_unreachable");
   }
 
-  const cordoned = members.filter(({ hasCordon }) => hasCordon);
-  const actions = cordoned.filter(answers).map(({ name }) => ({ kind: "uncordon" as const, node: name }));
+  const cordoned = nodes.filter(({ hasCordon }) => hasCordon);
+  const actions = cordoned.filter(isReachable).map(({ name }) => ({ kind: "uncordon" as const, node: name }));
   return actions.length > 0 ? { kind: "start", actions } : pauseOrStop(reason, cordoned, "unreachable");
 }
 
 /** Without Kubernetes, only the journal and a failed uncordon can tell. */
-function mayHaveCordon({ name, entry }: Member, { seen }: Board): boolean {
-  const hasLostUncordon = wasCordoned(entry) && seen.failures.get(name)?.code === "kubernetes_unreachable";
+function mayHaveCordon({ name, entry }: RolloutNode, { state }: RolloutScope): boolean {
+  const hasLostUncordon = wasCordoned(entry) && state.failures.get(name)?.code === "kubernetes_unreachable";
   return mayBeCordoned(entry) || hasLostUncordon;
 }
 
 /** Pauses if no node stays cordoned. Otherwise those nodes fail with `code`. */
-function pauseOrStop(reason: Reason, cordoned: readonly Member[], code: ErrorCode): Decision {
+function pauseOrStop(reason: Reason, cordoned: readonly RolloutNode[], code: ErrorCode): Decision {
   if (cordoned.length === 0) return { kind: "pause", reason };
 
   const failure = { ...reason, code };

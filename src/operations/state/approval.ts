@@ -5,7 +5,13 @@ import { approvalDays } from "../../desired/settings/check-order.ts";
 import type { JournalApproval } from "./operation-record.ts";
 
 /** Why an approval no longer holds. */
-export type Lapse = "aborted" | "expired" | "rules_changed" | "on_merge_changed" | "push_ended" | "permission_lost";
+export type InvalidReason =
+  | "aborted"
+  | "expired"
+  | "rules_changed"
+  | "on_merge_changed"
+  | "push_ended"
+  | "permission_lost";
 
 /** What is true now. Times are Unix milliseconds. */
 export interface ApprovalFacts {
@@ -20,7 +26,10 @@ export interface ApprovalFacts {
 }
 
 /** Says why an approval no longer holds, or returns undefined if it does. The caller compares the plans. */
-export async function findLapse(approval: JournalApproval, facts: ApprovalFacts): Promise<Lapse | undefined> {
+export async function findInvalidReason(
+  approval: JournalApproval,
+  facts: ApprovalFacts,
+): Promise<InvalidReason | undefined> {
   const { kind, at, rules } = approval;
   if (isAborted(at, facts.abortedAt)) return "aborted";
   if (facts.now > expiryOf(approval)) return "expired";
@@ -34,8 +43,8 @@ export async function findLapse(approval: JournalApproval, facts: ApprovalFacts)
 }
 
 /** Writes the reason as a sentence without a period. */
-export function describeLapse(lapse: Lapse, { requester }: JournalApproval): string {
-  const texts: Readonly<Record<Lapse, string>> = {
+export function describeInvalidReason(invalidReason: InvalidReason, { requester }: JournalApproval): string {
+  const texts: Readonly<Record<InvalidReason, string>> = {
     aborted: "The operation was aborted after its approval",
     expired: `The approval has expired after ${approvalDays} days`,
     rules_changed: "The settings for approvals have changed",
@@ -43,7 +52,7 @@ export function describeLapse(lapse: Lapse, { requester }: JournalApproval): str
     push_ended: "The sync of the merge has already ended",
     permission_lost: `${requester.login} no longer has permission`,
   };
-  return texts[lapse];
+  return texts[invalidReason];
 }
 
 /** Returns when an approval expires, in Unix milliseconds. The default branch never does. */

@@ -4,7 +4,7 @@ import { storedObject } from "../../shared/stored-schema.ts";
 import { baselineSchema } from "./journal-schema.ts";
 
 /** A node that has the change. */
-export const carrierSchema = storedObject({
+export const affectedNodeSchema = storedObject({
   name: z.string(),
   /** The node's `hashState` with the change. Undefined if it couldn't be read. */
   state: z.optional(z.string()),
@@ -17,5 +17,5 @@ export const badChangeSchema = storedObject({
   operation: z.string(),
   /** The node on which it has failed. */
   failedOn: z.string(),
-  nodes: z.array(carrierSchema),
+  nodes: z.array(affectedNodeSchema),
 });

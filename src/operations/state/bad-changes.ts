@@ -7,12 +7,12 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
 import type { Problem } from "../../shared/errors.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
-import type { badChangeSchema, carrierSchema } from "./bad-change-schema.ts";
+import type { affectedNodeSchema, badChangeSchema } from "./bad-change-schema.ts";
 import { shortHash } from "./operation-record.ts";
 import { describePendingReboot, pendingReboot } from "./pending-reboot.ts";
 
 export type BadChange = Stored<typeof badChangeSchema>;
-export type Carrier = Stored<typeof carrierSchema>;
+export type AffectedNode = Stored<typeof affectedNodeSchema>;
 
 /** Hashes a node's active config and the Talos that it runs. */
 export function hashState({ config, version, schematicId }: LiveNode): string {
@@ -20,7 +20,7 @@ export function hashState({ config, version, schematicId }: LiveNode): string {
 }
 
 /** Names the nodes that had one of the changes when it was stored. */
-export function listCarriers(changes: readonly BadChange[]): readonly string[] {
+export function listAffectedNodes(changes: readonly BadChange[]): readonly string[] {
   return changes.flatMap(({ nodes }) => nodes.map(({ name }) => name));
 }
 
@@ -34,22 +34,22 @@ export function withoutNodes(changes: readonly BadChange[], names: readonly stri
 /**
  * Reports each node that still has its bad change. Only another config or another Talos shows that it is gone.
  *
- * @param nodes the nodes to judge, by name. Undefined for one that couldn't be read.
+ * @param nodes the nodes to evaluate, by name. Undefined for one that couldn't be read.
  */
 export function describeBadChanges(
   changes: readonly BadChange[],
   nodes: ReadonlyMap<string, LiveNode | undefined>,
   observation: ClusterObservation,
 ): readonly GateFinding[] {
-  const stillHas = ({ name, state }: Carrier) => {
+  const stillHas = ({ name, state }: AffectedNode) => {
     const live = nodes.get(name);
     return nodes.has(name) && (live === undefined || state === undefined || hashState(live) === state);
   };
 
-  return changes.flatMap(({ operation, failedOn, nodes: carriers }) =>
-    carriers.filter(stillHas).flatMap(({ name, untilReboot }): readonly GateFinding[] => {
+  return changes.flatMap(({ operation, failedOn, nodes: affectedNodes }) =>
+    affectedNodes.filter(stillHas).flatMap(({ name, untilReboot }): readonly GateFinding[] => {
       const finding = { severity: "error", node: name, evidence: [`operation ${operation}`] } as const;
-      if (!untilReboot) return [{ ...finding, code: "node_keeps_bad_change", ...describeCarrier(name, failedOn) }];
+      if (!untilReboot) return [{ ...finding, code: "node_keeps_bad_change", ...describeAffectedNode(name, failedOn) }];
 
       const pending = pendingReboot({ keptUntilReboot: untilReboot }, factsIn(observation, name));
       return pending ? [{ ...finding, code: "revert_needs_reboot", ...describePendingReboot(name, pending) }] : [];
@@ -58,7 +58,7 @@ export function describeBadChanges(
 }
 
 /** Says that a node keeps a bad change, and how to get it off. */
-export function describeCarrier(name: string, failedOn: string | undefined): Problem {
+export function describeAffectedNode(name: string, failedOn: string | undefined): Problem {
   return {
     message: `${name} still has the change that has failed on ${failedOn}`,
     hint: "Revert the commit, then run `sync`.",

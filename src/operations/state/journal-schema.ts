@@ -33,14 +33,14 @@ export const baselineSchema = storedObject({
   /** Undefined if the command allows the change to have no effect. */
   effects: z.optional(effectBaselineSchema),
   /** The keys of the probes that it has passed, and when, in Unix milliseconds. */
-  abilities: z.optional(
+  probeTargets: z.optional(
     storedObject({
       keys: texts,
       at: z.number(),
       /** An earlier operation has rebooted the node since. */
       hasRebooted: z.optional(z.boolean()),
       /** The node had lost one of them to an earlier change already. */
-      hasOlderLoss: z.optional(z.boolean()),
+      hasOlderRegression: z.optional(z.boolean()),
       /** Some probes are missing, because the test pod had no room. */
       lacksRoom: z.optional(z.boolean()),
     }),
@@ -146,7 +146,7 @@ export const nodeSchema = storedObject({
 /** `reverts`: the round only gives its nodes back the values from before a failed operation. */
 const roundFields = { nodes: texts, reverts: z.optional(z.boolean()) };
 
-/** One pass of a sync over some nodes. */
+/** One rollout of a sync, such as the upgrade to one Talos version. */
 export const roundSchema = z.discriminatedUnion("kind", [
   // `config` only applies the config. `nodes` installs the desired Talos, with the config unless that has its own round.
   storedObject({ kind: z.enum(["config", "nodes"]), ...roundFields }),
@@ -162,7 +162,7 @@ export const roundSchema = z.discriminatedUnion("kind", [
 export const approvalSchema = storedObject({
   /** What gave it: the default branch, a reviewed merge, a review of the sync's own run, or a command. */
   kind: z.enum(["branch", "merge", "review", "command"]),
-  /** When it was given, in Unix milliseconds. `findLapse` says when it ends. */
+  /** When it was given, in Unix milliseconds. `findInvalidReason` says when it ends. */
   at: z.number(),
   pullRequest: z.optional(z.int()),
   /** The id of the push or merge that it syncs. A command has none. */
@@ -218,7 +218,7 @@ export const journalSchema = storedObject({
   /** The nodes that had no taint before their change, so pods could go there. An operation that takes over inherits this. */
   formerHosts: z.optional(texts),
   /** The tries that have ended without showing whose fault the problem was. An operation that takes over inherits this. */
-  doubts: z.optional(z.array(storedObject({ node: z.string(), at: z.number() }))),
+  inconclusiveAttempts: z.optional(z.array(storedObject({ node: z.string(), at: z.number() }))),
   /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
   owesAfterJobs: z.optional(z.boolean()),
   /** The hook whose pod may still run. An operation that takes over inherits this. */

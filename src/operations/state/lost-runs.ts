@@ -8,12 +8,12 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import { isFinished, type OperationRecord, openChangeOf } from "./operation-record.ts";
 
-const maxLosses = 20;
+const maxLostRuns = 20;
 
 /** Lists where an operation has lost its runner, up to and including this journal, which no process is writing. */
-export function listLosses(record: OperationRecord): readonly string[] | undefined {
+export function listLostRuns(record: OperationRecord): readonly string[] | undefined {
   if (!isLostAtStep(record)) return record.losses;
-  return [...(record.losses ?? []), positionOf(record)].slice(-maxLosses);
+  return [...(record.losses ?? []), positionOf(record)].slice(-maxLostRuns);
 }
 
 /** Checks whether a journal that no process is writing has stopped at the step of an earlier loss. */

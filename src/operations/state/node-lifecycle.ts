@@ -275,7 +275,7 @@ function restored(entry: NodeRecord): NodeRecord {
   if (isUndoing(entry)) return { ...entry, phase: { work, kind: "reverted" }, verified: undefined };
 
   const before = baselineOf(entry);
-  if (before?.abilities?.hasOlderLoss) return { ...entry, phase: { work, kind: "changing", before } };
+  if (before?.probeTargets?.hasOlderRegression) return { ...entry, phase: { work, kind: "changing", before } };
 
   const sent = entry.changedEarlier ? entry.sent : [];
   return { ...entry, phase: { work, kind: "pending" }, attempt: undefined, fields: [], sent };

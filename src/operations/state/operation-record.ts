@@ -126,15 +126,15 @@ const shownStates: Readonly<Record<NodePhase["kind"], NodeState>> = {
 /**
  * Lists the nodes of a journal with the states that a report shows.
  *
- * @param carriers the nodes that keep its change, although that has failed
+ * @param affectedNodes the nodes that keep its change, although that has failed
  */
 export function statesIn(
   { nodes }: OperationRecord,
-  carriers: readonly string[],
+  affectedNodes: readonly string[],
 ): readonly { readonly name: string; readonly state: NodeState }[] {
   return nodes.map(({ name, phase }) => ({
     name,
-    state: carriers.includes(name) ? "keeps-bad-change" : shownStates[phase.kind],
+    state: affectedNodes.includes(name) ? "keeps-bad-change" : shownStates[phase.kind],
   }));
 }
 

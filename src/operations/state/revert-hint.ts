@@ -1,4 +1,4 @@
-/** Whatever an operation stops at, an unverified change may be the cause. So its hint always has the way back. */
+/** Whatever an operation stops at, an unverified change may be the cause. So its hint always says how to revert. */
 
 import { shortList } from "../../shared/plain-text.ts";
 import { hasActivated } from "./node-attempt.ts";

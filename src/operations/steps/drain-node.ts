@@ -16,7 +16,7 @@ import {
 } from "../execution/drain-pods.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Eviction, KubernetesControl } from "../ports/kubernetes-control.ts";
-import { deadlineOf, decideAfterTimeout, isStuck, nextToLeave, seenAgain } from "./drain-rules.ts";
+import { deadlineOf, decideAfterTimeout, isStuck, nextToLeave, updateLeavingPod } from "./drain-rules.ts";
 
 export interface DrainPorts extends DrainExceptions {
   readonly control: Pick<KubernetesControl, "podsOn" | "evict" | "deletePod">;
@@ -106,7 +106,7 @@ function updateLeaving(pods: readonly KubernetesPod[], drain: Drain): void {
       continue;
     }
 
-    const entry = seenAgain(before, pod, clock.now());
+    const entry = updateLeavingPod(before, pod, clock.now());
     if (isStuck(entry, clock.now(), drain.seconds)) stuck.add(uid);
 
     // A terminating pod holds its volumes until it is gone, even after it has finished.
@@ -134,7 +134,7 @@ function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly Rema
   const staying: RemainingPod[] = [];
   for (const pod of pods) {
     const state = pod.deleting ? "found-terminating" : "untouched";
-    const entry = seenAgain({ pod, state, tries: 0, nextAt: 0 }, pod, drain.clock.now());
+    const entry = updateLeavingPod({ pod, state, tries: 0, nextAt: 0 }, pod, drain.clock.now());
     const why = whyRemaining(pod, drain) ?? whyPassedOver(entry, drain);
     if (why !== undefined) staying.push({ ...nameOf(pod), why });
     else drain.leaving.set(pod.uid, entry);

@@ -25,7 +25,7 @@ export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly Di
 }
 
 /** Updates a pod's entry from a new list. A terminating pod gets the end of its grace period. */
-export function seenAgain(entry: LeavingPod, pod: KubernetesPod, now: number): LeavingPod {
+export function updateLeavingPod(entry: LeavingPod, pod: KubernetesPod, now: number): LeavingPod {
   if (!pod.deleting) return { ...entry, pod };
 
   // `endsAt` is by the API server's clock. If that is ahead of ours, the length of the period limits the wait.

@@ -58,7 +58,7 @@ export async function runJob(job: KubernetesJob, execution: Execution, options: 
     await options.onCreate?.(copy);
     // A cancelled request could still arrive after the deletion.
     await retryKubernetes(() => ports.kubernetesControl.createJob(toManifest(job, copy), { signal }), execution);
-    result = await judge(await awaitEnd(copy, job, running, options), copy, job, running);
+    result = await toJobResult(await awaitEnd(copy, job, running, options), copy, job, running);
     return result;
   } catch (error) {
     if (!(error instanceof UserError) || error.code === "lock_held") throw error;
@@ -123,7 +123,12 @@ async function awaitEnd(copy: JobName, job: KubernetesJob, execution: Execution,
   return (await poll(findEnd, execution, job.timeoutSeconds)) ?? read();
 }
 
-async function judge(state: JobState, copy: JobName, job: KubernetesJob, execution: Execution): Promise<JobResult> {
+async function toJobResult(
+  state: JobState,
+  copy: JobName,
+  job: KubernetesJob,
+  execution: Execution,
+): Promise<JobResult> {
   const inTime = `within ${job.timeoutSeconds} seconds`;
   switch (state.kind) {
     case "passed":

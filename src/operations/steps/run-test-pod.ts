@@ -2,9 +2,9 @@
 
 import { randomBytes } from "node:crypto";
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
-import type { AbilitySource } from "../../health/abilities/ability.ts";
-import type { TestPodResult } from "../../health/abilities/test-pod.ts";
 import type { Consents } from "../../health/intent.ts";
+import type { ProbeSource } from "../../health/node-probes/probe.ts";
+import type { TestPodResult } from "../../health/node-probes/test-pod.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll } from "../execution/poll.ts";
@@ -18,7 +18,7 @@ export function chooseTestPod({ lockNamespace, testPodImage }: OperationSettings
 }
 
 /** Returns the function with which the probes run a test pod. Undefined if the operation has none. */
-export function openTestPods(execution: Execution): AbilitySource["runTestPod"] {
+export function openTestPods(execution: Execution): ProbeSource["runTestPod"] {
   const chosen = chooseTestPod(execution.cluster.operations, execution.intent.consents);
   const newName = () => `${testPodPrefix}${randomBytes(4).toString("hex")}`;
   return (

@@ -1,6 +1,7 @@
 /** A healthy node may still run its old processes, and keep only its old connections. */
+
+import { findBlockingMismatches } from "../../health/effects/blocking-mismatches.ts";
 import { findMismatches } from "../../health/effects/find-mismatches.ts";
-import { judgeMismatches } from "../../health/effects/judge-mismatches.ts";
 import type { Mismatch, MismatchSource } from "../../health/effects/mismatch.ts";
 import { kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
@@ -31,7 +32,7 @@ export async function sampleEffects(
 
   try {
     const mismatches = await findMismatches(mismatchSourceOf(context, facts), effects.names);
-    return { symptoms: judgeMismatches(mismatches, effects, earlier), mismatches };
+    return { symptoms: findBlockingMismatches(mismatches, effects, earlier), mismatches };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const symptom: Symptom = error.code.startsWith("kubernetes_")

@@ -6,16 +6,16 @@ import type { NodeFacts } from "../../health/observation.ts";
 import type { ElectedComponent } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
-import { findLeaders, judgeTrial, newTrial, noteLease } from "../rules/leader-trial.ts";
+import { evaluateLeaderTest, findLeaders, newLeaderTest, noteLease } from "../rules/leader-election.ts";
 import type { Baseline } from "../state/operation-record.ts";
-import type { FindLosses } from "./verify-abilities.ts";
+import type { FindRegressions } from "./watch-regressions.ts";
 
 /**
  * Returns a function for each look at the node. It starts elections until the node's instances lead.
  *
  * The function throws UserError `lock_held`.
  */
-export function watchLeaders(node: Node, before: Baseline | undefined, execution: Execution): FindLosses {
+export function watchLeaders(node: Node, before: Baseline | undefined, execution: Execution): FindRegressions {
   const leaders = findLeaders(
     before?.mustLead,
     execution.nodes,
@@ -26,23 +26,23 @@ export function watchLeaders(node: Node, before: Baseline | undefined, execution
   return async (facts) => (await Promise.all(watchers.map((find) => find(facts)))).flat();
 }
 
-function watchLeader(node: Node, component: ElectedComponent, execution: Execution): FindLosses {
+function watchLeader(node: Node, component: ElectedComponent, execution: Execution): FindRegressions {
   const { nodes, ports, journal, cluster, clock, signal } = execution;
   const limits = { settings: cluster.operations, candidates: nodes.filter(({ role }) => role === node.role).length };
-  let trial = newTrial(component);
+  let leaderTest = newLeaderTest(component);
 
   const advance = async ({ hostname }: NodeFacts) => {
     const lease = await ports.probes.kubernetes.leaderLease(component, { signal });
     if (lease === undefined) return [];
 
-    trial = noteLease(trial, lease, hostname, clock.now());
-    const { loss, needsElection } = judgeTrial(trial, limits);
+    leaderTest = noteLease(leaderTest, lease, hostname, clock.now());
+    const { regression, needsElection } = evaluateLeaderTest(leaderTest, limits);
     if (needsElection) {
       await journal.hold({ signal });
-      trial = { ...trial, elections: trial.elections + 1 };
+      leaderTest = { ...leaderTest, elections: leaderTest.elections + 1 };
       await ports.kubernetesControl.startElection(component, { signal });
     }
-    return loss === undefined ? [] : [loss];
+    return regression === undefined ? [] : [regression];
   };
 
   return (facts) =>

@@ -1,22 +1,22 @@
 /** A rebooted node is Ready before its pod network works. So it stays cordoned until a new pod can start there. */
 
-import { takesRoom } from "../../health/abilities/pod-limit.ts";
 import { noNode, podsOn } from "../../health/kubernetes-objects.ts";
+import { takesRoom } from "../../health/node-probes/pod-limit.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { observeTwice } from "../../health/observe-cluster.ts";
 import { hasOtherHost } from "../../health/pod-hosts.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
-import { hasOurCordon } from "../rules/board.ts";
 import { graceMs, guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
+import { hasOurCordon } from "../rules/rollout-scope.ts";
 import { hasRebootedFor } from "../state/node-attempt.ts";
 import { baselineOf } from "../state/operation-record.ts";
-import { type FindLosses, watchAbilities } from "./verify-abilities.ts";
+import { type FindRegressions, watchRegressions } from "./watch-regressions.ts";
 
 /** Creates `NodeContext.whyCordoned`. If no other node takes pods, a cordon protects none, and there is no reason for it. */
-export function watchNewPods(view: NodeView, execution: Execution): FindLosses {
+export function watchNewPods(view: NodeView, execution: Execution): FindRegressions {
   const { node, observation } = view;
-  const watchersByBoot = new Map<string | undefined, FindLosses>();
+  const watchersByBoot = new Map<string | undefined, FindRegressions>();
 
   return async (facts) => {
     const mayHaveRebooted = hasRebootedFor(execution.journal.entry(node.name)) || hasOurCordon(view, observation);
@@ -39,26 +39,26 @@ async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }
   return pods.filter(takesRoom).length >= (nodes[0]?.maxPods ?? Number.POSITIVE_INFINITY);
 }
 
-function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindLosses {
+function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindRegressions {
   const { journal, ports, cluster, clock, signal } = execution;
-  const findLosses = watchAbilities(node, baselineOf(journal.entry(node.name)), execution, {
-    isWanted: (ability) => guardsCordon(ability, mayFillUp),
+  const findRegressions = watchRegressions(node, baselineOf(journal.entry(node.name)), execution, {
+    isWanted: (probeTarget) => guardsCordon(probeTarget, mayFillUp),
   });
   const startedAt = clock.now();
   let unsureSince: number | undefined;
 
   return async (facts) => {
-    const losses = await findLosses(facts);
-    if (losses.length === 0) return [];
+    const regressions = await findRegressions(facts);
+    if (regressions.length === 0) return [];
 
     const reading = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
     const waiting = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
     // The time counts from the last sure reason, so that one lost answer doesn't end the cordon.
-    const isSure = losses.some((loss) => keepsCordon(loss, { waiting, hasWaited: true }));
+    const isSure = regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited: true }));
     unsureSince = isSure ? undefined : (unsureSince ?? clock.now());
 
     const since = unsureSince ?? clock.now();
     const hasWaited = clock.now() - since >= graceMs(since - startedAt, cluster.operations);
-    return losses.some((loss) => keepsCordon(loss, { waiting, hasWaited })) ? losses : [];
+    return regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited })) ? regressions : [];
   };
 }

@@ -9,9 +9,9 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import {
-  isLoss,
   isMismatch,
   isMissingAnswer,
+  isRegression,
   kubernetesSilent,
   type Symptom,
   stateOf,
@@ -27,11 +27,11 @@ import type { WaitContext } from "../execution/node-task.ts";
 import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import { keyOf } from "../rules/judge-failure.ts";
+import { keyOf } from "../rules/classify-failure.ts";
 import type { Baseline } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
-import type { FindLosses } from "./verify-abilities.ts";
 import { sampleEffects } from "./verify-effects.ts";
+import type { FindRegressions } from "./watch-regressions.ts";
 
 export type NodeWatch = Pick<
   WaitContext,
@@ -63,9 +63,9 @@ export interface WatchOptions {
   /** When to give up in spite of progress, as for `poll`. A stabilization time that has begun by then is finished. */
   readonly endsAt?: number;
   /** Asked at each look at the healthy node. */
-  readonly findNonLeaders?: FindLosses;
+  readonly findNonLeaders?: FindRegressions;
   /** Asked from the last look of the stabilization time on. */
-  readonly findLosses?: FindLosses;
+  readonly findRegressions?: FindRegressions;
 }
 
 /**
@@ -147,7 +147,7 @@ export const effectHint =
 export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: UnhealthyNodeError["limit"]) {
   const [first] = symptoms;
   const { lead, hint } = introduce(node.name, first);
-  const message = `${lead}: ${first?.text}${describeFurtherLosses(symptoms)}`;
+  const message = `${lead}: ${first?.text}${describeFurtherRegressions(symptoms)}`;
   return new UnhealthyNodeError(message, {
     code: "node_timeout",
     hint: withPodAdvice(first, hint),
@@ -157,11 +157,13 @@ export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: Unhe
   });
 }
 
-const maxLosses = 6;
+const maxRegressions = 6;
 
-function describeFurtherLosses(symptoms: readonly Symptom[]): string {
-  const [, ...further] = symptoms.filter(isLoss).flatMap(({ text, victims = [] }) => [text, ...victims]);
-  return further.length === 0 ? "" : `. Also, ${shortList([...new Set(further)], maxLosses)}`;
+function describeFurtherRegressions(symptoms: readonly Symptom[]): string {
+  const [, ...further] = symptoms
+    .filter(isRegression)
+    .flatMap(({ text, consequences = [] }) => [text, ...consequences]);
+  return further.length === 0 ? "" : `. Also, ${shortList([...new Set(further)], maxRegressions)}`;
 }
 
 /** Starts a hint with the command for the log of the symptom's pod, or else with the symptom's own advice. */
@@ -173,12 +175,15 @@ export function withPodAdvice(symptom: Symptom | undefined, hint: string): strin
 function introduce(name: string, symptom: Symptom | undefined) {
   if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
   if (symptom?.kind === "ability")
-    return { lead: `${name} no longer does what it did before its change`, hint: `${revertHint} ${intendedLossHint}` };
+    return {
+      lead: `${name} no longer does what it did before its change`,
+      hint: `${revertHint} ${intendedRegressionHint}`,
+    };
   if (symptom?.kind === "elsewhere") return { lead: `Cannot verify ${name}`, hint: elsewhereHint };
   return { lead: `${name} is unhealthy`, hint: unhealthyHint };
 }
 
-export const intendedLossHint = "If the loss is intended, run `<command> --allow no-effect`.";
+export const intendedRegressionHint = "If the loss is intended, run `<command> --allow no-effect`.";
 
 export const elsewhereHint =
   "Run `continue` when that works again. To go on without it, run `<command> --allow no-effect`. If a commit has caused it, revert the commit and run `sync`.";
@@ -203,7 +208,7 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
 
   const seconds = watchSeconds(node, limits);
   const stableAt = clock.now() + seconds * 1000;
-  const findPending = watchLosses(context, stableAt, options, detail);
+  const findPending = trackRegressions(context, stableAt, options, detail);
   if (seconds > 0) detail(`has to stay healthy for ${seconds} s`);
 
   for (let { facts } = first; ; ) {
@@ -229,33 +234,33 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
  *
  * The probes start just before the end of the stabilization time: as late as they can without adding to it.
  */
-function watchLosses(
+function trackRegressions(
   { node, limits, clock }: NodeWatch,
   stableAt: number,
   options: WatchOptions,
   detail: Detail,
-): FindLosses {
+): FindRegressions {
   const endsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + watchSeconds(node, limits) * 1000;
   const firstSeen = new Map<string, number>();
 
   return async (facts) => {
-    const finders = [clock.now() >= stableAt - sampleMs ? options.findLosses : undefined, options.findNonLeaders];
-    const losses = (await Promise.all(finders.map((find) => find?.(facts) ?? []))).flat();
+    const finders = [clock.now() >= stableAt - sampleMs ? options.findRegressions : undefined, options.findNonLeaders];
+    const regressions = (await Promise.all(finders.map((find) => find?.(facts) ?? []))).flat();
 
     const now = clock.now();
-    if (!firstSeen.has(stateOf(losses))) firstSeen.set(stateOf(losses), now);
+    if (!firstSeen.has(stateOf(regressions))) firstSeen.set(stateOf(regressions), now);
     const idleMs = now - Math.max(...firstSeen.values());
-    const overdue = losses.filter(({ seconds }) => idleMs >= seconds * 1000 || now >= Math.max(endsAt, stableAt));
-    const [shown] = now >= stableAt ? [...overdue, ...losses] : overdue;
+    const overdue = regressions.filter(({ seconds }) => idleMs >= seconds * 1000 || now >= Math.max(endsAt, stableAt));
+    const [shown] = now >= stableAt ? [...overdue, ...regressions] : overdue;
     if (shown !== undefined) detail(overdue.length === 0 ? describeWaitFor(shown, shown.seconds) : shown.text);
-    if (overdue.length === 0) return losses;
+    if (overdue.length === 0) return regressions;
     throw unhealthy(node, overdue, overdue[0]?.limit);
   };
 }
 
 /** Says what a step waits for. A node that fails a probe looks idle, so the reader learns how long that may last. */
 export function describeWaitFor(symptom: Symptom, seconds: number): string {
-  return isLoss(symptom) ? `${symptom.text} (limit: ${durationText(seconds * 1000)})` : symptom.text;
+  return isRegression(symptom) ? `${symptom.text} (limit: ${durationText(seconds * 1000)})` : symptom.text;
 }
 
 type HealthSample =
@@ -311,7 +316,7 @@ async function findInKubernetes(
   return symptoms.length > 0 ? symptoms : findUnusableApi(context);
 }
 
-/** Judges a node that Kubernetes has said nothing about since its task began. */
+/** Evaluates a node that Kubernetes has said nothing about since its task began. */
 function findWithoutKubernetes(observed: ObservedNode, kubernetes: KubernetesReading): readonly Symptom[] {
   const { node, reading } = observed;
   // A repair that began during an outage isn't done while Talos still confirms that outage.

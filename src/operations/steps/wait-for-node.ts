@@ -3,7 +3,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
 import { hasRebooted, isSettled, runsTarget } from "../../health/node-state.ts";
-import { isLoss, isMissingAnswer, type Symptom, stateOf } from "../../health/node-symptoms.ts";
+import { isMissingAnswer, isRegression, type Symptom, stateOf } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import { hasSameStatus } from "../../health/observe-cluster.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
@@ -54,7 +54,7 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
 
   const back = await poll(attempt, context, seconds);
   if (back !== undefined) return back;
-  if (isLoss(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
+  if (isRegression(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
   throw new UnhealthyNodeError(
     `${node.name} is not back after ${durationText(seconds * 1000)} of waiting. Last seen: ${symptoms[0]?.text}`,

@@ -13,39 +13,39 @@ import type { Round } from "../state/operation-record.ts";
 import { readOwnConfig } from "../steps/read-own-config.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
-import { configChangeOf, type NodeGap, replacesStaged, timeConfig } from "./node-goal.ts";
+import { configChangeOf, type NodeDrift, replacesStaged, timeConfig } from "./node-goal.ts";
 
 /** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
-export async function chooseSyncTask(round: Round, gap: NodeGap): Promise<NodeTask> {
-  const { desired, target, facts, rebootMode } = gap;
+export async function chooseSyncTask(round: Round, drift: NodeDrift): Promise<NodeTask> {
+  const { desired, target, facts, rebootMode } = drift;
   const awaitsImage = round.kind !== "nodes" && target !== undefined && !runsTarget(facts, target);
-  const change = configChangeOf(gap, awaitsImage);
-  const noChange = { ...change, config: change.live, unchanged: true, changes: [], unsaved: replacesStaged(gap) };
+  const change = configChangeOf(drift, awaitsImage);
+  const noChange = { ...change, config: change.live, unchanged: true, changes: [], unsaved: replacesStaged(drift) };
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 
   if (round.kind === "talos" && target !== undefined) {
-    return upgradeWith(gap, atVersion(target, round.version), noChange);
+    return upgradeWith(drift, atVersion(target, round.version), noChange);
   }
   if (round.kind === "nodes" && target !== undefined && (hasPendingInstall || !runsTarget(facts, target))) {
-    const configComesLater = (await timeConfig(gap)) === "after";
-    if (configComesLater) return upgradeWith(gap, target, noChange);
-    return upgradeWith(gap, target, change);
+    const configComesLater = (await timeConfig(drift)) === "after";
+    if (configComesLater) return upgradeWith(drift, target, noChange);
+    return upgradeWith(drift, target, change);
   }
 
   const apply = applyConfig(desired.node, change, {
     mode: "auto",
     rebootMode,
-    skipsDrain: gap.skipsDrain,
+    skipsDrain: drift.skipsDrain,
     revertAfterSeconds: 0,
   });
   const wouldBootPending = hasPendingInstall && apply.intent.disrupts && target !== undefined;
-  return wouldBootPending ? discardWith(gap, change) : apply;
+  return wouldBootPending ? discardWith(drift, change) : apply;
 }
 
 /** Reboots for a config, but into the running Talos. Nothing is installed, so there is no image to check. */
-function discardWith(gap: NodeGap, change: ConfigChange): NodeTask {
-  const running = { version: gap.facts.version, schematicId: gap.facts.schematicId };
-  const task = upgradeWith(gap, { ...running, image: "" }, change);
+function discardWith(drift: NodeDrift, change: ConfigChange): NodeTask {
+  const running = { version: drift.facts.version, schematicId: drift.facts.schematicId };
+  const task = upgradeWith(drift, { ...running, image: "" }, change);
   return { ...task, intent: { ...task.intent, target: running } };
 }
 
@@ -60,7 +60,7 @@ export function atVersion(target: UpgradeTarget, version: string): UpgradeTarget
  * Stages the config after the drain, so that one reboot activates it together with the image.
  */
 function upgradeWith(
-  { desired, current, facts, rebootMode }: NodeGap,
+  { desired, current, facts, rebootMode }: NodeDrift,
   target: UpgradeTarget,
   change: ConfigChange,
 ): NodeTask {

@@ -6,8 +6,8 @@ import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { UserError } from "../../shared/errors.ts";
 import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
-import { type NodeGap, type NodeGoal, replacesStaged } from "./node-goal.ts";
-import { readGaps } from "./read-gaps.ts";
+import { type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
+import { readDrifts } from "./read-drifts.ts";
 
 /**
  * Compares the nodes with the repository once more.
@@ -24,12 +24,12 @@ export async function compareAgain(goals: readonly NodeGoal[], execution: Execut
 }
 
 async function requireMatch(goals: readonly NodeGoal[], execution: Execution): Promise<string> {
-  const { gaps } = await readGaps(goals, execution);
+  const { drifts } = await readDrifts(goals, execution);
   const { absent = [] } = execution.intent;
   // A sync of some nodes leaves the Kubernetes version alone.
   const withKubernetes = goals.length + absent.length === execution.nodes.length;
 
-  const differences = gaps.flatMap((gap) => findDifference(gap, withKubernetes) ?? []);
+  const differences = drifts.flatMap((drift) => findDifference(drift, withKubernetes) ?? []);
   if (differences.length > 0) {
     throw new UserError(`The nodes still differ from the repository: ${differences.join("; ")}`, {
       code: "plan_changed",
@@ -37,14 +37,14 @@ async function requireMatch(goals: readonly NodeGoal[], execution: Execution): P
     });
   }
 
-  if (gaps.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
+  if (drifts.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
   const hasInactive = execution.progress.current().findings.some(({ code }) => code === "change_not_active");
   const scope = absent.length === 0 ? "" : ", apart from the workers that were left out";
   return `${hasInactive ? "the configs match, but not all changes are active yet" : "the nodes match the repository"}${scope}`;
 }
 
-function findDifference(gap: NodeGap, withKubernetes: boolean): string | undefined {
-  const { desired, target, facts, documents } = gap;
+function findDifference(drift: NodeDrift, withKubernetes: boolean): string | undefined {
+  const { desired, target, facts, documents } = drift;
   const { name } = desired.node;
   const pending = pendingInstall(facts);
 
@@ -52,11 +52,11 @@ function findDifference(gap: NodeGap, withKubernetes: boolean): string | undefin
     return `${name} runs another image, with Talos ${facts.version}`;
   if (target !== undefined && pending !== undefined) return describePending(name, pending);
   if (documents.length > 0) return `${name} has another config`;
-  if (replacesStaged(gap)) return `${name} has another config on disk`;
-  return withKubernetes && hasOtherKubernetes(gap) ? `${name} has another Kubernetes version` : undefined;
+  if (replacesStaged(drift)) return `${name} has another config on disk`;
+  return withKubernetes && hasOtherKubernetes(drift) ? `${name} has another Kubernetes version` : undefined;
 }
 
-function hasOtherKubernetes({ desired, config }: NodeGap): boolean {
+function hasOtherKubernetes({ desired, config }: NodeDrift): boolean {
   if (desired.config === undefined) return compareKubernetes(desired, config).some(({ live }) => live !== undefined);
   return compareConfigs(desired.config, config).length > 0;
 }

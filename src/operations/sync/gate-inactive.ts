@@ -14,7 +14,7 @@ export function gateInactiveSync(nodes: readonly (readonly [string, readonly For
 }
 
 function findInactive(forecasts: readonly Forecast[]): readonly InactiveNote[] {
-  const hasChanges = (forecast: Forecast | undefined) => forecast !== undefined && forecast.gap.documents.length > 0;
+  const hasChanges = (forecast: Forecast | undefined) => forecast !== undefined && forecast.drift.documents.length > 0;
   return forecasts.flatMap((forecast, index) => {
     const later = forecasts.slice(index + 1);
     const appliesChanges = hasChanges(forecast) && !hasChanges(later[0]);
@@ -28,6 +28,6 @@ function inactiveAfter(apply: Forecast, later: readonly Forecast[]): readonly In
   if (later.some(({ task }) => task?.intent.target !== undefined)) planned.push("upgrade");
   if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
 
-  const { documents, desired, facts } = apply.gap;
+  const { documents, desired, facts } = apply.drift;
   return describeInactive(documents, { role: desired.node.role, version: facts.version, planned });
 }

@@ -24,7 +24,7 @@ export function gateTalosRounds(
   intent: OperationIntent,
   { nodes }: ClusterObservation,
 ): readonly GateFinding[] {
-  return forecasts.flatMap(({ gap: { desired, facts }, task }) =>
+  return forecasts.flatMap(({ drift: { desired, facts }, task }) =>
     gateTalosPath(desired.node.name, facts, task?.intent.target?.version ?? facts.version, intent, nodes),
   );
 }
@@ -32,9 +32,9 @@ export function gateTalosRounds(
 /** Refuses to change a node on which another tool has staged a config. The plan can't show it, and must not drop it. */
 export function gateStagedByOthers(forecasts: readonly Forecast[]): readonly GateFinding[] {
   const staged = forecasts.filter(
-    ({ gap, task }) => gap.facts.stagedConfig && !replacesStaged(gap) && !task?.unchanged,
+    ({ drift, task }) => drift.facts.stagedConfig && !replacesStaged(drift) && !task?.unchanged,
   );
-  return [...new Set(staged.map(({ gap }) => gap.desired.node.name))].map((node) => ({
+  return [...new Set(staged.map(({ drift }) => drift.desired.node.name))].map((node) => ({
     code: "staged_config",
     severity: "error",
     message: `${node} has a different config on disk, which this plan can't show`,
@@ -50,8 +50,8 @@ export async function gateKubernetesRounds(
   cluster: ClusterObservation,
   { access, intent, signal }: Abortable & { readonly access: ReadAccess; readonly intent: OperationIntent },
 ): Promise<readonly GateFinding[]> {
-  const steps = forecasts.flatMap(({ round, gap }) =>
-    round.kind === "kubernetes" ? [{ to: round.version, gap }] : [],
+  const steps = forecasts.flatMap(({ round, drift }) =>
+    round.kind === "kubernetes" ? [{ to: round.version, drift }] : [],
   );
   const [first] = steps;
   const { consents, absent } = intent;
@@ -78,7 +78,7 @@ export async function gateKubernetesRounds(
   ];
 
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
-    const configured = group.map(({ gap }) => ({ node: gap.desired.node, config: gap.current }));
+    const configured = group.map(({ drift }) => ({ node: drift.desired.node, config: drift.current }));
     findings.push(...(await checkRemoved(from, to, configured, access.kubernetes, { signal })));
     from = to;
   }
@@ -106,7 +106,7 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
 
   if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
-  if (forecasts[0]?.gap.facts.stagedConfig)
+  if (forecasts[0]?.drift.facts.stagedConfig)
     return refuse("it has a staged config, or a config in try mode", "Choose another node.");
   if (own.every(({ task }) => task?.unchanged ?? true)) {
     return refuse(

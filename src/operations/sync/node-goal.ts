@@ -40,13 +40,13 @@ export interface NodeGoal {
   readonly rebootMode: RebootMode;
   readonly skipsDrain?: boolean;
   /** The node was unhealthy when the sync was planned. */
-  readonly isDamaged: boolean;
+  readonly needsRepair: boolean;
   /** What a failed operation has changed, if the sync may take that back. */
   readonly failedValues?: ChangedValues;
 }
 
 /** What a node lacks, apart from the Kubernetes version. */
-export interface NodeGap extends NodeGoal {
+export interface NodeDrift extends NodeGoal {
   readonly facts: NodeFacts;
   readonly live: LiveNode;
   /** The config that the node has. In a forecast, that is the one from the earlier rounds. */
@@ -64,7 +64,7 @@ export interface NodeGap extends NodeGoal {
  * Finds what a node lacks to reach its goal, apart from the Kubernetes version.
  * @throws UserError `config_invalid`, or as `factsOf`
  */
-export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeGap {
+export function findDrift(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeDrift {
   const { node } = goal.desired;
   const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
   const current = parseLiveConfig(node, live).config;
@@ -75,29 +75,29 @@ export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObse
   return { ...goal, facts, live, current, complete, postponed, config, documents: compareConfigs(config, current) };
 }
 
-/** Predicts the gap after a Kubernetes upgrade: the node then lacks the options that have waited for this version. */
-export function afterKubernetes(gap: NodeGap, version: string): NodeGap {
-  const postponed = stillPostponed(gap.postponed, version);
-  if (postponed.length === gap.postponed.length) return gap;
+/** Predicts the drift after a Kubernetes upgrade: the node then lacks the options that have waited for this version. */
+export function afterKubernetes(drift: NodeDrift, version: string): NodeDrift {
+  const postponed = stillPostponed(drift.postponed, version);
+  if (postponed.length === drift.postponed.length) return drift;
 
-  const config = withoutOptions(gap.complete, postponed);
-  return { ...gap, postponed, config, documents: compareConfigs(config, gap.current) };
+  const config = withoutOptions(drift.complete, postponed);
+  return { ...drift, postponed, config, documents: compareConfigs(config, drift.current) };
 }
 
-function chooseConfig({ desired, isDamaged }: NodeGoal, live: MachineConfig, observation: ClusterObservation) {
+function chooseConfig({ desired, needsRepair }: NodeGoal, live: MachineConfig, observation: ClusterObservation) {
   if (!hasConfig(desired)) return live;
-  return isDamaged && canRestoreImages(desired, live, observation)
+  return needsRepair && canRestoreImages(desired, live, observation)
     ? desired.config
     : keepKubernetes(desired, live, observation);
 }
 
 /** Checks for another config on disk that the repository's replaces. One that another tool has staged is left alone. */
-export function replacesStaged({ desired, facts }: NodeGap): boolean {
+export function replacesStaged({ desired, facts }: NodeDrift): boolean {
   return facts.stagedConfig && hasConfig(desired);
 }
 
 /**
- * Checks whether a damaged node can get Git's Kubernetes images with its config. An upgrade would need a healthy
+ * Checks whether an unhealthy node can get Git's Kubernetes images with its config. An upgrade would need a healthy
  * cluster.
  *
  * That is safe within a minor version. Across minor versions, only a failed API server may go back. For example, an
@@ -168,16 +168,16 @@ export function imageIn(config: MachineConfig, component: Component): string | u
 }
 
 /**
- * Turns a gap into the change that is sent to the node. Its config has the secrets in plain text.
+ * Turns a node's drift into the change that is sent to the node. Its config has the secrets in plain text.
  * @param awaitsImage the node gets the desired image only later
  */
-export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange {
-  const { desired, config, live, documents, facts } = gap;
+export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigChange {
+  const { desired, config, live, documents, facts } = drift;
   return {
     config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
     live: live.config,
     unchanged: documents.length === 0,
-    unsaved: documents.length === 0 && replacesStaged(gap),
+    unsaved: documents.length === 0 && replacesStaged(drift),
     reboot: forecastReboot(documents, facts.version, live.etcdAddresses),
     changes: listChanges(documents),
     isInert: changesOnlyInstaller(documents),
@@ -193,8 +193,8 @@ export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange
  * - `before`: the installer needs the config, such as a registry mirror. That is also so for a downgrade to an older
  *   minor version.
  */
-export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "after"> {
-  const { config, desired, documents, facts, live, target } = gap;
+export async function timeConfig(drift: NodeDrift): Promise<"before" | "with" | "after"> {
+  const { config, desired, documents, facts, live, target } = drift;
   if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
 
   // Talos validates even a staged config by the rules of the version that runs.

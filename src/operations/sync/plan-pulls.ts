@@ -8,12 +8,12 @@ import type { Forecast } from "./plan-rounds.ts";
  * Lists the images of all remaining rounds.
  *
  * A node's config round may bring the registry mirror or credentials, so its images after that round have to wait.
- * A damaged node may be unable to pull ahead.
+ * An unhealthy node may be unable to pull ahead.
  */
 export function planPulls(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly ImagePull[] {
   const keyOf = (round: Round, name: string) => `${name} ${round.kind} ${"version" in round ? round.version : ""}`;
   const planned = new Map(
-    forecasts.map((forecast) => [keyOf(forecast.round, forecast.gap.desired.node.name), forecast]),
+    forecasts.map((forecast) => [keyOf(forecast.round, forecast.drift.desired.node.name), forecast]),
   );
   const awaitsConfig = new Set<string>();
   const pulls: ImagePull[] = [];
@@ -22,8 +22,8 @@ export function planPulls(rounds: readonly Round[], forecasts: readonly Forecast
     for (const name of round.nodes) {
       if (round.kind === "config") awaitsConfig.add(name);
 
-      const { gap, task } = planned.get(keyOf(round, name)) ?? {};
-      const canPull = !awaitsConfig.has(name) && !gap?.isDamaged;
+      const { drift, task } = planned.get(keyOf(round, name)) ?? {};
+      const canPull = !awaitsConfig.has(name) && !drift?.needsRepair;
       if (canPull && task?.pulls) pulls.push({ node: task.intent.node, image: task.pulls });
     }
   }

@@ -11,10 +11,10 @@ import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
 import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { chooseSyncTask } from "./choose-task.ts";
-import { afterKubernetes, type NodeGap, timeConfig } from "./node-goal.ts";
-import { gapIn, listRevertGaps } from "./revert-gap.ts";
+import { afterKubernetes, type NodeDrift, timeConfig } from "./node-goal.ts";
+import { driftIn, listRevertDrifts } from "./split-revert.ts";
 
-export interface KubernetesGap {
+export interface KubernetesDrift {
   /** The versions of all components, lowest first. */
   readonly running: readonly string[];
   /** Undefined if Kubernetes doesn't change. */
@@ -43,23 +43,23 @@ const kubernetesPatches: Readonly<Record<number, number>> = {
 };
 
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
-const nameOf = ({ desired }: NodeGap) => desired.node.name;
+const nameOf = ({ desired }: NodeDrift) => desired.node.name;
 
 /** Orders the work into rounds. Those that take a failed change back come first. */
-export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
-  const reverts = [...(await revertRounds(gaps, kubernetes))];
-  let rest = gaps;
-  for (const round of reverts) rest = await Promise.all(rest.map((gap) => predictGap(round, gap)));
+export async function planRounds(drifts: readonly NodeDrift[], kubernetes: KubernetesDrift): Promise<Route> {
+  const reverts = [...(await revertRounds(drifts, kubernetes))];
+  let rest = drifts;
+  for (const round of reverts) rest = await Promise.all(rest.map((drift) => predictDrift(round, drift)));
 
   const version = findKubernetesRevert(rest, kubernetes);
-  if (version) reverts.push({ kind: "kubernetes", version, nodes: gaps.map(nameOf), reverts: true });
+  if (version) reverts.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf), reverts: true });
 
   const { rounds, findings } = await planRoute(rest, version ? { running: [version], target: undefined } : kubernetes);
   return { rounds: [...reverts, ...rounds], findings };
 }
 
-async function revertRounds(gaps: readonly NodeGap[], { running }: KubernetesGap): Promise<readonly Round[]> {
-  const reverting = listRevertGaps(gaps);
+async function revertRounds(drifts: readonly NodeDrift[], { running }: KubernetesDrift): Promise<readonly Round[]> {
+  const reverting = listRevertDrifts(drifts);
   if (reverting.length === 0) return [];
 
   // If the previous Talos can't run the current Kubernetes, the ordinary rounds report that.
@@ -67,13 +67,13 @@ async function revertRounds(gaps: readonly NodeGap[], { running }: KubernetesGap
   return findings.length > 0 ? [] : rounds.map((round) => ({ ...round, reverts: true }));
 }
 
-/** Returns the target if it is the version from before a failed upgrade. That round needs the damaged nodes repaired. */
-function findKubernetesRevert(gaps: readonly NodeGap[], { running, target }: KubernetesGap): string | undefined {
-  if (target === undefined || gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0))
+/** Returns the target if it is the version from before a failed upgrade. That round needs the unhealthy nodes repaired. */
+function findKubernetesRevert(drifts: readonly NodeDrift[], { running, target }: KubernetesDrift): string | undefined {
+  if (target === undefined || drifts.some(({ needsRepair, documents }) => needsRepair && documents.length > 0))
     return undefined;
 
   const changes = kubernetesChanges(running, target);
-  return changes.length > 0 && changes.every((change) => isRevert(change, gaps[0]?.failedValues ?? []))
+  return changes.length > 0 && changes.every((change) => isRevert(change, drifts[0]?.failedValues ?? []))
     ? target
     : undefined;
 }
@@ -88,18 +88,18 @@ function findKubernetesRevert(gaps: readonly NodeGap[], { running, target }: Kub
  * For example, a cluster runs Talos 1.11 with Kubernetes 1.30, and Git wants 1.13 with 1.32. Talos 1.13 needs at least
  * Kubernetes 1.31. So the order is Talos 1.12, Kubernetes 1.31, Talos 1.13, Kubernetes 1.32.
  */
-async function planRoute(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
-  const remainingTalos = await talosRounds(gaps);
+async function planRoute(drifts: readonly NodeDrift[], kubernetes: KubernetesDrift): Promise<Route> {
+  const remainingTalos = await talosRounds(drifts);
   const remainingKubernetes = kubernetesSteps(kubernetes);
   const rounds: Round[] = [];
-  let current = gaps;
+  let current = drifts;
   let running = kubernetes.running;
 
   for (;;) {
     const [round] = remainingTalos;
     const [version] = remainingKubernetes;
-    const next = current.map((gap) => (round ? withVersionAfter(round, gap) : gap));
-    const upgraded = next.filter((gap, index) => gap.facts.version !== current[index]?.facts.version);
+    const next = current.map((drift) => (round ? withVersionAfter(round, drift) : drift));
+    const upgraded = next.filter((drift, index) => drift.facts.version !== current[index]?.facts.version);
     const talosConflict = findConflict(upgraded, running);
     const conflict = version === undefined ? talosConflict : findConflict(current, [version]);
 
@@ -108,11 +108,11 @@ async function planRoute(gaps: readonly NodeGap[], kubernetes: KubernetesGap): P
       remainingTalos.shift();
       current = next;
     } else if (version !== undefined && conflict === undefined) {
-      rounds.push({ kind: "kubernetes", version, nodes: gaps.map(nameOf) });
+      rounds.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf) });
       remainingKubernetes.shift();
       running = [version];
     } else {
-      const ordered = await withOptionRounds([...rounds, ...remainingTalos], gaps);
+      const ordered = await withOptionRounds([...rounds, ...remainingTalos], drifts);
       return { rounds: ordered, findings: conflict ? [conflict] : [] };
     }
   }
@@ -125,18 +125,18 @@ async function planRoute(gaps: readonly NodeGap[], kubernetes: KubernetesGap): P
  * get that gate in a config round after the upgrade. If the commit removes a flag that 1.34 refuses, a node that still
  * has the flag gets a config round before the upgrade.
  */
-async function withOptionRounds(planned: readonly Round[], start: readonly NodeGap[]): Promise<readonly Round[]> {
+async function withOptionRounds(planned: readonly Round[], start: readonly NodeDrift[]): Promise<readonly Round[]> {
   if (planned.every(({ kind }) => kind !== "kubernetes")) return planned;
 
   const rounds: Round[] = [];
-  let gaps = start;
+  let drifts = start;
   const add = async (round: Round) => {
     rounds.push(round);
-    gaps = await Promise.all(gaps.map((gap) => predictGap(round, gap)));
+    drifts = await Promise.all(drifts.map((drift) => predictDrift(round, drift)));
   };
-  const addConfigRound = async (isDue: (gap: NodeGap) => Promise<boolean> | boolean) => {
-    const due = await Promise.all(gaps.map(isDue));
-    const nodes = gaps.filter((_, index) => due[index]).map(nameOf);
+  const addConfigRound = async (isDue: (drift: NodeDrift) => Promise<boolean> | boolean) => {
+    const due = await Promise.all(drifts.map(isDue));
+    const nodes = drifts.filter((_, index) => due[index]).map(nameOf);
     if (nodes.length > 0) await add({ kind: "config", nodes });
   };
 
@@ -146,42 +146,42 @@ async function withOptionRounds(planned: readonly Round[], start: readonly NodeG
       continue;
     }
 
-    await addConfigRound((gap) => dropsRefusedOption(gap, round.version));
-    const configured = gaps.filter(({ documents }) => documents.length === 0).map(nameOf);
+    await addConfigRound((drift) => dropsRefusedOption(drift, round.version));
+    const configured = drifts.filter(({ documents }) => documents.length === 0).map(nameOf);
     await add(round);
-    await addConfigRound((gap) => configured.includes(nameOf(gap)) && gap.documents.length > 0);
+    await addConfigRound((drift) => configured.includes(nameOf(drift)) && drift.documents.length > 0);
   }
   return rounds;
 }
 
 /** Checks that the node has an option that a Kubernetes version refuses, and can get its new config now. */
-async function dropsRefusedOption(gap: NodeGap, version: string): Promise<boolean> {
-  const { desired, current, documents } = gap;
+async function dropsRefusedOption(drift: NodeDrift, version: string): Promise<boolean> {
+  const { desired, current, documents } = drift;
   if (documents.length === 0 || findRefused({ node: desired.node, config: current }, version).length === 0)
     return false;
-  return (await timeConfig(gap)) !== "after";
+  return (await timeConfig(drift)) !== "after";
 }
 
 /** Predicts a node's versions and config after a round. */
-async function predictGap(round: Round, gap: NodeGap): Promise<NodeGap> {
-  if (!round.nodes.includes(nameOf(gap))) return gap;
-  if (round.kind === "kubernetes") return afterKubernetes(gap, round.version);
-  if (round.reverts) return predictRevert(round, gap);
+async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> {
+  if (!round.nodes.includes(nameOf(drift))) return drift;
+  if (round.kind === "kubernetes") return afterKubernetes(drift, round.version);
+  if (round.reverts) return predictRevert(round, drift);
 
-  const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
-  const upgraded = withVersionAfter(round, gap);
-  return isApplied ? { ...upgraded, current: gap.config, documents: [] } : upgraded;
+  const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(drift)) !== "after");
+  const upgraded = withVersionAfter(round, drift);
+  return isApplied ? { ...upgraded, current: drift.config, documents: [] } : upgraded;
 }
 
-async function predictRevert(round: Round, gap: NodeGap): Promise<NodeGap> {
-  const { current, facts, target } = await predictGap({ ...round, reverts: false }, gapIn(round, gap));
-  const hasTarget = round.kind === "nodes" && target === gap.target;
-  const documents = compareConfigs(gap.config, current);
-  return { ...gap, current, facts, documents, target: hasTarget ? undefined : gap.target };
+async function predictRevert(round: Round, drift: NodeDrift): Promise<NodeDrift> {
+  const { current, facts, target } = await predictDrift({ ...round, reverts: false }, driftIn(round, drift));
+  const hasTarget = round.kind === "nodes" && target === drift.target;
+  const documents = compareConfigs(drift.config, current);
+  return { ...drift, current, facts, documents, target: hasTarget ? undefined : drift.target };
 }
 
 /**
- * Gives some nodes, such as damaged ones or a canary, their own rounds before all others.
+ * Gives some nodes, such as unhealthy ones or a canary, their own rounds before all others.
  *
  * For example, with `--canary m02`, m02 gets both its config and its new Talos before m01 gets either. The rounds from
  * the first Kubernetes upgrade on stay as they are, because they may need that upgrade on all nodes. The reverts stay
@@ -203,19 +203,19 @@ export function nodesFirst(rounds: readonly Round[], first: readonly string[] = 
 }
 
 /** Lists a round for each minor version on the way, the round to the target, and the config rounds around them. */
-async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
-  const skipped = ({ facts, target }: NodeGap) => minorsInBetween(facts.version, target?.version ?? facts.version);
-  const steps = [...new Set(gaps.flatMap(skipped))]
+async function talosRounds(drifts: readonly NodeDrift[]): Promise<Round[]> {
+  const skipped = ({ facts, target }: NodeDrift) => minorsInBetween(facts.version, target?.version ?? facts.version);
+  const steps = [...new Set(drifts.flatMap(skipped))]
     .sort((a, b) => a - b)
     .map((minor): Round => {
-      const nodes = gaps.filter((gap) => skipped(gap).includes(minor)).map(nameOf);
+      const nodes = drifts.filter((drift) => skipped(drift).includes(minor)).map(nameOf);
       return { kind: "talos", version: lastKnownPatch(minor), nodes };
     });
-  const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: gaps.map(nameOf) }];
+  const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: drifts.map(nameOf) }];
 
-  const positions = await Promise.all(gaps.map((gap) => placeConfig(gap, steps)));
+  const positions = await Promise.all(drifts.map((drift) => placeConfig(drift, steps)));
   const configRound = (position: number): readonly Round[] => {
-    const nodes = gaps.filter((_, index) => positions[index] === position).map(nameOf);
+    const nodes = drifts.filter((_, index) => positions[index] === position).map(nameOf);
     return nodes.length === 0 ? [] : [{ kind: "config", nodes }];
   };
   return [...upgrades.flatMap((round, index) => [...configRound(index), round]), ...configRound(upgrades.length)];
@@ -229,14 +229,14 @@ async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
  * @param steps the upgrades on the way, without the last one
  * @returns the number of upgrades before the config round, or undefined if the config comes with the last upgrade
  */
-async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<number | undefined> {
-  let gap = start;
+async function placeConfig(start: NodeDrift, steps: readonly Round[]): Promise<number | undefined> {
+  let drift = start;
   for (const [index, step] of steps.entries()) {
-    if (step.nodes.includes(nameOf(gap)) && (await timeConfig(gap)) === "before") return index;
-    gap = withVersionAfter(step, gap);
+    if (step.nodes.includes(nameOf(drift)) && (await timeConfig(drift)) === "before") return index;
+    drift = withVersionAfter(step, drift);
   }
 
-  const timing = await timeConfig(gap);
+  const timing = await timeConfig(drift);
   if (timing === "before") return steps.length;
   if (timing === "after") return steps.length + 1;
   return undefined;
@@ -251,7 +251,7 @@ async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<num
  * No step is older than the control plane's minor version. So if a worker comes back with kubelet 1.31 while the
  * control plane runs the target 1.34, the only step is 1.34.
  */
-function kubernetesSteps({ running, target, served }: KubernetesGap): string[] {
+function kubernetesSteps({ running, target, served }: KubernetesDrift): string[] {
   if (target === undefined) return [];
 
   const stepTo = (minor: number) =>
@@ -269,16 +269,16 @@ function minorsInBetween(from: string, to: string): readonly number[] {
   return length > maxSteps ? [] : Array.from({ length }, (_, index) => minorOf(from) + 1 + index);
 }
 
-function withVersionAfter(round: Round, gap: NodeGap): NodeGap {
-  const { target, facts } = gap;
-  if (target === undefined || !round.nodes.includes(nameOf(gap))) return gap;
-  if (round.kind !== "talos" && round.kind !== "nodes") return gap;
-  return { ...gap, facts: { ...facts, version: round.kind === "talos" ? round.version : target.version } };
+function withVersionAfter(round: Round, drift: NodeDrift): NodeDrift {
+  const { target, facts } = drift;
+  if (target === undefined || !round.nodes.includes(nameOf(drift))) return drift;
+  if (round.kind !== "talos" && round.kind !== "nodes") return drift;
+  return { ...drift, facts: { ...facts, version: round.kind === "talos" ? round.version : target.version } };
 }
 
 /** Reports the first node whose Talos doesn't support one of these Kubernetes versions. */
-function findConflict(gaps: readonly NodeGap[], versions: readonly string[]): GateFinding | undefined {
-  for (const { facts, desired } of gaps) {
+function findConflict(drifts: readonly NodeDrift[], versions: readonly string[]): GateFinding | undefined {
+  for (const { facts, desired } of drifts) {
     const version = versions.find((kubernetes) => !supports(facts.version, kubernetes));
     const range = kubernetesRange(facts.version);
     if (version === undefined || range === undefined) continue;
@@ -299,25 +299,25 @@ function findConflict(gaps: readonly NodeGap[], versions: readonly string[]): Ga
 export interface Forecast {
   readonly round: Round;
   /** The node as the earlier rounds leave it. */
-  readonly gap: NodeGap;
+  readonly drift: NodeDrift;
   /** Undefined in a Kubernetes round. */
   readonly task?: NodeTask;
 }
 
 /** Predicts a node's work in each of its rounds. */
-export async function forecastTasks(rounds: readonly Round[], start: NodeGap): Promise<readonly Forecast[]> {
+export async function forecastTasks(rounds: readonly Round[], start: NodeDrift): Promise<readonly Forecast[]> {
   const forecasts: Forecast[] = [];
-  let gap = start;
+  let drift = start;
   for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
-    const task = round.kind === "kubernetes" ? undefined : await chooseSyncTask(round, gapIn(round, gap));
-    forecasts.push({ round, gap, task });
+    const task = round.kind === "kubernetes" ? undefined : await chooseSyncTask(round, driftIn(round, drift));
+    forecasts.push({ round, drift, task });
 
-    gap = await predictGap(round, gap);
+    drift = await predictDrift(round, drift);
     if (task === undefined) continue;
     // A reboot ends a pending install, and an upgrade replaces the record. Otherwise it still names the previous Talos.
-    const endsRecord = task.intent.disrupts && (task.intent.target ?? pendingInstall(gap.facts)) !== undefined;
-    const install = endsRecord ? undefined : gap.facts.install;
-    gap = { ...gap, facts: { ...gap.facts, stagedConfig: false, install } };
+    const endsRecord = task.intent.disrupts && (task.intent.target ?? pendingInstall(drift.facts)) !== undefined;
+    const install = endsRecord ? undefined : drift.facts.install;
+    drift = { ...drift, facts: { ...drift.facts, stagedConfig: false, install } };
   }
   return forecasts;
 }

@@ -31,8 +31,8 @@ import {
 import {
   type ExecutablePlan,
   intentOf,
-  type Pass,
   type PlanInputs,
+  type PlannedRollout,
   toPrepared,
 } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
@@ -49,7 +49,7 @@ import { type DesiredImage, hasMinorOf, lowestVersion } from "../upgrade-kuberne
 import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateStagedByOthers, gateTalosRounds, gateWindow } from "./gate-sync.ts";
-import { findGap, imageIn, type NodeGap, type NodeGoal, replacesStaged } from "./node-goal.ts";
+import { findDrift, imageIn, type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { type Forecast, forecastTasks, nodesFirst, planRounds } from "./plan-rounds.ts";
 import { runRounds, type SyncPlan } from "./run-rounds.ts";
 import { sourceOfSync } from "./source-of-sync.ts";
@@ -59,8 +59,8 @@ type SyncSpec = OperationSpec<OperationCommandOf<"sync">>;
 /**
  * Plans a sync without changing anything.
  *
- * It finds what each node lacks (its gap), orders that work into rounds, and predicts each round (the forecasts). The
- * gates and the approver see those forecasts. The canary and damaged nodes go first.
+ * It finds what each node lacks (its drift), orders that work into rounds, and predicts each round (the forecasts). The
+ * gates and the approver see those forecasts. The canary and unhealthy nodes go first.
  */
 export async function prepareSync(
   spec: SyncSpec,
@@ -95,14 +95,15 @@ export async function prepareSync(
       taskKinds: forecasts.flatMap(kindOf),
       objects: listed.objects,
       pullsFirst:
-        upgradesKubernetes || forecasts.some(({ round, gap, task }) => task?.pulls && !gap.isDamaged && !round.reverts),
+        upgradesKubernetes ||
+        forecasts.some(({ round, drift, task }) => task?.pulls && !drift.needsRepair && !round.reverts),
     },
     intent,
     nodes,
     runnerNode: place.name,
     takesSnapshot: upgradesKubernetes ? cluster.snapshots.beforeControlPlanes : needsSnapshot(cluster, steps),
     rounds,
-    passes: toPasses(rounds, forecasts),
+    rollouts: toRollouts(rounds, forecasts),
     closedWindow: command.now ? undefined : (now) => gateWindow(cluster, now),
     changeNodes: (execution) => runRounds(sync, execution),
   };
@@ -117,12 +118,12 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
   const goesFirst = ({ name }: Node) => name === canary || inputs.repairable?.includes(name) === true;
   const ordered = inputs.ordered.toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)));
 
-  const { goals, gaps, blocked } = await findGaps(spec, ordered, inputs, lookUp);
-  const kubernetes = findKubernetesGap(gaps, inputs);
-  const route = await planRounds(gaps, kubernetes);
-  const forecasts = (await Promise.all(gaps.map((gap) => forecastTasks(route.rounds, gap)))).flat();
+  const { goals, drifts, blocked } = await findDrifts(spec, ordered, inputs, lookUp);
+  const kubernetes = findKubernetesDrift(drifts, inputs);
+  const route = await planRounds(drifts, kubernetes);
+  const forecasts = (await Promise.all(drifts.map((drift) => forecastTasks(route.rounds, drift)))).flat();
 
-  const planned = gaps.map(({ desired: { node } }) =>
+  const planned = drifts.map(({ desired: { node } }) =>
     combine(node, forecastsOf(node.name, forecasts), kubernetes.running[0], canary),
   );
   const tasks = [...planned, ...blocked];
@@ -144,7 +145,9 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
     isDisruptive: kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts),
     stayUp: planned.filter((task) => !task.intent.disrupts).map((task) => task.intent.node.name),
     /** The nodes that run the desired config, but have another one staged. */
-    unsaved: gaps.filter((gap) => replacesStaged(gap) && gap.documents.length === 0).map((gap) => gap.desired),
+    unsaved: drifts
+      .filter((drift) => replacesStaged(drift) && drift.documents.length === 0)
+      .map((drift) => drift.desired),
     findings: [
       ...blocked.flatMap((task) => (task.blocked ? [unplannable(task.intent.node.name, task.blocked)] : [])),
       ...kubernetes.findings,
@@ -154,7 +157,7 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
 }
 
 function forecastsOf(name: string, forecasts: readonly Forecast[]): readonly Forecast[] {
-  return forecasts.filter(({ gap }) => gap.desired.node.name === name);
+  return forecasts.filter(({ drift }) => drift.desired.node.name === name);
 }
 
 /** Runs the gates on every round, as it is predicted. */
@@ -206,18 +209,18 @@ function toSyncPlan(
 }
 
 /**
- * Finds each node's goal and gap, or the error that blocks it.
+ * Finds each node's goal and drift, or the error that blocks it.
  *
  * A node that doesn't answer still has a goal, because a resumed sync waits for it.
  */
-async function findGaps(
+async function findDrifts(
   { command, cluster }: SyncSpec,
   nodes: readonly Node[],
   { bound, observation, repairable = [], failedValues }: PlanInputs,
   lookUp: SchematicLookup,
 ) {
   const goals: NodeGoal[] = [];
-  const gaps: NodeGap[] = [];
+  const drifts: NodeDrift[] = [];
   const blocked: ChosenTask[] = [];
 
   for (const node of nodes) {
@@ -231,19 +234,19 @@ async function findGaps(
         target: target && (await lookUp(target, live?.schematicId)),
         rebootMode: chooseRebootMode(command, node, cluster),
         skipsDrain: chooseDrain(command, cluster)?.skip,
-        isDamaged: repairable.includes(node.name),
+        needsRepair: repairable.includes(node.name),
         failedValues,
       };
       goals.push(goal);
 
       if (live === undefined) throw unread(node);
-      gaps.push(findGap(goal, live, observation));
+      drifts.push(findDrift(goal, live, observation));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       blocked.push(blockedNode(node, error));
     }
   }
-  return { goals, gaps, blocked };
+  return { goals, drifts, blocked };
 }
 
 /**
@@ -251,14 +254,14 @@ async function findGaps(
  *
  * Kubernetes is upgraded for the whole cluster or not at all.
  */
-function findKubernetesGap(gaps: readonly NodeGap[], { bound, observation, absences, ordered }: PlanInputs) {
+function findKubernetesDrift(drifts: readonly NodeDrift[], { bound, observation, absences, ordered }: PlanInputs) {
   const absent = absences.map(({ name }) => name);
   const { nodes, kubernetes } = withoutAbsent(observation, absent);
 
-  // A repair can put a damaged node's images back by itself.
-  const isRestored = (gap: NodeGap) =>
-    gap.isDamaged && gap.documents.length > 0 && compareKubernetes(gap.desired, gap.config).length === 0;
-  const others = gaps.filter((gap) => !isRestored(gap));
+  // A repair can put an unhealthy node's images back by itself.
+  const isRestored = (drift: NodeDrift) =>
+    drift.needsRepair && drift.documents.length > 0 && compareKubernetes(drift.desired, drift.config).length === 0;
+  const others = drifts.filter((drift) => !isRestored(drift));
 
   const names = new Set(others.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
   const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
@@ -273,13 +276,13 @@ function findKubernetesGap(gaps: readonly NodeGap[], { bound, observation, absen
 
   const unchanged = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
   const repairsApi =
-    kubernetes.kind !== "read" && gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0);
+    kubernetes.kind !== "read" && drifts.some(({ needsRepair, documents }) => needsRepair && documents.length > 0);
   const isPartialSync = ordered.length < nodes.length;
-  if ((isPartialSync || repairsApi) && differs) return unchanged(warnOfKeptKubernetes(gaps));
-  if (gaps.length < nodes.length) return unchanged();
+  if ((isPartialSync || repairsApi) && differs) return unchanged(warnOfKeptKubernetes(drifts));
+  if (drifts.length < nodes.length) return unchanged();
 
   try {
-    const target = desiredKubernetesVersion(gaps.map(({ desired }) => desired));
+    const target = desiredKubernetesVersion(drifts.map(({ desired }) => desired));
     const needsUpgrade = differs || running.some((version) => version !== target);
     return needsUpgrade ? { running, target, served, findings: [] } : unchanged();
   } catch (error) {
@@ -291,8 +294,8 @@ function findKubernetesGap(gaps: readonly NodeGap[], { bound, observation, absen
   }
 }
 
-function warnOfKeptKubernetes(gaps: readonly NodeGap[]): GateFinding {
-  const waiting = gaps.flatMap(({ postponed }) => postponed);
+function warnOfKeptKubernetes(drifts: readonly NodeDrift[]): GateFinding {
+  const waiting = drifts.flatMap(({ postponed }) => postponed);
   return {
     code: "kubernetes_change",
     severity: "warning",
@@ -329,14 +332,14 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
 }
 
 /** Lists the work of each round. A node's forecasts have the order of its rounds, also if it goes ahead of others. */
-function toPasses(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly Pass[] {
-  const byNode = Map.groupBy(forecasts, ({ gap }) => gap.desired.node.name);
+function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly PlannedRollout[] {
+  const byNode = Map.groupBy(forecasts, ({ drift }) => drift.desired.node.name);
   return rounds.map((round) => {
     const own = round.nodes.flatMap((name) => byNode.get(name)?.shift() ?? []);
     if (round.kind !== "kubernetes") return { tasks: own.flatMap(({ task }) => task ?? []) };
 
-    const gaps = own.map(({ gap }) => gap).sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));
-    const tasks = gaps.map(({ desired: { node }, current }) => {
+    const drifts = own.map(({ drift }) => drift).sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));
+    const tasks = drifts.map(({ desired: { node }, current }) => {
       const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
       const restarts = node.role === "controlplane" ? components : ["kubelet" as const];
       const patched = restarts.filter((component) => hasMinorOf(imageIn(current, component), round.version));

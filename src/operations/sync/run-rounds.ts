@@ -19,15 +19,15 @@ import { compareAgain } from "./compare-again.ts";
 import type { NodeGoal } from "./node-goal.ts";
 import { planPulls } from "./plan-pulls.ts";
 import type { Forecast } from "./plan-rounds.ts";
-import { approvedConfig, readGaps } from "./read-gaps.ts";
-import { gapIn } from "./revert-gap.ts";
+import { approvedConfig, readDrifts } from "./read-drifts.ts";
+import { driftIn } from "./split-revert.ts";
 
 export interface SyncPlan {
   /** For the rounds of nodes. A Kubernetes round has its own. */
   readonly traits: OperationTraits;
   readonly goals: readonly NodeGoal[];
   readonly forecasts: readonly Forecast[];
-  /** The damaged nodes that it changes first. */
+  /** The unhealthy nodes that it changes first. */
   readonly repairs: OperationIntent["repairs"];
   order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
   /** The nodes that the plan doesn't reboot. */
@@ -75,7 +75,7 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
   }
 }
 
-/** Checks for a revert, or a round of damaged nodes. It waits for no download on the others. */
+/** Checks for a revert, or a round of unhealthy nodes. It waits for no download on the others. */
 function isRepairRound({ nodes, reverts }: Round, { repairs = [] }: SyncPlan): boolean {
   return reverts || nodes.every((name) => repairs.includes(name));
 }
@@ -120,8 +120,8 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
   if (goals.length < round.nodes.length) throw new Error("a node to sync has no desired config");
 
-  const { observation, gaps } = await readGaps(goals, execution);
-  const tasks = await Promise.all(gaps.map((gap) => chooseSyncTask(round, gapIn(round, gap))));
+  const { observation, drifts } = await readDrifts(goals, execution);
+  const tasks = await Promise.all(drifts.map((drift) => chooseSyncTask(round, driftIn(round, drift))));
   const order = sync.order(
     tasks.map(({ intent }) => intent.node),
     observation,

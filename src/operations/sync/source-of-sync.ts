@@ -13,7 +13,7 @@ import type { Forecast } from "./plan-rounds.ts";
  * @returns undefined if no control plane node has a Kubernetes round
  */
 export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | undefined {
-  const steps = forecasts.flatMap(({ round, gap }) => (round.kind === "kubernetes" ? [{ ...gap, ...round }] : []));
+  const steps = forecasts.flatMap(({ round, drift }) => (round.kind === "kubernetes" ? [{ ...drift, ...round }] : []));
   const source = manifestSource(steps, ({ desired }) => desired.node);
   if (source === undefined) return undefined;
 
@@ -23,11 +23,11 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
   // The dry run reaches admission webhooks before any approval, so it gets the live image with only a new version.
   const image = imageIn(liveConfig, "kube-proxy");
   const sourceSteps = steps.filter((step) => step.desired === desired);
-  const passes = sourceSteps.map(({ version, facts, documents }) => ({
+  const manifestSyncs = sourceSteps.map(({ version, facts, documents }) => ({
     proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
     upgradesTalos: facts.version !== live.version,
     configs: documents.length === 0 ? configs : undefined,
     applies: steps.every((step) => step.version !== version || hasFeature(step.facts.version, "manifest-inventory")),
   }));
-  return { node: desired.node, config: live.config, version: (sourceSteps.at(-1) ?? source).version, passes };
+  return { node: desired.node, config: live.config, version: (sourceSteps.at(-1) ?? source).version, manifestSyncs };
 }

@@ -19,7 +19,7 @@ export interface ManifestSource {
   /** Its live config. */
   readonly config: Uint8Array;
   /** One entry for each time that the manifests are applied. */
-  readonly passes: readonly (ChangesBefore & { readonly applies: boolean })[];
+  readonly manifestSyncs: readonly (ChangesBefore & { readonly applies: boolean })[];
   /** The Kubernetes version at the end. */
   readonly version: string;
 }
@@ -41,13 +41,13 @@ export function sourceOfUpgrade(
   if (source === undefined) return undefined;
 
   const proxyImage = source.targets.find(({ component }) => component === "kube-proxy")?.image;
-  const passes = [{ proxyImage, applies: usesInventory(observation) }];
-  return { node: source.intent.node, config: source.config, version: to, passes };
+  const manifestSyncs = [{ proxyImage, applies: usesInventory(observation) }];
+  return { node: source.intent.node, config: source.config, version: to, manifestSyncs };
 }
 
 /** Lists the names of the objects that are read from Git. Redacting one would confirm a guess at a secret. */
 export function editedNames(source: ManifestSource | undefined): readonly string[] {
-  const manifests = source?.passes.flatMap((pass) => forecastManifests([], pass)) ?? [];
+  const manifests = source?.manifestSyncs.flatMap((manifestSync) => forecastManifests([], manifestSync)) ?? [];
   const objects = manifests.flatMap(({ edited = [] }) => edited);
   return objects.flatMap((object) => [object.apiVersion, objectTitle(objectName(object))]);
 }
@@ -68,7 +68,7 @@ export async function listObjects(
   if (source === undefined || !isReadable) return { objects: [], findings: [], parts: [] };
 
   try {
-    const planned = await planPasses(source, spec, options);
+    const planned = await planManifestSyncs(source, spec, options);
     return {
       objects: planned.map(({ change }) => change),
       findings: [...gateProxy(planned, source, options.observation), ...gateKept(planned)],
@@ -83,16 +83,20 @@ export async function listObjects(
 /** The most dangerous first, because a long list can be cut. */
 const order: readonly ObjectChange["action"][] = ["delete", "overwrite", "create", "change", "may-change", "keep"];
 
-async function planPasses(
-  { node, passes }: ManifestSource,
+async function planManifestSyncs(
+  { node, manifestSyncs }: ManifestSource,
   { command, previous }: OperationSpec,
   { access, signal }: Options,
 ): Promise<readonly PlannedObject[]> {
   const current = await access.nodes.manifests(node, { signal });
   const planned: PlannedObject[] = [];
-  for (const pass of passes) {
-    const options = { applies: pass.applies, allow: command.allow, approved: previous?.digestParts, signal };
-    const { objects, inventory } = await planManifests(forecastManifests(current, pass), access.kubernetes, options);
+  for (const manifestSync of manifestSyncs) {
+    const options = { applies: manifestSync.applies, allow: command.allow, approved: previous?.digestParts, signal };
+    const { objects, inventory } = await planManifests(
+      forecastManifests(current, manifestSync),
+      access.kubernetes,
+      options,
+    );
     planned.push(...objects);
     if (inventory) planned.push({ change: inventory });
   }

@@ -21,11 +21,11 @@ import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../e
 import type { OperationSpec, PreparePorts, ReadAccess } from "../engine/planning/operation-spec.ts";
 import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
 import { batchParts } from "../engine/planning/plan-batches.ts";
-import { requireGo } from "../execution/await-gates.ts";
+import { requirePassed } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
 import { pollCluster } from "../execution/poll-cluster.ts";
-import { judgeErrors } from "../rules/judge-gates.ts";
-import { judgePlan, obstacleOf } from "../rules/obstacles.ts";
+import { toGateResult } from "../rules/evaluate-gates.ts";
+import { obstacleOf, tolerateTransientErrors } from "../rules/obstacles.ts";
 import { isWritten } from "../state/object-change.ts";
 import { desiredKubernetesVersion } from "./desired-version.ts";
 import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";
@@ -95,7 +95,7 @@ export async function prepareKubernetes(
     intent,
     nodes,
     runnerNode: place.name,
-    passes: [{ tasks, isKubernetes: true }],
+    rollouts: [{ tasks, isKubernetes: true }],
     takesSnapshot: spec.cluster.snapshots.beforeControlPlanes && changesImages,
     suggestedChange: suggestion,
     kubernetesVersion: version,
@@ -131,7 +131,7 @@ export async function planKubernetesRound(
     return {
       ...planned,
       observation,
-      gates: isResumed ? judgePlan(planned.gates, { hasStarted: true }) : planned.gates,
+      gates: isResumed ? tolerateTransientErrors(planned.gates, { hasStarted: true }) : planned.gates,
     };
   };
 
@@ -142,7 +142,7 @@ export async function planKubernetesRound(
   };
   const cleared = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
   const round = cleared ?? (await planOn(await execution.observer.all()));
-  requireGo(judgeErrors(errorsOf(round.gates)));
+  requirePassed(toGateResult(errorsOf(round.gates)));
 
   const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));
   if (skipped === undefined) return round;

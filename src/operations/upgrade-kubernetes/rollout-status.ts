@@ -68,7 +68,7 @@ function deploymentStatus({ spec: { replicas: desired = 1 } = {}, status = {} }:
 }
 
 /**
- * Judges a DaemonSet without its pods on absent workers that are down.
+ * Evaluates a DaemonSet without its pods on absent workers that are down.
  *
  * For example, w03 is off, and kube-proxy has `maxUnavailable: 1`. The pod on w03 uses up that limit, so Kubernetes
  * replaces no other pod until w03 is back. The rollout then counts as done if the other pods are available, even old

@@ -11,7 +11,6 @@ import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identi
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
-import { describeLosses } from "../../health/abilities/describe-losses.ts";
 import { type Absence, isOff } from "../../health/absent-workers.ts";
 import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
 import { type AppSource, listMissing, readAppStatuses } from "../../health/apps/read-app-statuses.ts";
@@ -24,12 +23,13 @@ import type { GateFinding } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
+import { describeFailedProbes } from "../../health/node-probes/describe-failed-probes.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
-import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
+import { describeBadChanges, listAffectedNodes } from "../../operations/state/bad-changes.ts";
 import { hasActivated } from "../../operations/state/node-attempt.ts";
 import { openChangeOf } from "../../operations/state/operation-record.ts";
 import { missingAppsHint } from "../../operations/state/revert-hint.ts";
@@ -101,7 +101,7 @@ export async function inspectCluster(
     const mismatches = await describeMismatches(shown, effectNames, { ...access, kubernetes, redactor, signal });
 
     const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
-    const losses = await describeLosses(shown, observation.kubernetes, {
+    const failedProbes = await describeFailedProbes(shown, observation.kubernetes, {
       ports,
       nodes,
       signal,
@@ -117,7 +117,7 @@ export async function inspectCluster(
       ...findUnverified(stored),
       ...(await findMissingApps(stored, { kubernetes: access.kubernetes, observation, signal })),
       ...findDueJobs(stored),
-      ...losses,
+      ...failedProbes,
       ...checked,
       ...unrun,
       ...gateCluster(observation, absent, toDrainPolicy(cluster.operations)),
@@ -226,13 +226,13 @@ async function findBadChanges(
 ) {
   if (stored?.kind === "unknown" || stored?.badChanges === undefined) return [];
 
-  const names = listCarriers(stored.badChanges);
+  const names = listAffectedNodes(stored.badChanges);
   const read = async (node: Node) => {
     const reading = await liveNodes.read(node, { signal });
     return [node.name, reading.kind === "read" ? reading.live : undefined] as const;
   };
-  const carriers = observation.nodes.map(({ node }) => node).filter(({ name }) => names.includes(name));
-  return describeBadChanges(stored.badChanges, new Map(await pMap(carriers, read, { concurrency })), observation);
+  const affectedNodes = observation.nodes.map(({ node }) => node).filter(({ name }) => names.includes(name));
+  return describeBadChanges(stored.badChanges, new Map(await pMap(affectedNodes, read, { concurrency })), observation);
 }
 
 /** Renders the Talos that each node should run. Needs no secret store. A node that can't be rendered has no target. */

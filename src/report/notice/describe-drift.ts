@@ -1,7 +1,7 @@
 /** What the nightly comparison tells people. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import type { Service } from "../../health/judge-service.ts";
+import type { Availability } from "../../health/assess-availability.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { aboutCluster, commandBlock, completeHint, type HintSubject, inComment } from "../complete-hint.ts";
@@ -49,7 +49,7 @@ export function describeTrial(nodes: readonly string[], pullRequest: number, sta
 }
 
 /** Writes the notice for the nodes that don't answer. Without any, it resolves an earlier one. */
-export function describeSilence(nodes: readonly string[], cluster: Cluster, service: Service): Notice {
+export function describeSilence(nodes: readonly string[], cluster: Cluster, service: Availability): Notice {
   const subject = { topic: "nodes", cluster: cluster.name } as const;
   if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes answer again", text: "" };
 

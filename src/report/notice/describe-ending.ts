@@ -1,7 +1,7 @@
 /** Decides which outcomes need a person, and writes the short notice that every channel sends. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
-import type { Service } from "../../health/judge-service.ts";
+import type { Availability } from "../../health/assess-availability.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
@@ -27,7 +27,7 @@ export interface NoticeOrigin {
 /** What is known besides the progress. Its texts are redacted. */
 export interface Aftermath {
   /** Missing if nothing has looked at the cluster. */
-  readonly service?: Service;
+  readonly service?: Availability;
   /** What the plan does to each node, by name. */
   readonly changes?: ReadonlyMap<string, string>;
   /** For a pause until a maintenance window: the text of `describeJournal`. */

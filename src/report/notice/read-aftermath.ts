@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
-import { judgeService, type Service } from "../../health/judge-service.ts";
+import { type Availability, assessAvailability } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
@@ -41,7 +41,7 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
   ]);
 
   const missingApps = record?.evictedApps?.filter(({ isOverdue }) => isOverdue).length;
-  const service: Service = observation
+  const service: Availability = observation
     ? judgeCluster(observation, cluster, result.progress.nodes, missingApps)
     : { kind: "unknown" };
 
@@ -77,11 +77,11 @@ function judgeCluster(
   cluster: Cluster,
   changed: readonly ChangedNode[],
   missingApps?: number,
-): Service {
+): Availability {
   const nodes = observation.nodes.map(({ node }) => node);
   const harmed = changed.filter(isHarmed).map(({ name }) => name);
   const unverified = changed.filter(hasFailedVerification).map(({ name }) => name);
-  return judgeService(observation, { optional: listOptional(cluster, nodes), harmed, unverified, missingApps });
+  return assessAvailability(observation, { optional: listOptional(cluster, nodes), harmed, unverified, missingApps });
 }
 
 /** Checks whether the node has a change that has failed, there or on another node. */

@@ -1,8 +1,8 @@
 /** What people are told about the sync of a push or a merge, besides the progress. */
 
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { Availability } from "../../health/assess-availability.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
-import type { Service } from "../../health/judge-service.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { Problem } from "../../shared/errors.ts";
@@ -96,7 +96,7 @@ export const needsPerson = (notice: MergeNotice): boolean => isCall(statuses[sta
 export function callPerson(
   notice: MergeNotice,
   context: MergeNoticeContext & { pullRequest: number | undefined },
-  known?: { readonly service: Service; readonly findings: readonly GateFinding[] },
+  known?: { readonly service: Availability; readonly findings: readonly GateFinding[] },
 ): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
   const { event, phrase } = statuses[statusOf(notice)];

@@ -11,10 +11,10 @@ import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import type { ExecutablePlan } from "../../../src/operations/engine/planning/executable-plan.ts";
 import { inheritFailures } from "../../../src/operations/engine/planning/plan-takeover.ts";
 import { inheritNodes, resumeNodes } from "../../../src/operations/engine/start-journal.ts";
-import { toBoard } from "../../../src/operations/rules/board.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
-import { canRunChecks } from "../../../src/operations/rules/judge-checks.ts";
+import { canRunChecks } from "../../../src/operations/rules/failing-checks.ts";
 import type { Action, Decision } from "../../../src/operations/rules/rollout.ts";
+import { toScope } from "../../../src/operations/rules/rollout-scope.ts";
 import { newEntry } from "../../../src/operations/state/node-lifecycle.ts";
 import { isFinal } from "../../../src/operations/state/operation.ts";
 import {
@@ -254,10 +254,10 @@ class SinceTheStart extends Map<string, number> {
 function ask(model: Model, state: State, isLate: boolean): Decision {
   const { process, journal, machines, faults } = state;
   const plan = rolloutOf(model, process);
-  const glance = { cluster: observe(model, state), running: new Set(Object.keys(process.actions)) };
-  const canRun = model.onFailure === "no check" || canRunChecks(toBoard(plan, journal, glance));
-  const seen = {
-    ...glance,
+  const clusterAndActions = { cluster: observe(model, state), running: new Set(Object.keys(process.actions)) };
+  const canRun = model.onFailure === "no check" || canRunChecks(toScope(plan, journal, clusterAndActions));
+  const observedState = {
+    ...clusterAndActions,
     statuses: new Map(model.names.map((name) => [name, machines[name]?.hasChange ? "done" : "pending"] as const)),
     checks: canRun ? failedChecks(model, state) : undefined,
     isFailing: false,
@@ -267,7 +267,7 @@ function ask(model: Model, state: State, isLate: boolean): Decision {
     waitingSince: new SinceTheStart(),
     startedAt: 0,
   };
-  return decide(plan, journal, seen, isLate ? 86_400_000 : 0);
+  return decide(plan, journal, observedState, isLate ? 86_400_000 : 0);
 }
 
 /** @returns true if the operation is over for good */

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { findSymptoms } from "../../../src/health/node-conditions.ts";
 import { viewOf } from "../../../src/operations/execution/node-task.ts";
-import { judgeGates } from "../../../src/operations/rules/judge-gates.ts";
+import { evaluateGates } from "../../../src/operations/rules/evaluate-gates.ts";
 import type { Action, Failure } from "../../../src/operations/rules/rollout.ts";
 import { hasCordoned, hasRebootedFor } from "../../../src/operations/state/node-attempt.ts";
 import { type NodeEvent, transition } from "../../../src/operations/state/node-lifecycle.ts";
@@ -104,7 +104,7 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
   const { intent, settings } = rolloutOf(model, state.process);
   const own = kind === "revert" ? { ...intent, nodes: [nodeIntent(name, { repairs: true })] } : intent;
   const underWay = Object.keys(state.process.actions);
-  const verdict = judgeGates(node(name), {
+  const result = evaluateGates(node(name), {
     cluster: observe(model, state),
     intent: own,
     settings,
@@ -112,8 +112,8 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
     formerHosts: undefined,
     entries: [],
   });
-  if (verdict.kind === "go") return undefined;
-  return verdict.kind === "wait" ? { code: "waiting", message: "gate" } : verdict.reason;
+  if (result.kind === "go") return undefined;
+  return result.kind === "wait" ? { code: "waiting", message: "gate" } : result.reason;
 }
 
 function act(current: string, { kind, node: name }: Action, machine: Machine, model: Model, state: State): void {

@@ -2,8 +2,8 @@
 import type { HealthCheck } from "../../../src/desired/cluster/cluster.ts";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { ClusterObservation } from "../../../src/health/observation.ts";
-import type { Journaled } from "../../../src/operations/rules/board.ts";
 import type { Action, FailedCheck, Failure, Rollout } from "../../../src/operations/rules/rollout.ts";
+import type { RolloutJournal } from "../../../src/operations/rules/rollout-scope.ts";
 import { intent, node, nodeIntent, observedCluster, silent, silentKubernetes } from "../../support/observed-cluster.ts";
 
 export interface Model {
@@ -49,9 +49,9 @@ export interface State {
   mayBeKilled: boolean;
   /** A fault has looked like harm, so a revert is no mistake. */
   mayRevert: boolean;
-  journal: Journaled;
+  journal: RolloutJournal;
   /** What a kill leaves of the journal. */
-  stored: Journaled;
+  stored: RolloutJournal;
   process: Process;
 }
 

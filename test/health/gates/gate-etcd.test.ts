@@ -90,7 +90,7 @@ describe("gateNode() for etcd", () => {
     { command: "apply", name: "talos-m01", findings: ["warning etcd_two_members"] },
     { command: "apply", name: "talos-w01", findings: [] },
     { command: "upgrade", name: "talos-m01", findings: [] },
-  ] as const)("judges $command on $name, which stays up", ({ command, name, findings }) => {
+  ] as const)("evaluates $command on $name, which stays up", ({ command, name, findings }) => {
     const planned = nodeIntent(name, { disrupts: false, drains: false });
     const observation = observedCluster([...two, "talos-w01"]);
 

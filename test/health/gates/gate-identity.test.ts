@@ -16,7 +16,7 @@ test.each<["reboot" | "reset", string, ClusterChanges, string?]>([
   ["reset", "another address in Kubernetes", knownAt("10.9.9.9"), "has the address 10.9.9.9"],
   ["reset", "no address in Kubernetes", knownAt()],
   ["reset", "its own name and address", {}],
-])("gateNode() judges a %s of a machine with %s", (command, _, changes, problem) => {
+])("gateNode() evaluates a %s of a machine with %s", (command, _, changes, problem) => {
   const findings = gateNode(observedCluster(three, changes), node("talos-m01"), intent(command, ["talos-m01"]));
 
   const expected = [problem ?? []]

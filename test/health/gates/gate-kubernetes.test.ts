@@ -27,7 +27,7 @@ test.each([
   { name: "a pin of the running version", to: "v1.34.1", findings: [] },
   { name: "a pin of another node's version", to: "v1.34.2", findings: refused },
   { name: "a pin while Kubernetes is silent", to: "v1.34.1", kubernetes: silentKubernetes, findings: refused },
-])("gateKubernetesChange() judges $name", ({ from, to, kubernetes = cluster.kubernetes, findings }) => {
+])("gateKubernetesChange() evaluates $name", ({ from, to, kubernetes = cluster.kubernetes, findings }) => {
   expect(codesOf(gateKubernetesChange({ ...cluster, kubernetes }, kubeletChange(from, to), {}))).toEqual(findings);
 });
 

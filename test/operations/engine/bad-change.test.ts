@@ -212,7 +212,7 @@ describe("the revert after a kill", () => {
     expect(reason?.hint).toMatch(/off w1.*git revert 0000000/);
   });
 
-  it("writes nothing if the lost config was the only way back", async () => {
+  it("writes nothing if a revert would need the lost config", async () => {
     const { scene, reason } = await continueAfter(syncing({}, { machine: needsReboot }), 2);
     expect(reason).toMatchObject({ code: "canary_not_reverted", hint: expect.stringMatching(/off w1.*git revert/) });
     expect(changesIn(scene)).toEqual(["apply-staged w1", "reboot w1"]);

@@ -264,7 +264,7 @@ describe("a push that weakens the approval", () => {
       (scene) => follow(scene, { approval: { kind: "environment", environment: "own" } }, "bot"),
     ],
     ["environment", "where there is no record", ({ world }) => Object.assign(world.merges, { approvals: undefined })],
-  ])("from %s %s is judged by the earlier mode", async (kind, _, prepare) => {
+  ])("from %s %s is evaluated by the earlier mode", async (kind, _, prepare) => {
     const scene = await reviewed(kind);
     await prepare(scene);
     const push = await follow(scene, weaker, "bot");

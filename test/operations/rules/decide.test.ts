@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { GateFinding } from "../../../src/health/gate.ts";
 import type { Symptom } from "../../../src/health/node-symptoms.ts";
-import type { Journaled } from "../../../src/operations/rules/board.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
-import { hashFailures } from "../../../src/operations/rules/judge-checks.ts";
+import { hashFailures } from "../../../src/operations/rules/failing-checks.ts";
 import { kindOfChange } from "../../../src/operations/rules/kind-of-change.ts";
-import { judgePlan, meaningOf, obstacles } from "../../../src/operations/rules/obstacles.ts";
-import type { Decision, FailedCheck, Failure, Situation } from "../../../src/operations/rules/rollout.ts";
+import { meaningOf, obstacles, tolerateTransientErrors } from "../../../src/operations/rules/obstacles.ts";
+import type { Decision, FailedCheck, Failure, ObservedState } from "../../../src/operations/rules/rollout.ts";
+import type { RolloutJournal } from "../../../src/operations/rules/rollout-scope.ts";
 import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
 import {
   before,
@@ -62,17 +62,17 @@ interface Case {
   readonly reboots?: boolean;
   readonly settings?: Parameters<typeof toOperations>[0];
   readonly entries?: Readonly<Record<string, readonly NodeEvent[]>>;
-  readonly journal?: Partial<Journaled>;
+  readonly journal?: Partial<RolloutJournal>;
   /** How many workers have been verified with the change. */
   readonly verified?: number;
   readonly cluster?: ClusterChanges;
-  readonly seen?: Partial<Situation>;
+  readonly state?: Partial<ObservedState>;
   /** The decision at once, and after an hour if that is another one. */
   readonly expected: string | readonly [string, string];
 }
 
 function decideFor(
-  { reboots = true, settings, entries = {}, journal, verified = 0, cluster, seen }: Case,
+  { reboots = true, settings, entries = {}, journal, verified = 0, cluster, state }: Case,
   now: number,
 ) {
   const nodes = names.map((name) => nodeIntent(name, { disrupts: reboots, drains: reboots }));
@@ -86,11 +86,11 @@ function decideFor(
     knownFailures: [],
     ...journal,
   };
-  const situation: Situation = {
+  const situation: ObservedState = {
     ...{ cluster: observedCluster(names, cluster), statuses: new Map(names.map((name) => [name, "pending"])) },
     ...{ checks: [], running: new Set(), isFailing: false, failures: new Map(), startedAt: 0 },
     waitingSince: Object.assign(new Map(), { get: () => 0 }),
-    ...seen,
+    ...state,
   };
   return describeDecision(decide(plan, record, situation, now));
 }
@@ -112,11 +112,11 @@ const inPool = (cases: readonly Case[]) => cases.map((one) => ({ ...one, setting
 
 const tables: Readonly<Record<string, readonly Case[]>> = {
   "a check": [
-    { name: "that is false holds the first reboot", journal: known, seen: { checks: [warning] }, expected: waits },
+    { name: "that is false holds the first reboot", journal: known, state: { checks: [warning] }, expected: waits },
     {
       name: "that turns false holds the next reboot",
       entries: { "c-w1": stable },
-      seen: { checks: [warning] },
+      state: { checks: [warning] },
       expected: waits,
     },
     { name: "that passes makes the last node done", entries: { "c-w1": stable }, expected: "settle c-w1" },
@@ -124,65 +124,65 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       name: "that is no worse lets a config go",
       reboots: false,
       journal: known,
-      seen: { checks: [warning] },
+      state: { checks: [warning] },
       expected: "change c-w1",
     },
     {
       name: "with another value holds a config",
       reboots: false,
       journal: known,
-      seen: { checks: [ceph("HEALTH_ERR")] },
+      state: { checks: [ceph("HEALTH_ERR")] },
       expected: waits,
     },
     { name: "that has recovered is no longer excused", reboots: false, journal: known, expected: "settle" },
-    { name: "that is worse holds the end", entries: allDone, seen: { checks: [warning] }, expected: waits },
+    { name: "that is worse holds the end", entries: allDone, state: { checks: [warning] }, expected: waits },
     {
       name: "that is no worse doesn't hold the end",
       entries: allDone,
       journal: known,
-      seen: { checks: [warning] },
+      state: { checks: [warning] },
       expected: "finish",
     },
     {
       name: "doesn't hold a fix",
       journal: { fixes: ["c-w2"] },
-      seen: { checks: [warning] },
+      state: { checks: [warning] },
       expected: "change c-w2",
     },
     {
       name: "that passes leaves the Jobs before in front of a revert's reboot",
       journal: { fixes: ["c-w2"], reverts: ["c-w2"] },
-      seen: { checks: [], awaitsBeforeJobs: true },
+      state: { checks: [], awaitsBeforeJobs: true },
       expected: "run-before-jobs",
     },
     {
       name: "doesn't hold a drained node",
       cluster: { kubernetesNodes: { "c-w3": drained } },
-      seen: { checks: undefined },
+      state: { checks: undefined },
       expected: "change c-w3",
     },
     {
       name: "with onFailure: revert blames the change after its timeout",
       entries: { "c-w1": stable },
-      seen: { checks: [reverting] },
+      state: { checks: [reverting] },
       expected: ["wait check_broken", "blame c-w1"],
     },
     {
       name: "with onFailure: revert gets its verdict before a pause or a stop",
       entries: { "c-w1": stable },
-      seen: { checks: [reverting], hold: reason, stop: reason },
+      state: { checks: [reverting], hold: reason, stop: reason },
       expected: ["wait check_broken", "blame c-w1"],
     },
     {
       name: "with onFailure: revert blames no node that it has passed with",
       entries: { "c-w1": done },
-      seen: { checks: [reverting] },
+      state: { checks: [reverting] },
       expected: waits,
     },
     {
       name: "that can't be read blames nothing",
       entries: { "c-w1": stable },
-      seen: { checks: [ceph("", { onFailure: "revert", code: "check_error" })] },
+      state: { checks: [ceph("", { onFailure: "revert", code: "check_error" })] },
       expected: ["wait check_unreadable", "pause waiting"],
     },
   ],
@@ -219,23 +219,23 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     },
   ],
   "a pause": [
-    { name: "comes before new work", seen: { hold: reason }, expected: "pause outside_window" },
+    { name: "comes before new work", state: { hold: reason }, expected: "pause outside_window" },
     {
       name: "comes before a wait",
       journal: known,
-      seen: { hold: reason, checks: [warning] },
+      state: { hold: reason, checks: [warning] },
       expected: "pause outside_window",
     },
     {
       name: "comes after a drained node",
       cluster: { kubernetesNodes: { "c-w2": drained } },
-      seen: { hold: reason, checks: undefined },
+      state: { hold: reason, checks: undefined },
       expected: "change c-w2",
     },
     {
       name: "uncordons first",
       cluster: { kubernetesNodes: { "c-w2": drained }, readings: { "c-w4": silent } },
-      seen: { checks: undefined },
+      state: { checks: undefined },
       expected: ["wait no_answer", "uncordon c-w2"],
     },
     {
@@ -245,7 +245,7 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     },
     {
       name: "follows a long outage of the API",
-      seen: { cluster: { ...observedCluster(names), kubernetes: silentKubernetes } },
+      state: { cluster: { ...observedCluster(names), kubernetes: silentKubernetes } },
       expected: ["wait no_answer", "pause waiting"],
     },
   ],
@@ -253,82 +253,82 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     {
       name: "with a new symptom is reverted",
       entries: { "c-w1": changing },
-      seen: failing(unhealthy("node")),
+      state: failing(unhealthy("node")),
       expected: "revert c-w1",
     },
     {
       name: "isn't reverted without autoRevert",
       settings: { autoRevert: false },
       entries: { "c-w1": changing },
-      seen: failing(unhealthy("node")),
+      state: failing(unhealthy("node")),
       expected: "stop node_timeout",
     },
     {
       name: "of a node that doesn't return stops",
       entries: { "c-w1": changing },
-      seen: failing(unhealthy("silent")),
+      state: failing(unhealthy("silent")),
       expected: "stop node_timeout",
     },
     {
       name: "of the API alone pauses",
       entries: { "c-w1": changing },
-      seen: failing(unhealthy("kubernetes-silent")),
+      state: failing(unhealthy("kubernetes-silent")),
       expected: "pause waiting",
     },
     {
       name: "in a try is always reverted",
       entries: { "c-w1": [begin, { ...write("apply"), revertsAt: 1 }] },
-      seen: failing(unhealthy("silent")),
+      state: failing(unhealthy("silent")),
       expected: "revert c-w1",
     },
     {
       name: "with an old symptom pauses",
       entries: { "c-w1": [{ ...begin, before: { ...before, symptoms: ["node"] } }, ...reboot] },
-      seen: failing(unhealthy("node")),
+      state: failing(unhealthy("node")),
       expected: "pause waiting",
     },
-    { name: "of a drain pauses", seen: failing({ code: "drain_blocked", message: "" }), expected: "pause waiting" },
+    { name: "of a drain pauses", state: failing({ code: "drain_blocked", message: "" }), expected: "pause waiting" },
     {
       name: "that is no obstacle stops",
-      seen: failing({ code: "config_rejected", message: "" }),
+      state: failing({ code: "config_rejected", message: "" }),
       expected: "stop config_rejected",
     },
     {
       name: "of a verified node needs a way back",
       entries: { "c-w1": done },
-      seen: failing(unhealthy("node", "watch")),
+      state: failing(unhealthy("node", "watch")),
       expected: "stop node_timeout",
     },
     {
       name: "of a verified node is reverted with one",
       entries: { "c-w1": [...changing, write("uncordon"), completeRevertible, checksPassed] },
-      seen: failing(unhealthy("node", "watch")),
+      state: failing(unhealthy("node", "watch")),
       expected: "revert c-w1",
     },
   ],
   "with maxUnavailable: 3,": inPool([
     { name: "the canary goes alone", expected: "change c-w1" },
-    { name: "nothing starts beside the canary", seen: { running: new Set(["c-w1"]) }, expected: "wait" },
+    { name: "nothing starts beside the canary", state: { running: new Set(["c-w1"]) }, expected: "wait" },
     { name: "two follow it", verified: 1, entries: { "c-w1": done }, expected: "change c-w2, change c-w3" },
     {
       name: "the next starts when one is done",
       verified: 2,
       entries: { "c-w1": done, "c-w2": done },
-      seen: { running: new Set(["c-w3"]) },
+      state: { running: new Set(["c-w3"]) },
       expected: "change c-w4",
     },
     {
       name: "none starts until the checks can run",
       verified: 2,
       entries: { "c-w1": done, "c-w2": done },
-      seen: { running: new Set(["c-w3"]), checks: undefined },
+      state: { running: new Set(["c-w3"]), checks: undefined },
       expected: "wait",
     },
     {
       name: "none starts after a failed step",
       verified: 2,
       entries: { "c-w1": done, "c-w2": done },
-      seen: { running: new Set(["c-w3"]), isFailing: true },
+      state: { running: new Set(["c-w3"]), isFailing: true },
       expected: "wait",
     },
     {
@@ -339,14 +339,14 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
         "c-w2": done,
         "c-w3": [begin, revert],
       },
-      seen: { running: new Set(["c-w3"]) },
+      state: { running: new Set(["c-w3"]) },
       expected: "wait",
     },
     {
       name: "the control plane waits for the last worker",
       verified: 3,
       entries: { "c-w1": done, "c-w2": done, "c-w3": done },
-      seen: { running: new Set(["c-w4"]) },
+      state: { running: new Set(["c-w4"]) },
       expected: "wait",
     },
   ]),
@@ -376,6 +376,8 @@ describe("the obstacles", () => {
     { code: "version_path", severities: ["error", "error"] },
   ] as const)("make $code $severities in a new and in a resumed plan", ({ code, severities }) => {
     const finding = { code, severity: "error", message: "", evidence: [] } as const;
-    expect([false, true].map((hasStarted) => judgePlan([finding], { hasStarted })[0]?.severity)).toEqual(severities);
+    expect([false, true].map((hasStarted) => tolerateTransientErrors([finding], { hasStarted })[0]?.severity)).toEqual(
+      severities,
+    );
   });
 });

@@ -1,16 +1,21 @@
 /** The table of obstacles decides. Each row is measured by what the rules do, and each cell has to change that. */
 import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
-import { parseAbilities } from "../../../src/health/abilities/probe-node.ts";
 import type { GateFinding } from "../../../src/health/gate.ts";
+import { parseProbeTargets } from "../../../src/health/node-probes/probe-node.ts";
 import type { Symptom } from "../../../src/health/node-symptoms.ts";
-import { toBoard } from "../../../src/operations/rules/board.ts";
+import { attributeRegressions } from "../../../src/operations/rules/attribute-regressions.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
-import { judgeErrors } from "../../../src/operations/rules/judge-gates.ts";
-import { judgePlan, type Obstacle, type ObstacleName, obstacles } from "../../../src/operations/rules/obstacles.ts";
-import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
+import { toGateResult } from "../../../src/operations/rules/evaluate-gates.ts";
+import {
+  type Obstacle,
+  type ObstacleName,
+  obstacles,
+  tolerateTransientErrors,
+} from "../../../src/operations/rules/obstacles.ts";
+import type { Failure, ObservedState } from "../../../src/operations/rules/rollout.ts";
+import { toScope } from "../../../src/operations/rules/rollout-scope.ts";
 import { waitOrPause } from "../../../src/operations/rules/wait-or-pause.ts";
-import { judgeLosses } from "../../../src/operations/rules/whose-fault.ts";
 import { begin, entryAfter } from "../../support/entry-after.ts";
 import { intent, nodeIntent, observedCluster } from "../../support/observed-cluster.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
@@ -60,7 +65,7 @@ const sync = intent(
 const tasks = sync.nodes.map((one) => ({ intent: one, summary: "", unchanged: false, revertible: true }));
 const plan = { tasks, intent: sync, settings, owned: new Set(names) };
 const journal = { nodes: names.map((name) => entryAfter(name, [begin])) };
-const seen: Situation = {
+const state: ObservedState = {
   ...{ cluster: observedCluster(names), statuses: new Map(), checks: [], running: new Set(), isFailing: false },
   ...{
     failures: new Map(),
@@ -71,23 +76,24 @@ const seen: Situation = {
 
 function measureSymptom(kind: Symptom["kind"]): string {
   const failure: Failure = { code: "node_timeout", message: "", action: "change", symptoms: [{ kind, text: "" }] };
-  const decision = decide(plan, journal, { ...seen, failures: new Map([["c-w1", failure]]) }, 0);
+  const decision = decide(plan, journal, { ...state, failures: new Map([["c-w1", failure]]) }, 0);
   const outcome = decision.kind === "pause" ? "pause" : "harm";
   if (kind !== "elsewhere") return outcome;
 
-  const lost = parseAbilities(["names:"]).map((ability) => ({ ...ability, state: "fails" as const }));
-  const [loss] = judgeLosses(lost, { elsewhere: lost, changedAt: 0, hasRebooted: false, settings });
-  return `${outcome}, after ${(loss?.seconds ?? 0) / 60} min of probes`;
+  const lost = parseProbeTargets(["names:"]).map((ability) => ({ ...ability, state: "fails" as const }));
+  const [regression] = attributeRegressions(lost, { elsewhere: lost, changedAt: 0, hasRebooted: false, settings });
+  return `${outcome}, after ${(regression?.seconds ?? 0) / 60} min of probes`;
 }
 
 function measureCode(code: string): string {
   // Some of the codes are those of errors, which reach the rules in the same way.
   const finding = { code, severity: "error", message: "", evidence: [] } as GateFinding;
-  const start = judgePlan([finding], { hasStarted: false })[0]?.severity === "error" ? "refused" : "starts";
-  const verdict = judgeErrors([finding]);
-  if (verdict.kind !== "wait") return `${start}, ${verdict.kind}`;
+  const start =
+    tolerateTransientErrors([finding], { hasStarted: false })[0]?.severity === "error" ? "refused" : "starts";
+  const result = toGateResult([finding]);
+  if (result.kind !== "wait") return `${start}, ${result.kind}`;
 
-  const at = (minutes: number) => waitOrPause(verdict.waits, toBoard(plan, journal, seen), minutes * 60_000).kind;
+  const at = (minutes: number) => waitOrPause(result.waits, toScope(plan, journal, state), minutes * 60_000).kind;
   const minutes = Array.from({ length: 60 }, (_, index) => index).find((time) => at(time) !== "wait") ?? 60;
   return `${start}, ${at(minutes)} ${minutes === 0 ? "at once" : `after ${minutes} min`}`;
 }

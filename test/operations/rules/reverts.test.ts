@@ -3,12 +3,12 @@ import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { NodeIntent } from "../../../src/health/intent.ts";
 import type { Symptom } from "../../../src/health/node-symptoms.ts";
-import { toBoard } from "../../../src/operations/rules/board.ts";
-import { describeCarriers, nextToUndo } from "../../../src/operations/rules/carriers.ts";
-import { canRevert } from "../../../src/operations/rules/judge-failure.ts";
-import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
-import { chooseWitnesses, hasOtherRebooted } from "../../../src/operations/rules/whose-fault.ts";
-import { windDown } from "../../../src/operations/rules/wind-down.ts";
+import { describeAffectedNodes, nextToUndo } from "../../../src/operations/rules/affected-nodes.ts";
+import { chooseReferenceNodes, hasOtherRebooted } from "../../../src/operations/rules/attribute-regressions.ts";
+import { canRevert } from "../../../src/operations/rules/classify-failure.ts";
+import { reconcileFailures } from "../../../src/operations/rules/reconcile-failures.ts";
+import type { Failure, ObservedState } from "../../../src/operations/rules/rollout.ts";
+import { toScope } from "../../../src/operations/rules/rollout-scope.ts";
 import type { NodeEvent } from "../../../src/operations/state/node-lifecycle.ts";
 import type { PlannedTask } from "../../../src/operations/state/planned-task.ts";
 import {
@@ -61,11 +61,11 @@ function afterFailure({ autoRevert = true, cluster, runnerNode, ...more }: Case)
   const nodes = [entryAfter("c-m1", first), entryAfter("c-m2", second), entryAfter("c-m3", failed)];
   const failure: Failure = { code: "node_timeout", message: "", action: "change", ...showing("node"), ...more.failure };
   const failures = new Map([["c-m3", failure]]);
-  const seen: Situation = {
+  const state: ObservedState = {
     ...{ cluster: observedCluster(names, cluster), statuses: new Map(), checks: [], running: new Set(), startedAt: 0 },
     ...{ isFailing: true, failures, waitingSince: new Map() },
   };
-  return { failure, failures, board: toBoard(plan, { nodes }, seen) };
+  return { failure, failures, scope: toScope(plan, { nodes }, state) };
 }
 
 describe("canRevert()", () => {
@@ -73,8 +73,8 @@ describe("canRevert()", () => {
   const noQuorum = { readings: { "c-m1": silent, "c-m2": silent } };
 
   function judge(one: Case) {
-    const { failure, board } = afterFailure(one);
-    return canRevert(board.members.get("c-m3") ?? expect.fail("c-m3 is no member"), failure, board);
+    const { failure, scope } = afterFailure(one);
+    return canRevert(scope.nodes.get("c-m3") ?? expect.fail("c-m3 is no member"), failure, scope);
   }
 
   it.each<[string, Case]>([
@@ -112,7 +112,7 @@ describe("canRevert()", () => {
   });
 });
 
-describe("describeCarriers()", () => {
+describe("describeAffectedNodes()", () => {
   const both = ["c-m1", "c-m2"];
   const upgrade = { target: { image: "installer:v1.13.9", version: "v1.13.9" } };
 
@@ -132,9 +132,9 @@ describe("describeCarriers()", () => {
     ],
     ["names none after a failure that did no harm", { failure: { symptoms: undefined } }, []],
     ["names none if a new Talos may be the cause", upgrade, []],
-  ])("%s", (_, one, carriers) => {
-    const { failures, board } = afterFailure(one);
-    expect([...describeCarriers(failures, board).keys()]).toEqual(carriers);
+  ])("%s", (_, one, affectedNodes) => {
+    const { failures, scope } = afterFailure(one);
+    expect([...describeAffectedNodes(failures, scope).keys()]).toEqual(affectedNodes);
   });
 });
 
@@ -151,17 +151,17 @@ describe("nextToUndo()", () => {
       next: "c-m1",
     },
   ])("$name", ({ isProven = true, next, ...one }) => {
-    const { failures, board } = afterFailure(one);
-    expect(nextToUndo(failures, board, isProven)).toBe(next);
+    const { failures, scope } = afterFailure(one);
+    expect(nextToUndo(failures, scope, isProven)).toBe(next);
   });
 });
 
-describe("windDown()", () => {
+describe("reconcileFailures()", () => {
   const reverting = { failed: [...changing, revert] };
   const interrupted = { failures: new Map(), isFailing: false };
   const starts = (kind: string, name: string) => ({ actions: [{ kind, node: name }] });
 
-  it.each<[string, Case, Partial<Situation>, object]>([
+  it.each<[string, Case, Partial<ObservedState>, object]>([
     ["finishes an interrupted revert", reverting, interrupted, starts("revert", "c-m3")],
     ["doesn't finish it on the runner's node", { ...reverting, runnerNode: "c-m3" }, interrupted, { kind: "blame" }],
     [
@@ -177,19 +177,19 @@ describe("windDown()", () => {
       starts("undo", "c-m2"),
     ],
     ["stops if it hasn't", { failure: { action: "revert", code: "canary_not_reverted" } }, {}, { kind: "stop" }],
-  ])("%s", (_, one, seen, decision) => {
-    const { board } = afterFailure(one);
-    expect(windDown({ ...board, seen: { ...board.seen, ...seen } }, 0)).toMatchObject(decision);
+  ])("%s", (_, one, state, decision) => {
+    const { scope } = afterFailure(one);
+    expect(reconcileFailures({ ...scope, state: { ...scope.state, ...state } }, 0)).toMatchObject(decision);
   });
 });
 
 it.each<[string, readonly NodeEvent[], string]>([
   ["prefers a node without the change", [], "c-m2"],
   ["never takes a node that is changing", [begin], "c-m1"],
-])("chooseWitnesses() %s", (_, events, witness) => {
+])("chooseReferenceNodes() %s", (_, events, referenceNode) => {
   const entries = [entryAfter("c-m1", done), entryAfter("c-m2", events)];
   const nodes = names.map((name) => node(name));
-  expect(chooseWitnesses(node("c-m3"), nodes, entries)).toEqual([node(witness)]);
+  expect(chooseReferenceNodes(node("c-m3"), nodes, entries)).toEqual([node(referenceNode)]);
 });
 
 it("hasOtherRebooted() counts only another node's boot since the change", () => {

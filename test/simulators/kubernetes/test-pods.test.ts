@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { valueAt } from "../../../simulators/config-view.ts";
 import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
 import { connectKubernetes } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
-import type { PodCheck } from "../../../src/health/abilities/test-pod.ts";
+import type { PodCheck } from "../../../src/health/node-probes/test-pod.ts";
 import { type TestPod, testPodPrefix } from "../../../src/operations/ports/test-pod-control.ts";
 import { nodeOf } from "../../support/connect-nodes.ts";
 import { connectClient, refusalOf } from "../../support/kubernetes-client.ts";

@@ -1,5 +1,5 @@
 /** The test pods of a world, and the pod network and the DNS pods that they meet. */
-import type { PodCheck, TestPodResult } from "../../../src/health/abilities/test-pod.ts";
+import type { PodCheck, TestPodResult } from "../../../src/health/node-probes/test-pod.ts";
 import type { KubernetesPod } from "../../../src/health/observation.ts";
 import { type TestPod, type TestPodControl, testPodSeconds } from "../../../src/operations/ports/test-pod-control.ts";
 import { UserError } from "../../../src/shared/errors.ts";

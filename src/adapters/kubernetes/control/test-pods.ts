@@ -1,6 +1,6 @@
 /** Creates, follows and deletes test pods. */
 import type { V1Job, V1Pod } from "@kubernetes/client-node";
-import type { TestPodResult } from "../../../health/abilities/test-pod.ts";
+import type { TestPodResult } from "../../../health/node-probes/test-pod.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { TestPod, TestPodControl } from "../../../operations/ports/test-pod-control.ts";
 import { ApiRefusal, attempt, expectPresent, ignoreNotFound, onRefusal } from "../connection/api-failure.ts";

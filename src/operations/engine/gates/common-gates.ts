@@ -13,9 +13,9 @@ import { takesEffect } from "../../state/planned-task.ts";
 import { chooseTestPod } from "../../steps/run-test-pod.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
-import type { Attendance } from "../planning/plan-absent.ts";
+import type { AbsenceInputs } from "../planning/plan-absent.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
-import { gateDamage } from "../planning/plan-repair.ts";
+import { gateUnhealthyNodes } from "../planning/plan-repair.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
@@ -35,7 +35,7 @@ import { gateTakeover } from "./gate-takeover.ts";
 export async function withCommonGates(
   draft: ExecutablePlan,
   spec: OperationSpec,
-  inputs: PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance },
+  inputs: PlanInputs & { readonly lock: LockReading; readonly absenceInputs: AbsenceInputs },
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
@@ -45,7 +45,7 @@ export async function withCommonGates(
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // A branch's name may be a guess at a secret.
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
-  const own = gateDamage(plan, prepared.findings);
+  const own = gateUnhealthyNodes(plan, prepared.findings);
 
   const settings = {
     verification: describeVerification(plan, spec),
@@ -98,8 +98,8 @@ function gateOnlyNode(
 }
 
 /** Says what the tool that owns the configs finds after the upgrades of this plan. */
-async function gateConfigOwner({ passes = [] }: ExecutablePlan, { cluster, context }: Revision) {
-  const products = passes.flatMap(({ tasks, isKubernetes }): readonly Product[] => {
+async function gateConfigOwner({ rollouts = [] }: ExecutablePlan, { cluster, context }: Revision) {
+  const products = rollouts.flatMap(({ tasks, isKubernetes }): readonly Product[] => {
     const changing = tasks.filter(({ unchanged }) => !unchanged);
     if (isKubernetes) return changing.length > 0 ? ["Kubernetes"] : [];
     return changing.some(({ intent }) => intent.target?.image) ? ["Talos"] : [];
@@ -109,9 +109,13 @@ async function gateConfigOwner({ passes = [] }: ExecutablePlan, { cluster, conte
 }
 
 /** Describes the test pods. They also verify a change that an unfinished operation has left. */
-function listTestPod({ passes = [], intent }: ExecutablePlan, { cluster, previous }: OperationSpec, found = previous) {
-  const changesNode = passes.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
-  const inheritsChange = passes.length > 0 && found?.nodes.some(unverifiedOf);
+function listTestPod(
+  { rollouts = [], intent }: ExecutablePlan,
+  { cluster, previous }: OperationSpec,
+  found = previous,
+) {
+  const changesNode = rollouts.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
+  const inheritsChange = rollouts.length > 0 && found?.nodes.some(unverifiedOf);
   return changesNode || inheritsChange ? chooseTestPod(cluster.operations, intent.consents) : undefined;
 }
 
@@ -122,8 +126,8 @@ function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) 
 }
 
 /** A plan promises no watch if it changes nothing that runs. */
-function describeVerification({ passes = [] }: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
-  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ unchanged }) => !unchanged);
+function describeVerification({ rollouts = [] }: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
+  const tasks = rollouts.flatMap((rollout) => rollout.tasks).filter(({ unchanged }) => !unchanged);
   const isInert = tasks.length > 0 && tasks.every((task) => task.isInert);
   return isInert ? { ...operations, stabilizationSeconds: 0 } : operations;
 }

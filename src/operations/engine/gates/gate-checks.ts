@@ -21,8 +21,8 @@ export async function findFailingChecks(
   probe: KubernetesProbe,
   abortable: Abortable,
 ): Promise<readonly FailingCheck[]> {
-  const { prepared, passes = [] } = plan;
-  if (passes.length === 0 || prepared.nodes.every(({ unchanged }) => unchanged)) return [];
+  const { prepared, rollouts = [] } = plan;
+  if (rollouts.length === 0 || prepared.nodes.every(({ unchanged }) => unchanged)) return [];
 
   const checks = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
   const run = (limited: Abortable) => findFailures(checks, probe, limited);

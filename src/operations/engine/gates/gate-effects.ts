@@ -1,20 +1,20 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
 
 import type { OperationSettings } from "../../../desired/cluster/cluster.ts";
+import { breaksBoot, stopsAny } from "../../../health/effects/blocking-mismatches.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
-import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { effectTable } from "../../../talos/changes/effect-table.ts";
-import { findLeaders, listUnproven } from "../../rules/leader-trial.ts";
+import { findLeaders, listUnproven } from "../../rules/leader-election.ts";
 import { baselineOf, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
 /** Names the changed fields for which Talos gives no evidence. */
-export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFinding[] {
-  const fields = new Set(passes.flatMap(({ tasks }) => tasks.flatMap(({ effects }) => effects?.unverified ?? [])));
+export function gateUnverified({ rollouts = [] }: ExecutablePlan): readonly GateFinding[] {
+  const fields = new Set(rollouts.flatMap(({ tasks }) => tasks.flatMap(({ effects }) => effects?.unverified ?? [])));
   if (fields.size === 0) return [];
 
   const message = `talos-chatops can't check whether these changes take effect: ${[...fields].join(", ")}`;
@@ -25,11 +25,11 @@ export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFi
 
 /** Lists the elections by which a changed controller manager or scheduler gets to lead. A single one leads anyway. */
 export function gateElections(
-  { passes = [], nodes, intent }: ExecutablePlan,
+  { rollouts = [], nodes, intent }: ExecutablePlan,
   settings: OperationSettings,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const planned = passes.flatMap(({ tasks }) => tasks.flatMap((task) => (task.unchanged ? [] : listUnproven(task))));
+  const planned = rollouts.flatMap(({ tasks }) => tasks.flatMap((task) => (task.unchanged ? [] : listUnproven(task))));
   const inherited = unfinished?.nodes.flatMap((entry) => baselineOf(entry)?.mustLead ?? []) ?? [];
   const leaders = findLeaders([...planned, ...inherited], nodes, settings, intent.consents);
   if (leaders.length === 0) return [];
@@ -44,11 +44,13 @@ export function gateElections(
 
 /** Warns of a failing controller that would keep a node from booting, or that its change depends on. */
 export async function gateRefusedConfigs(
-  { passes = [], prepared: { redactor } }: ExecutablePlan,
+  { rollouts = [], prepared: { redactor } }: ExecutablePlan,
   { observation, revision }: PlanInputs,
   { access: { nodes, liveNodes } }: PreparePorts,
 ): Promise<readonly GateFinding[]> {
-  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ unchanged, intent }) => !unchanged && !intent.wipes);
+  const tasks = rollouts
+    .flatMap((rollout) => rollout.tasks)
+    .filter(({ unchanged, intent }) => !unchanged && !intent.wipes);
   const tasksOf = Map.groupBy(tasks.filter(isAtRisk), ({ intent }) => intent.node.name);
   const observed = observation.nodes.filter(({ node }) => tasksOf.has(node.name));
 

@@ -60,10 +60,10 @@ const flows: readonly Flow[] = [
 
 /** Gives one finding, with each closed port as its evidence. */
 export function gateFirewall(
-  { intent, passes = [] }: ExecutablePlan,
+  { intent, rollouts = [] }: ExecutablePlan,
   { bound, observation }: PlanInputs,
 ): readonly GateFinding[] {
-  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ changes }) => changes?.some(isFirewallChange));
+  const tasks = rollouts.flatMap((rollout) => rollout.tasks).filter(({ changes }) => changes?.some(isFirewallChange));
   const evidence = tasks.flatMap(({ intent: { node } }) => {
     const { desired, live } = bound.configs.get(node.name) ?? {};
     if (desired?.config === undefined || live === undefined) return [];

@@ -1,11 +1,11 @@
 /** Refuses a plan whose journal could outgrow the Lease, so that no operation stops halfway for that reason. */
 
 import { sha256 } from "../../../diff/digest-plan.ts";
-import { hashWorkloads, isApp } from "../../../health/abilities/pods.ts";
 import { listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import { podsOn } from "../../../health/kubernetes-objects.ts";
+import { hashWorkloads, isApp } from "../../../health/node-probes/pods.ts";
 import type { KubernetesPod, NodeFacts } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { maxJournalBytes, maxPlainBytes, maxUnpackedBytes, packJournal } from "../../../shared/pack-journal.ts";
@@ -19,7 +19,7 @@ type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds"> & { readonly inte
 /** For the approval, the signature and the reasons of failures. */
 const reserveBytes = 16 * 1024;
 
-/** Stand for a node's abilities and changed fields, which are much the same on all nodes. */
+/** Stand for a node's probe targets and changed fields, which are much the same on all nodes. */
 const typicalHashes = Array.from({ length: 16 }, (_, index) => sha256(`ability ${index}`).slice(0, 40));
 
 /** Reports a plan whose journal wouldn't fit at its fullest. */
@@ -94,11 +94,11 @@ function fullestEntry(
   const at = time("disrupted");
   const config = sent[0] ?? "";
   const small = { config: shortHash(config), system, symptoms: [], passedChecks: true };
-  const abilities = { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at };
+  const probeTargets = { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at };
   const before = {
     ...small,
     config,
-    abilities,
+    probeTargets,
     kubernetesName: facts?.kubernetesName,
     extensions: facts?.extensions.map((extension) => extension.name),
   };

@@ -1,7 +1,7 @@
-import { describeLosses } from "../../../health/abilities/describe-losses.ts";
 import { presentIn } from "../../../health/absent-workers.ts";
 import { asWarning, errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { gateDegraded, gateNodeHealth } from "../../../health/gates/gate-node-health.ts";
+import { describeFailedProbes } from "../../../health/node-probes/describe-failed-probes.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
@@ -11,16 +11,16 @@ import type { PreparePorts } from "../planning/operation-spec.ts";
  * @param named the findings that the plan has already
  */
 export async function gateKnownFaults(
-  { passes = [], nodes, intent }: ExecutablePlan,
+  { rollouts = [], nodes, intent }: ExecutablePlan,
   named: readonly GateFinding[],
   { observation, revision }: PlanInputs,
   { access }: PreparePorts,
 ): Promise<readonly GateFinding[]> {
-  if (passes.every(({ tasks }) => tasks.every(({ unchanged }) => unchanged))) return [];
+  if (rollouts.every(({ tasks }) => tasks.every(({ unchanged }) => unchanged))) return [];
 
   const present = presentIn(observation.nodes, intent.absent);
   const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
-  const losses = await describeLosses(present, observation.kubernetes, {
+  const failedProbes = await describeFailedProbes(present, observation.kubernetes, {
     ports,
     nodes,
     signal: revision.context.signal,
@@ -30,5 +30,5 @@ export async function gateKnownFaults(
   const down = errorsOf(gateNodeHealth(present, observation)).filter(
     ({ evidence }) => !evidence.every((line) => told.has(line)),
   );
-  return [...down, ...gateDegraded(present, observation), ...errorsOf(losses)].map(asWarning);
+  return [...down, ...gateDegraded(present, observation), ...errorsOf(failedProbes)].map(asWarning);
 }

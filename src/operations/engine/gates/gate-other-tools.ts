@@ -16,10 +16,10 @@ export function gateOtherTools(plan: ExecutablePlan): readonly GateFinding[] {
 
 function listTalosChanges({
   intent: { traits },
-  passes = [],
+  rollouts = [],
   prepared: { observation },
 }: ExecutablePlan): readonly string[] {
-  const work = passes.flatMap(({ tasks }) => tasks.map(({ intent }) => intent));
+  const work = rollouts.flatMap(({ tasks }) => tasks.map(({ intent }) => intent));
   const byNode = Map.groupBy(work, ({ node }) => node.name);
 
   return observation.nodes.flatMap((observed) => {

@@ -10,7 +10,7 @@ import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.t
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
-import { type Attendance, canLeaveOut, suspectsOf } from "../planning/plan-absent.ts";
+import { type AbsenceInputs, canLeaveOut, suspectsOf } from "../planning/plan-absent.ts";
 import type { LockReading } from "./gate-lock.ts";
 
 /**
@@ -23,21 +23,21 @@ export function gateSuspects(
   { intent }: ExecutablePlan,
   reported: readonly GateFinding[],
   { cluster, command }: OperationSpec,
-  { lock, attendance, absences }: PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance },
+  { lock, absenceInputs, absences }: PlanInputs & { readonly lock: LockReading; readonly absenceInputs: AbsenceInputs },
 ): readonly GateFinding[] {
   const isAbandoned = lock.kind === "free" || (lock.kind === "operation" && lock.expired);
   if (!isAbandoned || lock.record === undefined || intent.traits.lock === "none") return [];
 
-  const { mayBeOff } = findOptionalWorkers(cluster, attendance.nodes);
+  const { mayBeOff } = findOptionalWorkers(cluster, absenceInputs.nodes);
   const handled = [
     ...absences.map(({ name }) => name),
     ...intent.nodes.map(({ node }) => node.name),
     ...errorsOf(reported).map(({ node }) => node),
   ];
-  const names = attendance.observation.nodes
+  const names = absenceInputs.observation.nodes
     .flatMap(({ node, reading }) => (reading.kind === "problem" ? [node.name] : []))
     .filter((name) => mayBeOff.includes(name) && !handled.includes(name))
-    .filter(suspectsOf(attendance));
+    .filter(suspectsOf(absenceInputs));
   if (names.length === 0) return [];
 
   const message = `No answer from ${names.join(", ")}, which an unfinished operation has changed`;

@@ -19,7 +19,7 @@ export async function gateTakeover(
   found: OperationRecord | undefined,
   source: Abortable & { readonly kubernetes: KubernetesProbe },
 ): Promise<readonly GateFinding[]> {
-  if (found === undefined || plan.passes === undefined) return [];
+  if (found === undefined || plan.rollouts === undefined) return [];
   return [...noteReverts(plan), ...gatePendingReboots(plan, found), ...(await gateApps(plan, found, source))];
 }
 
@@ -65,7 +65,7 @@ function describeEffect({ evictedApps = [], reverts = [] }: ExecutablePlan): str
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
 }
 
-/** Adds the way back to the first error of a plan, if that error is about harm that an unverified change may have done. */
+/** Adds a revert hint to the first error of a plan, if that error is about harm that an unverified change may have done. */
 export function withRevertHints(
   findings: readonly GateFinding[],
   { reverts }: ExecutablePlan,

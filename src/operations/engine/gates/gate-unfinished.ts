@@ -4,7 +4,7 @@ import { pendingInstall } from "../../../diff/install-record.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { hasOurCordon } from "../../rules/board.ts";
+import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { hasSentConfig } from "../../state/node-attempt.ts";
 import type { NodeRecord, OperationRecord } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -16,7 +16,7 @@ interface Leftover {
   readonly needsOwner: boolean;
 }
 
-/** Reports the journal that comes with the lock. It never blocks the repair of a damaged node. */
+/** Reports the journal that comes with the lock. It never blocks the repair of an unhealthy node. */
 export function gateUnfinished(
   { prepared, intent, reverts }: ExecutablePlan,
   found: OperationRecord | undefined,

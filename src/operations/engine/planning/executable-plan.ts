@@ -30,7 +30,7 @@ export interface ExecutablePlan {
   readonly reverts?: readonly string[];
   readonly fixes?: readonly string[];
   readonly evictedApps?: OperationRecord["evictedApps"];
-  /** What the checks said before the changes of that operation, if this one has to judge by that. */
+  /** What the checks said before the changes of that operation, if this one has to compare with that. */
   readonly knownFailures?: readonly string[];
   /** The Kubernetes Jobs that it runs. */
   readonly jobs?: readonly KubernetesJob[];
@@ -41,7 +41,7 @@ export interface ExecutablePlan {
   readonly expected?: readonly ExpectedBatch[];
   readonly suggestedChange?: SuggestedChange;
   /** The work of its rollouts. Undefined for an operation with a loop of its own, such as `restore`. */
-  readonly passes?: readonly Pass[];
+  readonly rollouts?: readonly PlannedRollout[];
   /** Only for `upgrade-k8s`. */
   readonly kubernetesVersion?: string;
   /** Only for `sync`. */
@@ -51,8 +51,8 @@ export interface ExecutablePlan {
   changeNodes(execution: Execution): Promise<ExecutionResult>;
 }
 
-/** One walk through some nodes, such as a round of a sync. */
-export interface Pass {
+/** The tasks that the plan expects in one rollout, such as a round of a sync. */
+export interface PlannedRollout {
   /** In execution order. */
   readonly tasks: readonly PlannedTask[];
   readonly isKubernetes?: boolean;
@@ -67,7 +67,7 @@ export interface PlanInputs {
   /** The selected nodes that aren't absent, in execution order. */
   readonly ordered: readonly Node[];
   readonly absences: readonly Absence[];
-  /** The damaged nodes. Undefined if the command repairs none. */
+  /** The unhealthy nodes. Undefined if the command repairs none. */
   readonly repairable: readonly string[] | undefined;
   /** The journal of the unfinished operation that a new one takes over. */
   readonly found?: OperationRecord;
@@ -156,8 +156,8 @@ function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFindi
 }
 
 /** Checks whether the plan has work for which every check has to pass: a node goes down, or Kubernetes is upgraded. */
-export function hasDisruptiveWork({ passes = [] }: ExecutablePlan): boolean {
-  return passes.some(({ tasks, isKubernetes }) =>
+export function hasDisruptiveWork({ rollouts = [] }: ExecutablePlan): boolean {
+  return rollouts.some(({ tasks, isKubernetes }) =>
     tasks.some(({ intent, unchanged }) => !unchanged && (isKubernetes || intent.disrupts)),
   );
 }

@@ -31,16 +31,16 @@ function namesOf(observed: ObservedNode, { kubernetes }: ClusterObservation): Re
 }
 
 /**
- * Orders nodes: damaged ones, workers, control plane nodes, the etcd leader, the runner's node. Ties keep their order.
+ * Orders nodes: unhealthy ones, workers, control plane nodes, the etcd leader, the runner's node. Ties keep their order.
  */
 export function orderNodes(
   nodes: readonly Node[],
   observation: ClusterObservation,
   place: RunnerNode,
-  damaged: readonly string[] = [],
+  unhealthy: readonly string[] = [],
 ): readonly Node[] {
   const rank = (node: Node) => {
-    if (damaged.includes(node.name)) return rankDamaged(node, observation);
+    if (unhealthy.includes(node.name)) return rankUnhealthy(node, observation);
     if (node.name === place.name) return 3;
     if (node.role === "worker") return 0;
 
@@ -52,11 +52,11 @@ export function orderNodes(
 }
 
 /**
- * Ranks a damaged node before all healthy ones.
+ * Ranks an unhealthy node before all healthy ones.
  *
  * A failed etcd member is first, because no other member may reboot without it. Workers need the control plane.
  */
-function rankDamaged(node: Node, { nodes }: ClusterObservation): number {
+function rankUnhealthy(node: Node, { nodes }: ClusterObservation): number {
   if (node.role === "worker") return -1;
 
   const isFailedMember = etcdMembers(nodes).some((member) => member.problem && member.node?.name === node.name);

@@ -21,7 +21,7 @@ import { changedNodes } from "./compare-digests.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /** What is known about the cluster before a planner runs. */
-export interface Attendance {
+export interface AbsenceInputs {
   readonly nodes: readonly IdentifiedNode[];
   /** The nodes that the command selects. */
   readonly chosen: readonly IdentifiedNode[];
@@ -38,7 +38,7 @@ export interface Attendance {
  * A resumed operation keeps to those that were approved, whatever has gone down or come back since.
  * @throws UserError for a control plane node, an unknown node, or if no node is left
  */
-export function findAbsent({ command, cluster, previous }: OperationSpec, known: Attendance): readonly Absence[] {
+export function findAbsent({ command, cluster, previous }: OperationSpec, known: AbsenceInputs): readonly Absence[] {
   if (!canLeaveOut(command)) return [];
 
   const { nodes, chosen, observation } = known;
@@ -75,12 +75,12 @@ export function canLeaveOut({ name }: OperationCommand): boolean {
   return findCommand(name)?.flags.some(({ field }) => field === "exclude") === true;
 }
 
-function isNamed(name: string, { selectors }: Attendance): boolean {
+function isNamed(name: string, { selectors }: AbsenceInputs): boolean {
   return selectors.some((selector) => selector === name || selector.endsWith(`/${name}`));
 }
 
 /** Returns a check for workers that an unfinished operation has changed. Skipping one would pass a bad change on. */
-export function suspectsOf({ unfinished, observation }: Attendance): (name: string) => boolean {
+export function suspectsOf({ unfinished, observation }: AbsenceInputs): (name: string) => boolean {
   if (unfinished === "unknown") return () => observation.kubernetes.kind === "read";
 
   const entries = unfinished?.nodes ?? [];
@@ -145,11 +145,11 @@ export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundP
   );
 }
 
-/** Adds the way on to each error about a worker that is down. */
+/** Adds a workaround to each error about a worker that is down. */
 export function withAbsenceHints(
   findings: readonly GateFinding[],
   { command }: OperationSpec,
-  known: Attendance,
+  known: AbsenceInputs,
 ): readonly GateFinding[] {
   const isDown = ({ code }: GateFinding) => code === "node_unreachable" || code === "node_not_ready";
   const blocking = errorsOf(findings).filter(isDown);
@@ -163,7 +163,7 @@ export function withAbsenceHints(
   return findings.map((finding) => {
     const worker = blocking.includes(finding) ? workers.find(({ node }) => node.name === finding.node) : undefined;
     if (worker === undefined) return finding;
-    return { ...finding, hint: [finding.hint, wayOn(worker, line, known)].filter(Boolean).join(" ") };
+    return { ...finding, hint: [finding.hint, describeWorkaround(worker, line, known)].filter(Boolean).join(" ") };
   });
 }
 
@@ -172,7 +172,7 @@ const isAbout =
   (finding: GateFinding) =>
     finding.node === name;
 
-function wayOn(worker: ObservedNode, line: string, known: Attendance): string {
+function describeWorkaround(worker: ObservedNode, line: string, known: AbsenceInputs): string {
   const { name } = worker.node;
   const kubernetesNode = findKubernetesNode(worker, known.observation.kubernetes);
   const without = `To go on without it, run \`${line}\`.`;

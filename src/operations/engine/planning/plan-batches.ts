@@ -3,22 +3,22 @@
 import type { Node, OperationSettings, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
-import { type Member, ownedBy, toBoard } from "../../rules/board.ts";
 import {
   type Capacity,
+  canRunConcurrently,
   capacityOf,
   changeOf,
-  fitsBeside,
   groupUnfinished,
   isOneByOne,
-  shortlist,
+  selectNextNodes,
 } from "../../rules/order-work.ts";
+import { ownedBy, type RolloutNode, toScope } from "../../rules/rollout-scope.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
 import { newEntry } from "../../state/node-lifecycle.ts";
 import { type OperationRecord, workOf } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
-import { type ExecutablePlan, type Pass, replaceFindings } from "./executable-plan.ts";
+import { type ExecutablePlan, type PlannedRollout, replaceFindings } from "./executable-plan.ts";
 import type { OperationPlan, OperationSpec } from "./operation-spec.ts";
 
 /** Binds an approval to the settings that decide which workers go together. */
@@ -29,12 +29,12 @@ export function batchParts(limit: WorkerLimit): readonly (readonly [name: string
 
 /** Adds the batches to a plan that changes several workers, if the settings have `maxUnavailable` or `topologyKey`. */
 export function withBatches(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
-  const { prepared, passes } = plan;
+  const { prepared, rollouts } = plan;
   const { operations } = spec.cluster;
   const workers = prepared.nodes.filter(({ node, unchanged }) => node.role === "worker" && !unchanged);
-  if (passes === undefined || workers.length < 2 || isOneByOne(operations)) return plan;
+  if (rollouts === undefined || workers.length < 2 || isOneByOne(operations)) return plan;
 
-  const { list, canaries } = predictBatches(passes, plan, spec);
+  const { list, canaries } = predictBatches(rollouts, plan, spec);
   const batches = {
     maxUnavailable: countMaxUnavailable(operations, plan.nodes),
     topologyKey: operations.topologyKey,
@@ -47,64 +47,76 @@ export function withBatches(plan: ExecutablePlan, spec: OperationSpec): Executab
 }
 
 /** Predicts which nodes go together, as if all took the same time, each went well, and no pod moved. */
-function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster, previous }: OperationSpec) {
+function predictBatches(
+  rollouts: readonly PlannedRollout[],
+  plan: ExecutablePlan,
+  { cluster, previous }: OperationSpec,
+) {
   const verified = { ...previous?.verifiedKinds };
   const back = new Set<string>();
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
 
-  const finish = (member: Member<PlannedTask>) => {
-    const { node } = member.task.intent;
+  const finish = (rolloutNode: RolloutNode<PlannedTask>) => {
+    const { node } = rolloutNode.task.intent;
     if (node.role !== "worker") return;
 
-    const change = changeOf(member);
-    if (member.task.revertible && !verified[change]) canaries.add(node);
+    const change = changeOf(rolloutNode);
+    if (rolloutNode.task.revertible && !verified[change]) canaries.add(node);
     verified[change] = (verified[change] ?? 0) + 1;
     back.add(node.name);
   };
 
-  for (const pass of passes) {
+  for (const rollout of rollouts) {
     const round = (list.at(-1)?.round ?? 0) + 1;
     // A journal's steps belong to its first round.
-    const board = boardOf(pass, plan, cluster.operations, pass === passes[0] ? previous : undefined);
-    const { survey, ...limits } = capacityOf(board);
-    for (let pending of groupUnfinished(board)) {
+    const scope = scopeOf(rollout, plan, cluster.operations, rollout === rollouts[0] ? previous : undefined);
+    const { survey, ...limits } = capacityOf(scope);
+    for (let pending of groupUnfinished(scope)) {
       while (pending.length > 0) {
         const down = survey.down.filter((name) => !back.has(name));
         const capacity = { ...limits, survey: { ...survey, down }, verified };
-        const batch = chooseBatch(shortlist(pending, 0, capacity, board), capacity);
-        list.push({ ...describeBatch(batch, pass, survey), round });
+        const batch = chooseBatch(selectNextNodes(pending, 0, capacity, scope), capacity);
+        list.push({ ...describeBatch(batch, rollout, survey), round });
         batch.forEach(finish);
-        pending = pending.filter((member) => !batch.includes(member));
+        pending = pending.filter((node) => !batch.includes(node));
       }
     }
   }
   return { list, canaries };
 }
 
-function boardOf(pass: Pass, plan: ExecutablePlan, settings: OperationSettings, record: OperationRecord | undefined) {
+function scopeOf(
+  rollout: PlannedRollout,
+  plan: ExecutablePlan,
+  settings: OperationSettings,
+  record: OperationRecord | undefined,
+) {
   const { intent, runnerNode, prepared, reverts, fixes, evictedApps } = plan;
-  const rounds = plan.rounds?.slice(plan.passes?.indexOf(pass));
-  const tasks = pass.tasks.filter(({ unchanged }) => !unchanged);
+  const rounds = plan.rounds?.slice(plan.rollouts?.indexOf(rollout));
+  const tasks = rollout.tasks.filter(({ unchanged }) => !unchanged);
   const planned = tasks.map((task) => task.intent.node);
   const nodes = record?.nodes ?? planned.map(({ name }) => newEntry(name, workOf(rounds)));
-  const seen = { cluster: prepared.observation, running: new Set<string>() };
-  return toBoard(
+  const state = { cluster: prepared.observation, running: new Set<string>() };
+  return toScope(
     { tasks, runnerNode, intent, settings, owned: ownedBy(intent) },
     { nodes, rounds, reverts, fixes, evictedApps },
-    seen,
+    state,
   );
 }
 
-function chooseBatch(next: readonly Member<PlannedTask>[], capacity: Capacity): readonly Member<PlannedTask>[] {
-  const batch: Member<PlannedTask>[] = [];
-  for (const member of next) if (fitsBeside(member, batch, capacity)) batch.push(member);
+function chooseBatch(
+  next: readonly RolloutNode<PlannedTask>[],
+  capacity: Capacity,
+): readonly RolloutNode<PlannedTask>[] {
+  const batch: RolloutNode<PlannedTask>[] = [];
+  for (const node of next) if (canRunConcurrently(node, batch, capacity)) batch.push(node);
   return batch;
 }
 
 function describeBatch(
-  batch: readonly Member<PlannedTask>[],
-  { isKubernetes }: Pass,
+  batch: readonly RolloutNode<PlannedTask>[],
+  { isKubernetes }: PlannedRollout,
   { zones }: WorkerSurvey,
 ): Omit<PlannedBatch, "round"> {
   const nodes = batch.map(({ name }) => name);

@@ -71,15 +71,15 @@ export function withJobs(
   return replaceFindings(planned, [...known, ...findings]);
 }
 
-/** Checks run for every rollout with work. A resumed one may still have to judge its last node. */
-function needsChecks({ passes, prepared }: ExecutablePlan, { previous }: OperationSpec): boolean {
+/** Checks run for every rollout with work. A resumed one may still have to check its last node. */
+function needsChecks({ rollouts, prepared }: ExecutablePlan, { previous }: OperationSpec): boolean {
   const hasWork = previous !== undefined || prepared.nodes.some(({ unchanged }) => !unchanged);
-  return passes !== undefined && hasWork;
+  return rollouts !== undefined && hasWork;
 }
 
 /** Hooks run for a rollout that takes a node down. A Kubernetes upgrade only restarts components. */
-function isDisruptive({ passes = [] }: ExecutablePlan): boolean {
-  const tasks = passes.flatMap((pass) => (pass.isKubernetes ? [] : pass.tasks));
+function isDisruptive({ rollouts = [] }: ExecutablePlan): boolean {
+  const tasks = rollouts.flatMap((rollout) => (rollout.isKubernetes ? [] : rollout.tasks));
   return tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
 }
 

@@ -1,4 +1,4 @@
-/** Plans the repair of damaged nodes, for the commands that apply the repository's config. */
+/** Plans the repair of unhealthy nodes, for the commands that apply the repository's config. */
 
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
@@ -8,11 +8,11 @@ import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import {
   canDrain,
-  excuseDamage,
-  excuseHarm,
-  findDamaged,
+  findUnhealthyNodes,
   gateLastMembers,
   gateSpread,
+  tolerateForRepair,
+  tolerateForRevert,
 } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { hasSentComponent } from "../../state/node-attempt.ts";
@@ -20,15 +20,15 @@ import { openChangeOf } from "../../state/operation-record.ts";
 import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
-import type { Attendance } from "./plan-absent.ts";
+import type { AbsenceInputs } from "./plan-absent.ts";
 
 interface RepairInputs extends Pick<PlanInputs, "traits" | "observation" | "bound"> {
-  readonly unfinished: Attendance["unfinished"];
+  readonly unfinished: AbsenceInputs["unfinished"];
   readonly isUnattended: boolean | undefined;
 }
 
 /**
- * Names the damaged nodes that the command may repair. A resumed operation keeps to those that were approved.
+ * Names the unhealthy nodes that the command may repair. A resumed operation keeps to those that were approved.
  *
  * A repair ignores the maintenance window, and may reboot a node without a drain. A person can ask for that. But if
  * Renovate merges an update while a kubelet hangs for ten seconds, nobody has. So an unattended sync needs more than
@@ -37,9 +37,9 @@ interface RepairInputs extends Pick<PlanInputs, "traits" | "observation" | "boun
 export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs) {
   if (!inputs.traits.appliesConfig) return undefined;
 
-  const damaged = [...new Set([...findDamaged(inputs.observation), ...findFailedUpgrades(inputs)])];
-  if (previous !== undefined) return damaged.filter((name) => `repair/${name}` in previous.digestParts);
-  return inputs.isUnattended ? damaged.filter((name) => followsFailure(name, inputs)) : damaged;
+  const unhealthy = [...new Set([...findUnhealthyNodes(inputs.observation), ...findFailedUpgrades(inputs)])];
+  if (previous !== undefined) return unhealthy.filter((name) => `repair/${name}` in previous.digestParts);
+  return inputs.isUnattended ? unhealthy.filter((name) => followsFailure(name, inputs)) : unhealthy;
 }
 
 /**
@@ -49,15 +49,15 @@ export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs
 function findFailedUpgrades({ unfinished, bound }: RepairInputs): readonly string[] {
   if (unfinished === "unknown" || unfinished === undefined) return [];
 
-  const goesBack = (diff: NodeDiff | undefined) =>
+  const isDowngrade = (diff: NodeDiff | undefined) =>
     diff?.kind === "changed" &&
     diff.kubernetes?.some(({ live, desired }) => live && desired && !atLeast(desired, live));
   const unverified = unfinished.nodes.filter((entry) => openChangeOf(entry)?.before !== undefined);
-  return unverified.map(({ name }) => name).filter((name) => goesBack(bound.diffs.get(name)));
+  return unverified.map(({ name }) => name).filter((name) => isDowngrade(bound.diffs.get(name)));
 }
 
 /**
- * Checks whether an unattended sync may be the answer to a change that has damaged the node. One sign is enough:
+ * Checks whether an unattended sync may be the answer to a change that has harmed the node. One sign is enough:
  * - The journal shows that the node's change wasn't verified, or that the operation that changed it has failed.
  * - The Kubernetes API is down for everyone, so no journal can be read.
  * - The plan is a config without a reboot, so being a repair lets it skip neither a window nor a drain.
@@ -95,7 +95,7 @@ function isPlainUpdate(diff: NodeDiff | undefined): boolean {
   return hasOnlyImages && rises.length > 0 && !rises.includes(false);
 }
 
-/** Adds the damaged nodes that change to the intent. */
+/** Adds the unhealthy nodes that change to the intent. */
 export function withRepairs(
   intent: OperationIntent,
   changing: readonly NodeIntent[],
@@ -104,10 +104,10 @@ export function withRepairs(
   return { ...intent, repairs: repairable?.filter((name) => changing.some(({ node }) => node.name === name)) };
 }
 
-/** Names the damaged nodes that the plan leaves as they are, with consent. It doesn't wait for them. */
+/** Names the unhealthy nodes that the plan leaves as they are, with consent. It doesn't wait for them. */
 export function findAccepted({ intent, prepared }: ExecutablePlan): readonly string[] {
   if (intent.repairs === undefined || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
-  return findDamaged(prepared.observation).filter((name) => !intent.repairs?.includes(name));
+  return findUnhealthyNodes(prepared.observation).filter((name) => !intent.repairs?.includes(name));
 }
 
 /** Checks that the plan may start without the lock: no process can hold it, and the plan can bring it back. */
@@ -123,12 +123,12 @@ export function repairsApi({ intent, prepared: { observation } }: ExecutablePlan
  *
  * A plan with repairs or reverts starts in spite of it. Any other work still has to pass all gates when it is due.
  */
-export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
+export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
   const { intent, prepared } = plan;
   const { observation } = prepared;
   const { repairs } = intent;
   const onlyReverts = Boolean(plan.reverts?.length) && !repairs?.length;
-  if (onlyReverts) return excuseHarm(protectQuorum(plan, findings), observation);
+  if (onlyReverts) return tolerateForRevert(protectQuorum(plan, findings), observation);
   if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
 
   const withQuorum = protectQuorum(plan, findings);
@@ -138,10 +138,10 @@ export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[
   // A healthy worker goes down only after the repairs, and its own gate counts the workers again then.
   const isClearedByRepairs = (finding: GateFinding) =>
     finding.code === "workers_unavailable" || isQuorumAfterRepair(finding, observation, repairs);
-  const excused = excuseDamage(withQuorum, observation, planned).map((finding) =>
+  const tolerated = tolerateForRepair(withQuorum, observation, planned).map((finding) =>
     isClearedByRepairs(finding) ? asWarning(finding) : finding,
   );
-  return [describeRepair(plan, repairs), ...excused];
+  return [describeRepair(plan, repairs), ...tolerated];
 }
 
 /** Adds the gates for etcd members that change without a reboot. They replace the warnings about the same members. */

@@ -69,8 +69,8 @@ export function recordChange(plan: ExecutablePlan, found: OperationRecord | unde
   return { values: withChanges(values, changes), since };
 }
 
-function listWork({ passes = [] }: ExecutablePlan): readonly NodeIntent[] {
-  return passes.flatMap(({ tasks }) => tasks.flatMap(({ intent, unchanged }) => (unchanged ? [] : intent)));
+function listWork({ rollouts = [] }: ExecutablePlan): readonly NodeIntent[] {
+  return rollouts.flatMap(({ tasks }) => tasks.flatMap(({ intent, unchanged }) => (unchanged ? [] : intent)));
 }
 
 function listNodeChanges({ node, target }: NodeIntent, { intent, prepared }: ExecutablePlan): readonly ValueChange[] {

@@ -1,6 +1,6 @@
 /** Predicts how long an operation takes, and how many runs it needs. */
 
-import { findLeaders, listUnproven } from "../../rules/leader-trial.ts";
+import { findLeaders, listUnproven } from "../../rules/leader-election.ts";
 import { type ExpectedBatch, estimateTime, secondsOf } from "../../state/estimate-time.ts";
 import { isDone } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
@@ -26,10 +26,10 @@ export function withTime(plan: ExecutablePlan, spec: OperationSpec, options: Tim
 }
 
 /** Lists the work that is left, for nodes that go one by one. */
-function listWork({ passes = [] }: ExecutablePlan, { previous }: OperationSpec): readonly ExpectedBatch[] {
+function listWork({ rollouts = [] }: ExecutablePlan, { previous }: OperationSpec): readonly ExpectedBatch[] {
   const done = new Set(previous?.nodes.filter(isDone).map(({ name }) => name));
 
-  return passes.flatMap(({ tasks, isKubernetes }, index) => {
+  return rollouts.flatMap(({ tasks, isKubernetes }, index) => {
     // A journal's states belong to its first round.
     const left = tasks.filter(({ intent, unchanged }) => !unchanged && (index > 0 || !done.has(intent.node.name)));
     return left.map((task) => ({
@@ -43,14 +43,14 @@ function listWork({ passes = [] }: ExecutablePlan, { previous }: OperationSpec):
 /** Marks the first control plane node of each round that changes a controller manager or scheduler. */
 function markElections(
   batches: readonly ExpectedBatch[],
-  { passes = [], nodes, intent }: ExecutablePlan,
+  { rollouts = [], nodes, intent }: ExecutablePlan,
   { cluster }: OperationSpec,
 ): readonly ExpectedBatch[] {
   const needsElections = (task: PlannedTask) =>
     !task.unchanged && findLeaders(listUnproven(task), nodes, cluster.operations, intent.consents).length > 0;
 
   const marked = new Set<ExpectedBatch | undefined>();
-  for (const { tasks, isKubernetes } of passes) {
+  for (const { tasks, isKubernetes } of rollouts) {
     const first = tasks.find(needsElections);
     if (first === undefined) continue;
 

@@ -1,12 +1,12 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import type { Ability } from "../../../health/abilities/probe-node.ts";
+import type { ProbeTarget } from "../../../health/node-probes/probe-node.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { waitWhile } from "../../execution/poll.ts";
 import { limitOf } from "../../rules/obstacles.ts";
 import { openChangeOf, waitingCode } from "../../state/operation-record.ts";
-import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { elsewhereHint } from "../../steps/verify-node.ts";
+import { watchRegressions } from "../../steps/watch-regressions.ts";
 
 /**
  * Makes sure that what the next node's test pod lacks wasn't lost during this operation.
@@ -15,10 +15,10 @@ import { elsewhereHint } from "../../steps/verify-node.ts";
  * On m02 that looks like an old policy. Only m01, whose test pod has worked, shows that it is new.
  * A full node shows nothing, so the next verified one is asked.
  *
- * @returns whether a verified node had the loss too, and has recovered
+ * @returns whether a verified node had the regression too, and has recovered
  * @throws UserError `waiting` if it doesn't recover
  */
-export async function awaitVerified(lacking: readonly Ability[], execution: Execution): Promise<boolean> {
+export async function awaitVerified(lacking: readonly ProbeTarget[], execution: Execution): Promise<boolean> {
   const { journal, nodes } = execution;
   for (const entry of journal.nodes().filter((one) => openChangeOf(one) === undefined)) {
     const node = nodes.find(({ name }) => name === entry.name);
@@ -37,10 +37,10 @@ async function testAgain(node: Node, keys: readonly string[], execution: Executi
   const onNoRoom = () => {
     hasRoom = false;
   };
-  const findLosses = watchAbilities(node, { abilities: { keys, at: clock.now() } }, execution, { onNoRoom });
+  const findRegressions = watchRegressions(node, { probeTargets: { keys, at: clock.now() } }, execution, { onNoRoom });
   const findProblem = async () => {
     const reading = await ports.probes.nodes.observe(node, execution);
-    return reading.kind === "read" ? (await findLosses(reading.facts))[0]?.text : "it does not answer";
+    return reading.kind === "read" ? (await findRegressions(reading.facts))[0]?.text : "it does not answer";
   };
   if ((await findProblem()) === undefined) return hasRoom ? "passed" : "no-room";
 

@@ -3,8 +3,8 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { toBaseline } from "../../../health/effects/blocking-mismatches.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
-import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
@@ -13,16 +13,16 @@ import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { apiSeconds, poll, readUntilSure, retry } from "../../execution/poll.ts";
-import { hasOurCordon } from "../../rules/board.ts";
-import { keyOf } from "../../rules/judge-failure.ts";
+import { keyOf } from "../../rules/classify-failure.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
+import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
 import { findKeptChange } from "./forecast-revert.ts";
-import { readAbilities } from "./read-abilities.ts";
 import { readCandidates } from "./read-candidates.ts";
+import { readProbeBaseline } from "./read-probe-baseline.ts";
 
 /**
  * Reads how the node is now.
@@ -48,8 +48,8 @@ export async function readBaseline(
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
   const wasDrained = hasOurCordon(view, view.observation);
   const servesApi = await isServingApi(view, execution);
-  const [abilities, endpoints, effects] = await Promise.all([
-    readAbilities(task, view, servesApi, execution),
+  const [probeTargets, endpoints, effects] = await Promise.all([
+    readProbeBaseline(task, view, servesApi, execution),
     readEndpoints(node, facts.hostname, execution),
     readEffects(task, view, execution),
   ]);
@@ -71,7 +71,7 @@ export async function readBaseline(
     passedChecks,
     // With this consent, a change may close the route to it.
     servedApi: servesApi && !execution.intent.consents.allow?.includes("control-plane"),
-    abilities,
+    probeTargets,
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
     effects,
@@ -96,7 +96,7 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
   const readOnce = () => retry(() => findMismatches(source, effects.names), execution, apiSeconds);
   const hasLostAnswer = (mismatches: readonly Mismatch[]) => mismatches.some(({ needsBaseline }) => needsBaseline);
   const read = async () => (await readUntilSure(readOnce, hasLostAnswer, execution)).at(-1) ?? [];
-  // An error from an earlier config mustn't excuse the same error when that config is sent again.
+  // An error from an earlier config mustn't hide the same error when that config is sent again.
   const readCurrent = async () => {
     const mismatches = await read();
     return mismatches.some(({ state }) => state.kind === "backing-off") ? undefined : mismatches;

@@ -2,21 +2,21 @@
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
-import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
 import type { Symptom } from "../../../health/node-symptoms.ts";
 import { admits } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext, NodeTask, NodeView, Verification } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
-import { isRevertOf } from "../../rules/board.ts";
-import { hashFields } from "../../rules/carriers.ts";
-import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
+import { hashFields } from "../../rules/affected-nodes.ts";
+import { obstacleOfSymptoms } from "../../rules/classify-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
+import { needsWatch } from "../../rules/revert-strategy.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
+import { isRevertOf } from "../../rules/rollout-scope.ts";
 import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
-import { needsWatch } from "../../rules/way-back.ts";
 import type { Complete } from "../../state/node-lifecycle.ts";
 import { baselineOf, bootSecondsLeft, openChangeOf, resumeSeconds } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
@@ -30,8 +30,8 @@ import { createNodeContext, startOf } from "./create-node-context.ts";
 import { readRevertible } from "./late-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
 
-/** Notes in the journal what an action has achieved. The loop calls it before its next observation. */
-export type Achievement = () => void;
+/** Records the result of an action in the journal. The loop calls it before its next observation. */
+export type JournalUpdate = () => void;
 
 export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
@@ -44,7 +44,7 @@ export interface NodeChange extends ChangeAction {
 /** Ends a node's work before it has disturbed the node. */
 class StaleDecision extends Error {}
 
-const stillDamagedHint =
+const stillUnhealthyHint =
   "The node had this problem before the change. If other damaged nodes are the cause, run `<command>` to repair them. " +
   "To go on without this node, run `<command> --allow unhealthy-nodes`.";
 
@@ -52,7 +52,7 @@ const stillDamagedHint =
  * Does what is left of a node's work, and returns when the node is verified.
  * @throws UserError that includes the node's state, and the log of what failed
  */
-export async function changeNode(change: NodeChange, execution: Execution): Promise<Achievement> {
+export async function changeNode(change: NodeChange, execution: Execution): Promise<JournalUpdate> {
   const { node: name, task, view, status, isFirst, awaitCordons } = change;
   const { journal, progress, observer } = execution;
   progress.node(name, "running");
@@ -146,7 +146,7 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
   }
 }
 
-/** A node whose verification is deferred may stay as damaged as it was, because the next revert may be what heals it. */
+/** A node whose verification is deferred may stay as unhealthy as it was, because the next revert may be what heals it. */
 function goesOnDespite(symptoms: readonly Symptom[], name: string, { journal, intent }: Execution): boolean {
   const entry = journal.entry(name);
   const obstacle = obstacleOfSymptoms(symptoms, entry);
@@ -165,8 +165,8 @@ async function returnToService(context: NodeContext, { owned }: Execution): Prom
   if (!isCordoned && disruption === undefined) return;
 
   if (staysAway !== true || reading.kind === "read") {
-    const { abilities } = context.before ?? {};
-    const inherited = abilities?.hasRebooted ? ({ by: "reboot", at: abilities.at } as const) : undefined;
+    const { probeTargets } = context.before ?? {};
+    const inherited = probeTargets?.hasRebooted ? ({ by: "reboot", at: probeTargets.at } as const) : undefined;
     const seconds = Math.max(resumeSeconds, bootSecondsLeft(disruption ?? inherited, limits, context.clock.now()));
     await context.step("wait", (detail) => waitUntilBack(context, { seconds, detail }));
   }
@@ -189,10 +189,10 @@ async function explain(error: unknown, context: NodeContext, { journal, isPublis
     });
   }
 
-  const isStillDamaged = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
+  const isStillUnhealthy = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
   throw new UserError(error.message, {
     code: error.code,
-    hint: isStillDamaged ? stillDamagedHint : error.hint,
+    hint: isStillUnhealthy ? stillUnhealthyHint : error.hint,
     log,
     cause: error,
   });
@@ -209,8 +209,8 @@ async function findPendingReboot({ node, task, before, reading, ports, signal }:
 }
 
 async function readVerified(node: Node, execution: Execution): Promise<Complete["verified"]> {
-  const { keys = [] } = baselineOf(execution.journal.entry(node.name))?.abilities ?? {};
-  const podKeys = parseAbilities(keys).flatMap(({ key, probe }) => (probe.podChecks ? key : []));
+  const { keys = [] } = baselineOf(execution.journal.entry(node.name))?.probeTargets ?? {};
+  const podKeys = parseProbeTargets(keys).flatMap(({ key, probe }) => (probe.podChecks ? key : []));
   return { boot: (await readBoot(node, execution)).id, podKeys };
 }
 

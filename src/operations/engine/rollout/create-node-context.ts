@@ -14,8 +14,8 @@ import {
   type Verification,
 } from "../../execution/node-task.ts";
 import type { Detail } from "../../execution/record-progress.ts";
-import { hasOurCordon, isRevertOf } from "../../rules/board.ts";
-import { judgeGates } from "../../rules/judge-gates.ts";
+import { evaluateGates } from "../../rules/evaluate-gates.ts";
+import { hasOurCordon, isRevertOf } from "../../rules/rollout-scope.ts";
 import { bootedSystem } from "../../state/booted-system.ts";
 import type { Write } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
@@ -25,7 +25,7 @@ import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { watchNewPods } from "../../steps/verify-new-pods.ts";
-import { completeAbilities } from "./read-abilities.ts";
+import { completeProbeBaseline } from "./read-probe-baseline.ts";
 import { noteReadyApps } from "./track-apps.ts";
 import { watchInService } from "./watch-in-service.ts";
 
@@ -86,7 +86,7 @@ export function createNodeContext(
     },
     cordonAndDrain: async () => {
       await cordonAndDrain(context, { operation: id, drains, policy: intent.consents.drain, runnerPod, awaitCordons });
-      await completeAbilities(view, execution);
+      await completeProbeBaseline(view, execution);
     },
     snapshot: async () => {
       if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
@@ -109,14 +109,14 @@ function verifyChange(
   const stabilizationSeconds = isWatched ? limits.stabilizationSeconds : 0;
   return verifyNode(
     { ...context, limits: { ...limits, stabilizationSeconds } },
-    { ...options, findNonLeaders, findLosses: watchInService(context, before, execution) },
+    { ...options, findNonLeaders, findRegressions: watchInService(context, before, execution) },
   );
 }
 
 function awaitNodeGates({ node, entry }: NodeView, execution: Execution, seconds: number, detail: Detail) {
   const { observer, intent, cluster, underWay, journal } = execution;
-  const judge = (observation: ClusterObservation) =>
-    judgeGates(node, {
+  const evaluate = (observation: ClusterObservation) =>
+    evaluateGates(node, {
       cluster: observation,
       intent,
       settings: cluster.operations,
@@ -125,5 +125,5 @@ function awaitNodeGates({ node, entry }: NodeView, execution: Execution, seconds
       entries: [entry, journal.entry(node.name)],
       isRevert: isRevertOf(node.name, journal.current()),
     });
-  return awaitGates(judge, execution, { seconds, detail, observe: () => observer.around([node]) });
+  return awaitGates(evaluate, execution, { seconds, detail, observe: () => observer.around([node]) });
 }

@@ -1,4 +1,4 @@
-/** Predicts whether the way back from a config needs a reboot. */
+/** Predicts whether the revert of a config needs a reboot. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { compareConfigs } from "../../../diff/compare-configs.ts";

@@ -11,7 +11,7 @@ import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { findLeaders, freeAfterSeconds, listUnproven } from "../../rules/leader-trial.ts";
+import { findLeaders, freeAfterSeconds, listUnproven } from "../../rules/leader-election.ts";
 
 /**
  * Lists the components that have to lead after the task. Call it before the node changes.

@@ -7,13 +7,13 @@ import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { type Problem, UserError } from "../../../shared/errors.ts";
-import { requireGo } from "../../execution/await-gates.ts";
+import { requirePassed } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeContext, type NodeTask, viewOf } from "../../execution/node-task.ts";
 import { apiSeconds, poll, retry } from "../../execution/poll.ts";
-import { hasOurCordon } from "../../rules/board.ts";
-import { judgeErrors } from "../../rules/judge-gates.ts";
-import { chooseWayBack } from "../../rules/way-back.ts";
+import { toGateResult } from "../../rules/evaluate-gates.ts";
+import { chooseRevertStrategy } from "../../rules/revert-strategy.ts";
+import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { parseBootedSystem } from "../../state/booted-system.ts";
 import { hasRebootedFor } from "../../state/node-attempt.ts";
 import type { RevertCause } from "../../state/node-lifecycle.ts";
@@ -23,8 +23,8 @@ import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { drainAndReboot } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
-import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
+import { type FindRegressions, watchRegressions } from "../../steps/watch-regressions.ts";
 import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { listRebootFields } from "./forecast-revert.ts";
@@ -53,7 +53,7 @@ const graceSeconds = 30;
  *
  * Talos ends a try by itself, so that works even if we can't write to the node.
  */
-export async function goBack(revert: Restoration, execution: Execution): Promise<void> {
+export async function restorePreviousState(revert: Restoration, execution: Execution): Promise<void> {
   const { node } = revert.task.intent;
   try {
     await restore(revert, execution);
@@ -73,18 +73,18 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const config = found ?? live.config;
 
   const hasRebooted = context.task.intent.disrupts;
-  const way = chooseWayBack({
+  const strategy = chooseRevertStrategy({
     hasRebooted,
     runsOldSystem: runsSystem(facts, parseBootedSystem(before?.system)),
     needsReboot: hasRebooted && listRebootFields(node, live, config).length > 0,
   });
-  const rollsBack = way === "rollback";
+  const rollsBack = strategy === "rollback";
   const hasRolledBack = execution.journal.entry(node.name)?.attempt?.disruption?.by === "rollback";
   if (found === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
 
   // A config that was built from the previous image means the same as the original, but may be spelled differently.
   const target = before && found ? { ...before, config: sha256(found) } : before;
-  if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, target))));
+  if (rollsBack) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, target))));
 
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
 
@@ -92,15 +92,15 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   // Saved before the drain: from here on, an interruption can't lose the config.
   await context.write({ step: "revert", config: isInPlace ? undefined : config }, async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
-    const mode = way === "apply" ? "no-reboot" : "staged";
+    const mode = strategy === "apply" ? "no-reboot" : "staged";
     if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
   if (rollsBack) await rollbackNode(node, facts).run({ ...context, before: target }, "pending");
-  if (way === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
+  if (strategy === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
-/** Creates a context whose gates excuse the damage. It may reboot the node only if the change has done so. */
+/** Creates a context whose gates tolerate the unhealthy node. It may reboot the node only if the change has done so. */
 async function openNodeContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
   const { node } = task.intent;
   const observe = async () => {
@@ -161,12 +161,13 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  */
 export async function verifyRevert(task: NodeTask, execution: Execution): Promise<Problem> {
   const reverted = withoutEffects(await openNodeContext(task, execution));
-  noteStalePods(reverted, reverted.before?.abilities?.at, execution);
+  noteStalePods(reverted, reverted.before?.probeTargets?.at, execution);
 
-  const findAll = watchAbilities(reverted.node, reverted.before, execution);
+  const findAll = watchRegressions(reverted.node, reverted.before, execution);
   // Other nodes may still have the change, so only what is wrong with this node alone counts.
-  const findLosses: FindLosses = async (facts) => (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
-  await verifyNode(reverted, { findLosses });
+  const findRegressions: FindRegressions = async (facts) =>
+    (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
+  await verifyNode(reverted, { findRegressions });
 
   // The Kubernetes API may be back only now, and with it the node's cordon.
   const context = await openNodeContext(task, execution);

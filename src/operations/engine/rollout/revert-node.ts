@@ -1,6 +1,6 @@
 /** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
 
-import { isLoss, isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
+import { isMismatch, isRegression, type Symptom } from "../../../health/node-symptoms.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -10,10 +10,10 @@ import { hasRebootedFor } from "../../state/node-attempt.ts";
 import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
-import { effectHint, intendedLossHint, withPodAdvice } from "../../steps/verify-node.ts";
-import type { Achievement } from "./change-node.ts";
+import { effectHint, intendedRegressionHint, withPodAdvice } from "../../steps/verify-node.ts";
+import type { JournalUpdate } from "./change-node.ts";
 import { beginLateRevert } from "./late-revert.ts";
-import { goBack, LostConfigError, type Restoration, verifyRevert } from "./restore-node.ts";
+import { LostConfigError, type Restoration, restorePreviousState, verifyRevert } from "./restore-node.ts";
 
 interface Revert extends Restoration {
   readonly log?: string;
@@ -25,7 +25,7 @@ interface Revert extends Restoration {
 function fixHint({ symptom, limit }: Revert): string {
   if (isMismatch(symptom)) return effectHint;
   const slow = limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : "";
-  const intended = symptom?.kind === "ability" ? ` ${intendedLossHint}` : "";
+  const intended = symptom?.kind === "ability" ? ` ${intendedRegressionHint}` : "";
   return `Fix or revert the change, then run \`<command>\`.${intended}${slow}`;
 }
 
@@ -66,7 +66,7 @@ export async function undoChange(
   { node, entry }: NodeView,
   task: NodeTask,
   execution: Execution,
-): Promise<Achievement> {
+): Promise<JournalUpdate> {
   const { journal, progress } = execution;
   const revert = {
     task,
@@ -76,7 +76,7 @@ export async function undoChange(
   if (!isUndoing(entry) && !(await beginLateRevert(node, revert, execution))) return () => undefined;
 
   try {
-    await goBack(revert, execution);
+    await restorePreviousState(revert, execution);
   } catch (error) {
     if (!(error instanceof LostConfigError)) throw error;
     return () => journal.note(node.name, { kind: "keep" });
@@ -94,7 +94,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   execution.journal.beginRepair();
 
   try {
-    await goBack(revert, execution);
+    await restorePreviousState(revert, execution);
     const unfinished = await needsReboot(revert, execution);
     if (unfinished !== undefined) return unfinished;
 
@@ -148,7 +148,7 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
 
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
-  if (symptom !== undefined && isLoss(symptom) && isChangeGone(name, journal.current())) {
+  if (symptom !== undefined && isRegression(symptom) && isChangeGone(name, journal.current())) {
     const hint = "Fix that, then run `<command>`. If it is only slow after a boot, raise `operations.rebootTimeout`.";
     const state = `${name} has the problem without the change too, so the change may be good: ${symptom.text}`;
     return { state, hint: withPodAdvice(symptom, hint) };

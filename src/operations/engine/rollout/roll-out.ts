@@ -7,15 +7,15 @@ import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
 import { givesUpOnApps, withOverdue, withoutSettled } from "../../rules/await-apps.ts";
 import { decide } from "../../rules/decide.ts";
-import { isForCheck, outdatesChecks } from "../../rules/judge-checks.ts";
-import type { Decision, JournalUpdate, Rollout, RolloutEnd, Situation, Wait } from "../../rules/rollout.ts";
+import { isForCheck, outdatesChecks } from "../../rules/failing-checks.ts";
+import type { Decision, ObservedState, Rollout, RolloutEnd, SettleDecision, Wait } from "../../rules/rollout.ts";
 import { hasGoneWrong } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { changedNodes } from "../planning/compare-digests.ts";
 import { CheckJobs } from "./check-jobs.ts";
+import { type Activity, createStateReader, type StateReader } from "./create-state-reader.ts";
 import { prepareHandover } from "./hand-over.ts";
-import { type Activity, createSituationReader, type SituationReader } from "./read-situation.ts";
 import { RunningActions } from "./running-actions.ts";
 import { Waiting } from "./waiting.ts";
 
@@ -52,73 +52,73 @@ export async function rollOut(
 async function runUntilEnd(plan: Rollout, activity: Activity, execution: Execution) {
   const { actions, waiting } = activity;
   const { journal, clock, signal } = execution;
-  const reader = createSituationReader(plan, activity, execution);
-  let seen = await reader.readAll();
+  const reader = createStateReader(plan, activity, execution);
+  let state = await reader.readAll();
 
   for (;;) {
-    const next = decide(plan, journal.current(), seen, clock.now());
-    if (givesUpOnApps(next, journal.current())) journal.updateApps((apps) => withOverdue(apps, seen.apps));
+    const next = decide(plan, journal.current(), state, clock.now());
+    if (givesUpOnApps(next, journal.current())) journal.updateApps((apps) => withOverdue(apps, state.apps));
     if (next.kind === "finish" && next.warning) waiting.end(true);
-    if (isEnding(next)) return { ending: next, seen };
+    if (isEnding(next)) return { ending: next, state };
 
     if (next.kind === "settle" || next.kind === "settle-apps") {
-      seen = takeNote(next, seen, execution);
+      state = recordSettled(next, state, execution);
       continue;
     }
 
-    await act(next, seen, { ...activity, plan, reader }, execution);
+    await act(next, state, { ...activity, plan, reader }, execution);
     signal.throwIfAborted();
     actions.collect();
-    seen = await reader.readAll();
+    state = await reader.readAll();
   }
 }
 
-/** Notes in the journal what was seen. That needs no new observation. */
-function takeNote(next: JournalUpdate, seen: Situation, { journal }: Execution): Situation {
+/** Records in the journal which nodes or apps have settled. That needs no new observation. */
+function recordSettled(next: SettleDecision, state: ObservedState, { journal }: Execution): ObservedState {
   if (next.kind === "settle") {
     journal.settle(next.nodes, next.knownFailures);
-    return seen;
+    return state;
   }
 
   journal.updateApps((apps) => withoutSettled(apps, next.settled));
-  return { ...seen, apps: seen.apps?.filter((status) => !next.settled.includes(status)) };
+  return { ...state, apps: state.apps?.filter((status) => !next.settled.includes(status)) };
 }
 
 interface Loop extends Activity {
   readonly plan: Rollout;
-  readonly reader: SituationReader;
+  readonly reader: StateReader;
 }
 
 async function act(
-  next: Exclude<Decision, RolloutEnd | JournalUpdate>,
-  seen: Situation,
+  next: Exclude<Decision, RolloutEnd | SettleDecision>,
+  state: ObservedState,
   loop: Loop,
   execution: Execution,
 ) {
   const { plan, actions, waiting, checkJobs } = loop;
-  if (outdatesChecks(next, plan, seen)) await checkJobs.reset();
+  if (outdatesChecks(next, plan, state)) await checkJobs.reset();
 
   if (next.kind === "blame") actions.blame(next.nodes, next.failure);
   else if (next.kind === "reopen") for (const name of next.nodes) execution.journal.note(name, { kind: "reopen" });
   else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
-  else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
-  else await keepWaiting(next.waits, seen, loop, execution);
+  else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, state.cluster));
+  else await keepWaiting(next.waits, state, loop, execution);
 }
 
 /**
  * Waits, and reads only what it waits for, until `decide` might want something else.
  * That other decision is dropped, because nothing may start or end on a partial reading.
  */
-async function keepWaiting(firstWaits: readonly Wait[], seen: Situation, loop: Loop, execution: Execution) {
+async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, loop: Loop, execution: Execution) {
   const { plan, reader, actions, waiting, checkJobs } = loop;
   const { journal, clock } = execution;
 
   for (let waits = firstWaits; ; ) {
-    if (seen.checks !== undefined && seen.running.size === 0) checkJobs.start();
-    const readsAll = needsFullReading(waits, seen, execution);
+    if (state.checks !== undefined && state.running.size === 0) checkJobs.start();
+    const readsAll = needsFullReading(waits, state, execution);
     await waiting.until(waits, actions.whenOneEnds(), { readsAll });
 
-    const partial = readsAll ? undefined : await reader.recheck(seen);
+    const partial = readsAll ? undefined : await reader.recheck(state);
     const next = partial && decide(plan, journal.current(), partial, clock.now());
     if (next?.kind !== "wait") return;
     waits = next.waits;
@@ -126,7 +126,7 @@ async function keepWaiting(firstWaits: readonly Wait[], seen: Situation, loop: L
 }
 
 /** Small calls show when a check passes, or an app or a node is back. They don't show the end of etcd's lag. */
-function needsFullReading(waits: readonly Wait[], { running, cluster }: Situation, execution: Execution): boolean {
+function needsFullReading(waits: readonly Wait[], { running, cluster }: ObservedState, execution: Execution): boolean {
   if (waits.length === 0 || running.size > 0) return true;
   return (
     !waits.every((wait) => isForCheck(wait) || wait.obstacle === "apps_missing") && !hasDownNode(cluster, execution)
@@ -149,7 +149,7 @@ function hasFollowUp({ journal, cluster }: Execution): boolean {
 }
 
 async function end(
-  { ending, seen }: { readonly ending: RolloutEnd; readonly seen: Situation },
+  { ending, state }: { readonly ending: RolloutEnd; readonly state: ObservedState },
   execution: Execution,
 ): Promise<ExecutionResult> {
   switch (ending.kind) {
@@ -161,10 +161,11 @@ async function end(
     case "cancel":
       return { state: "cancelled", reason: ending.reason };
     case "hand-over":
-      return prepareHandover(ending.node, seen.cluster, execution);
+      return prepareHandover(ending.node, state.cluster, execution);
     case "stop":
       for (const [name, reason] of ending.failed) setState({ name }, "failed", execution, reason);
-      for (const [name, reason] of ending.carriers ?? []) execution.progress.node(name, "keeps-bad-change", reason);
+      for (const [name, reason] of ending.affectedNodes ?? [])
+        execution.progress.node(name, "keeps-bad-change", reason);
       return { state: "failed", reason: ending.reason };
   }
 }

@@ -8,9 +8,9 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
 import { isLostConnection, reconnect } from "../resume.ts";
-import { type Achievement, changeNode } from "./change-node.ts";
+import { changeNode, type JournalUpdate } from "./change-node.ts";
 import { uncordonNode } from "./hand-over.ts";
-import { revertDoubt } from "./revert-doubt.ts";
+import { revertInconclusive } from "./revert-inconclusive.ts";
 import { revertHarm, undoChange } from "./revert-node.ts";
 import { watchNode } from "./watch-node.ts";
 
@@ -23,7 +23,7 @@ export class RunningActions {
   readonly #tasks: ReadonlyMap<string, NodeTask>;
   readonly #execution: Execution;
   /** An observation must not be older than what the journal says, so the results wait here until the next one begins. */
-  readonly #ended = new Map<string, Achievement>();
+  readonly #ended = new Map<string, JournalUpdate>();
   readonly #prepared = new Set<string>();
   /** Each kind of action on a node reconnects only once, because the action itself may be what cuts the connection. */
   readonly #reconnected = new Set<string>();
@@ -68,8 +68,8 @@ export class RunningActions {
 
   /** Takes over the results of the actions that have ended. */
   collect(): void {
-    for (const [name, achieve] of this.#ended) {
-      achieve();
+    for (const [name, updateJournal] of this.#ended) {
+      updateJournal();
       this.running.delete(name);
     }
     this.#ended.clear();
@@ -110,7 +110,7 @@ export class RunningActions {
       case "watch":
         return watchNode(view, this.#tasks.has(name), execution);
       case "revert": {
-        const revert = action.isHarm ? revertHarm : revertDoubt;
+        const revert = action.isHarm ? revertHarm : revertInconclusive;
         throw await revert(view, this.#lastTask(view), this.failures.get(name), execution);
       }
       case "undo":
@@ -132,7 +132,7 @@ export class RunningActions {
   }
 
   /** After a lost connection, the action ends without a result, as if its runner was lost. `decide` starts what is left. */
-  async #reconnect(error: unknown, { kind }: Action, { node }: NodeView): Promise<Achievement> {
+  async #reconnect(error: unknown, { kind }: Action, { node }: NodeView): Promise<JournalUpdate> {
     const execution = this.#execution;
     const key = `${kind} ${node.name}`;
     // A revert always ends with an error, which says what has become of the node.
@@ -147,7 +147,7 @@ export class RunningActions {
   }
 
   /** Never rejects. */
-  async #follow({ kind, node: name }: Action, performing: Promise<Achievement>): Promise<void> {
+  async #follow({ kind, node: name }: Action, performing: Promise<JournalUpdate>): Promise<void> {
     const { underWay, signal } = this.#execution;
     underWay.add(name);
     try {

@@ -1,13 +1,13 @@
 /** Connects the rule for evicted apps, in `rules/await-apps.ts`, to Kubernetes and the journal. */
 
-import { isApp } from "../../../health/abilities/pods.ts";
 import { type EvictedApp, listReadyApps, withEvicted } from "../../../health/apps/evicted-apps.ts";
 import { type AppStatus, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
+import { isApp } from "../../../health/node-probes/pods.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { WaitContext } from "../../execution/node-task.ts";
 import { retryKubernetes } from "../../execution/poll.ts";
 import { listDueApps } from "../../rules/await-apps.ts";
-import type { Board, Glance } from "../../rules/board.ts";
+import type { ClusterAndActions, RolloutScope } from "../../rules/rollout-scope.ts";
 
 /**
  * Notes the apps that are ready on a node. The journal stores them with the node's cordon.
@@ -32,21 +32,24 @@ export async function noteReadyApps(
     observation.kubernetes,
     steadySince(execution),
   );
-  // A missing app gets new time when its stuck pod is evicted, because that may be the cure.
+  // A missing app gets new time when its stuck pod is evicted, because the eviction may fix it.
   const withNewTime = (app: EvictedApp) =>
     app.stuckOn === kubernetesName ? { ...app, isOverdue: undefined, stuckOn: undefined } : app;
   journal.updateApps((apps) => withEvicted(apps.map(withNewTime), ready));
 }
 
 /** Reads the apps that should be back by now. */
-export async function readDueApps(board: Board<Glance>, execution: Execution): Promise<readonly AppStatus[]> {
+export async function readDueApps(
+  scope: RolloutScope<ClusterAndActions>,
+  execution: Execution,
+): Promise<readonly AppStatus[]> {
   const { ports, intent, signal } = execution;
-  const observation = board.seen.cluster;
+  const observation = scope.state.cluster;
   const doesWithoutKubernetes = intent.consents.withoutLock && observation.kubernetes.kind !== "read";
   if (doesWithoutKubernetes || endsKubernetes(execution)) return [];
 
   const source = { kubernetes: ports.probes.kubernetes, observation, steadySince: steadySince(execution), signal };
-  return readAppStatuses(listDueApps(board), source);
+  return readAppStatuses(listDueApps(scope), source);
 }
 
 /** An operation that takes the whole control plane away leaves nothing that could start a pod, or report on one. */

@@ -7,7 +7,7 @@ import type { Action, Wait } from "../../rules/rollout.ts";
 import { describeWait, subjectOf } from "../../rules/wait-or-pause.ts";
 
 export class Waiting {
-  /** For `Situation.waitingSince`. */
+  /** For `ObservedState.waitingSince`. */
   since: ReadonlyMap<string, number> = new Map();
   readonly #execution: Execution;
   #shown: OpenStep | undefined;

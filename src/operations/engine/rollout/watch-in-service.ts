@@ -1,33 +1,33 @@
 import type { Execution } from "../../execution/execution.ts";
 import { type NodeView, viewOf } from "../../execution/node-task.ts";
-import { hasOurCordon } from "../../rules/board.ts";
+import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import type { Baseline } from "../../state/operation-record.ts";
-import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
 import { watchNewPods } from "../../steps/verify-new-pods.ts";
+import { type FindRegressions, watchRegressions } from "../../steps/watch-regressions.ts";
 import { uncordonNode } from "./hand-over.ts";
 
 /**
- * As `watchAbilities`, but it first removes a cordon that an earlier run has left, once a new pod can start on the node.
+ * As `watchRegressions`, but it first removes a cordon that an earlier run has left, once a new pod can start on the node.
  *
  * A cordoned node can't show all that it can do. For example, the only node of a cluster resolves no names until it is
  * uncordoned, because the DNS pods have nowhere to run.
  */
-export function watchInService(view: NodeView, before: Baseline | undefined, execution: Execution): FindLosses {
+export function watchInService(view: NodeView, before: Baseline | undefined, execution: Execution): FindRegressions {
   const { node, observation, entry } = view;
-  const findLosses = watchAbilities(node, before, execution);
+  const findRegressions = watchRegressions(node, before, execution);
   const mayBeCordoned = observation.kubernetes.kind !== "read" || hasOurCordon(view, observation);
-  if (!mayBeCordoned || !execution.owned.has(node.name)) return findLosses;
+  if (!mayBeCordoned || !execution.owned.has(node.name)) return findRegressions;
 
-  let whyCordoned: FindLosses | undefined;
+  let whyCordoned: FindRegressions | undefined;
   return async (facts) => {
     const current = viewOf(node.name, await execution.observer.around([node]), entry);
-    if (!hasOurCordon(current, current.observation)) return findLosses(facts);
+    if (!hasOurCordon(current, current.observation)) return findRegressions(facts);
 
     whyCordoned ??= watchNewPods(current, execution);
     const reasons = await whyCordoned(facts);
     if (reasons.length > 0) return reasons;
 
     await uncordonNode(current, execution);
-    return findLosses(facts);
+    return findRegressions(facts);
   };
 }

@@ -6,7 +6,7 @@ import { baselineOf, isUnplannedBoot, openChangeOf } from "../../state/operation
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
-import type { Achievement } from "./change-node.ts";
+import type { JournalUpdate } from "./change-node.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 /**
@@ -15,7 +15,7 @@ import { watchInService } from "./watch-in-service.ts";
  * @param hasTask the rollout still has work for the node
  * @throws UnhealthyNodeError `node_failed`
  */
-export async function watchNode(view: NodeView, hasTask: boolean, execution: Execution): Promise<Achievement> {
+export async function watchNode(view: NodeView, hasTask: boolean, execution: Execution): Promise<JournalUpdate> {
   const { node, reading, observation } = view;
   const { journal, progress, cluster, intent, observer } = execution;
   const entry = journal.entry(node.name);
@@ -25,7 +25,7 @@ export async function watchNode(view: NodeView, hasTask: boolean, execution: Exe
   const kubernetesName = expectsKubernetes ? expectedName : undefined;
   const watch = { ...execution, node, before, kubernetesName, limits: cluster.operations };
   const probes = {
-    findLosses: watchInService(view, before, execution),
+    findRegressions: watchInService(view, before, execution),
     findNonLeaders: watchLeaders(node, openChangeOf(entry)?.before, execution),
   };
 

@@ -37,7 +37,7 @@ export function describeApps(openServer: OpenServer): void {
 
       await scene.patch(app, { spec: { replicas: 0 } });
 
-      await expect.poll(readStatus).toMatchObject({ state: "excused" });
+      await expect.poll(readStatus).toMatchObject({ state: "tolerated" });
     });
 
     test("excuses it once it is deleted", async () => {
@@ -47,7 +47,7 @@ export function describeApps(openServer: OpenServer): void {
 
       await scene.succeed("DELETE", scene.pathOf(app));
 
-      await expect.poll(readStatus).toMatchObject({ state: "excused" });
+      await expect.poll(readStatus).toMatchObject({ state: "tolerated" });
     });
 
     test("excuses it if its next pod has a new template, even with the same image", async () => {
@@ -56,7 +56,7 @@ export function describeApps(openServer: OpenServer): void {
 
       await drain();
 
-      await expect.poll(readStatus).toMatchObject({ state: "excused" });
+      await expect.poll(readStatus).toMatchObject({ state: "tolerated" });
     });
   });
 

@@ -46,8 +46,8 @@ describe("the journal", () => {
     const { leave, read } = scene();
     const added = { fieldOfLaterVersion: 1 };
     const effects = { names: [], known: [], ...added };
-    const abilities = { keys: [], at: 1, ...added };
-    const before = { system: "v1.13.8", symptoms: [], passedChecks: true, effects, abilities, ...added };
+    const probeTargets = { keys: [], at: 1, ...added };
+    const before = { system: "v1.13.8", symptoms: [], passedChecks: true, effects, probeTargets, ...added };
     const requester = { login: "alice", id: 1, ...added };
     const first = { cordon: "none", ...added } as const;
     const entry = entryAfter("m1", [
@@ -59,7 +59,7 @@ describe("the journal", () => {
       ...added,
       nodes: [{ ...entry, phase: { ...entry.phase, ...added }, ...added }],
       rounds: [{ kind: "config", nodes: ["m1"], ...added }],
-      doubts: [{ node: "m1", at: 1, ...added }],
+      inconclusiveAttempts: [{ node: "m1", at: 1, ...added }],
       hook: { namespace: "jobs", name: "before", ...added },
       approval: { kind: "command", at: 1, requester, approvedBy: [], rules: "", ...added },
     };

@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../../../src/adapters/kubernetes/connect-kubernetes.ts";
-import type { TestPodResult } from "../../../../src/health/abilities/test-pod.ts";
+import type { TestPodResult } from "../../../../src/health/node-probes/test-pod.ts";
 import type { TestPod } from "../../../../src/operations/ports/test-pod-control.ts";
 import { signer } from "../../../support/signer.ts";
 

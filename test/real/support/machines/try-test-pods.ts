@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { defaultTestPodImage } from "../../../../src/desired/cluster/settings-schema.ts";
-import type { PodCheck } from "../../../../src/health/abilities/test-pod.ts";
+import type { PodCheck } from "../../../../src/health/node-probes/test-pod.ts";
 import { type TestPod, testPodPrefix, testPodSeconds } from "../../../../src/operations/ports/test-pod-control.ts";
 import type { MachinesScene } from "./machines-scene.ts";
 

@@ -1,0 +1,86 @@
+/** Decides which of a node's mismatches count against a change. */
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { ExpectedEffects } from "../../diff/effects.ts";
+import type { Stored } from "../../shared/stored-schema.ts";
+import { type EffectName, effectNames, effectTable } from "../../talos/changes/effect-table.ts";
+import type { Symptom } from "../node-symptoms.ts";
+import type { effectBaselineSchema } from "./effect-baseline-schema.ts";
+import type { Mismatch } from "./mismatch.ts";
+
+export type EffectBaseline = Stored<typeof effectBaselineSchema>;
+
+/** Keeps the journal small. A node with more causes than this has the others blamed on the change. */
+const maxKnown = 100;
+
+const hashOf = (cause: string) => sha256(cause).slice(0, 8);
+
+/**
+ * Records what the change is expected to do, and what was wrong before it.
+ * @param byName a controller that has failed before may fail for any cause
+ */
+export function toBaseline(
+  expected: ExpectedEffects,
+  mismatches: readonly Mismatch[],
+  byName: boolean,
+): EffectBaseline {
+  const known = mismatches.flatMap(({ controller, causes, earlierCauses = [] }) =>
+    byName && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
+  );
+  return {
+    names: expected.names,
+    known: [...new Set([...expected.excused, ...known])].slice(0, maxKnown),
+    brokeBoot: breaksBoot(mismatches) || undefined,
+  };
+}
+
+/**
+ * Lists what keeps a change from being done: new mismatches, and failing controllers that the change depends on.
+ *
+ * For example, a config has named a missing link for months. The baseline knows that mismatch, so it doesn't count. But
+ * an old failure of the kubelet's controller does count against a new kubelet flag, which can't take effect without it.
+ *
+ * A mismatch in the state `past`, such as the last start of the kubelet, counts only if it differs from `earlier`. The
+ * kubelet has then started again during the stabilization time.
+ * @param earlier the mismatches at the start of the stabilization time
+ */
+export function findBlockingMismatches(
+  mismatches: readonly Mismatch[],
+  baseline: EffectBaseline,
+  earlier = mismatches,
+): readonly Symptom[] {
+  const isOver = (one: Mismatch) => one.state.kind === "past" && earlier.some((other) => isSameEvent(one, other));
+  const blamed = mismatches.filter((mismatch) => isBlamed(mismatch, baseline));
+  if (blamed.every(isOver)) return [];
+
+  // A controller that the change depends on is the likely cause, also in the middle of a retry.
+  return blamed.filter((mismatch) => !isOver(mismatch) || stopsAny(baseline.names, mismatch)).map(toSymptom);
+}
+
+function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
+  const { controller = "", causes, state } = mismatch;
+  const { known } = baseline;
+  if (stopsAny(baseline.names, mismatch)) return true;
+  if (known.includes(controller)) return false;
+  return state.kind === "backing-off" || !causes.every((cause) => known.includes(hashOf(cause)));
+}
+
+/** Checks for a controller that the fields with these effects depend on. */
+export function stopsAny(names: readonly EffectName[], { controller = "" }: Mismatch): boolean {
+  return names.some((name) => effectTable[name].stoppedBy?.test(controller));
+}
+
+/** Checks whether a stopped controller would keep Kubernetes from starting at the next boot. */
+export function breaksBoot(mismatches: readonly Mismatch[]): boolean {
+  const needed = effectNames.filter((name) => effectTable[name].isNeededToBoot);
+  return mismatches.some((mismatch) => mismatch.state.kind !== "past" && stopsAny(needed, mismatch));
+}
+
+function isSameEvent(one: Mismatch, other: Mismatch): boolean {
+  const describe = ({ text, detail, state }: Mismatch) => JSON.stringify([text, detail, state]);
+  return describe(one) === describe(other);
+}
+
+function toSymptom({ text, detail, controller, state }: Mismatch): Symptom {
+  if (controller === undefined) return { kind: "effect", text, detail };
+  return { kind: state.kind === "backing-off" ? "backing-off" : "controller", text, detail };
+}

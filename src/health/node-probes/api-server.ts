@@ -1,0 +1,48 @@
+/** Kubelets and controllers use any API server that answers them. So the other nodes hide one that doesn't. */
+import type { ApiClient } from "../probes.ts";
+import { servingCertificateHint } from "../static-pods.ts";
+import { type Outcome, type Probe, toOutcome } from "./probe.ts";
+
+const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
+  kubelets: (name) => ({ user: `system:node:${name}`, group: "system:nodes", path: `/api/v1/nodes/${name}` }),
+  "controller managers": () => ({ user: "system:kube-controller-manager", path: "/apis/apps/v1/replicasets" }),
+  schedulers: () => ({ user: "system:kube-scheduler", path: "/api/v1/pods" }),
+};
+
+export const noRoute: Outcome = { state: "unknown", whyUntested: "the runner got no usable answer on port 6443" };
+
+export const apiClients: Probe = {
+  topic: "the node's own API server",
+  seen: "Its own API server lets kubelets, controller managers and schedulers read what they need",
+  subjects: ({ node }) => (node.role === "controlplane" ? Object.keys(clients) : []),
+  use: "always",
+  needsRoute: true,
+  describeProbeFailure: (subject) => `its API server refuses ${subject}`,
+  test: async ({ node, facts: { kubernetesName }, kubernetes, signal }, subject) => {
+    const client = kubernetesName === undefined ? undefined : clients[subject]?.(kubernetesName);
+    if (client === undefined) return { state: "gone" };
+
+    const isAdmitted = await kubernetes.admits(node, client, { signal });
+    return isAdmitted === undefined ? noRoute : toOutcome(isAdmitted);
+  },
+};
+
+/** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
+export const kubeletRoute: Probe = {
+  topic: "access to the kubelet",
+  seen: "The API server reaches the node's kubelet, as `kubectl logs` needs it",
+  isSlow: true,
+  use: "health",
+  describeProbeFailure: () => "the API server cannot reach its kubelet",
+  advice: servingCertificateHint,
+  test: async ({ node, facts: { kubernetesName }, pods, kubernetes, server, suspects, signal }) => {
+    if (kubernetesName === undefined) return { state: "gone" };
+    if (pods === undefined) return { state: "unknown" };
+
+    // A firewall doesn't keep the node's own API server out, so the changed node is also asked through any other.
+    const servers = server === node && suspects?.includes(kubernetesName) ? [server, undefined] : [server];
+    const ask = (via: typeof server) => kubernetes.askKubelet(kubernetesName, "healthz", { signal, server: via });
+    const answers = await Promise.all(servers.map(ask));
+    return answers.includes(undefined) ? { state: "fails", isByApiServer: true } : { state: "works" };
+  },
+};

@@ -1,0 +1,64 @@
+/** Runs the probes for `status`, `health` and plans. There is no earlier state to compare with, so what a healthy cluster may lack only warns. */
+import pMap from "p-map";
+import { shortList } from "../../shared/plain-text.ts";
+import type { GateFinding } from "../gate.ts";
+import { findSymptoms } from "../node-conditions.ts";
+import type { KubernetesReading, ObservedNode } from "../observation.ts";
+import { describeUntested } from "./describe-untested.ts";
+import { openSource, type ProbeAccess } from "./open-source.ts";
+import type { ProbeSource } from "./probe.ts";
+import { describeProbeFailure, listProbeTargets, type ProbeResult, type ProbeTarget, runProbes } from "./probe-node.ts";
+
+/**
+ * Gives one finding for each healthy node that fails a probe. Other gates report the nodes that are unhealthy.
+ * @param kubernetes a reading with all pods
+ * @param access.withOptional also runs the probes that only `health` uses, and names those that can't run
+ */
+export async function describeFailedProbes(
+  nodes: readonly ObservedNode[],
+  kubernetes: KubernetesReading,
+  access: ProbeAccess & { readonly withOptional?: boolean },
+): Promise<readonly GateFinding[]> {
+  const describe = async ({ node, reading }: ObservedNode) => {
+    if (reading.kind !== "read" || findSymptoms({ node, reading }, kubernetes).length > 0) return [];
+
+    const { facts } = reading;
+    const source = await openSource(
+      { node, facts, reading: kubernetes, steadySince: Number.POSITIVE_INFINITY },
+      access,
+    );
+    const probeTargets = [...listProbeTargets(source, "always"), ...(access.withOptional ? listOptional(source) : [])];
+    return [{ name: node.name, tested: await runProbes(source, probeTargets) }];
+  };
+  const results = (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();
+
+  const failures = results.flatMap(({ name, tested }) => toFindings(name, tested));
+  return access.withOptional ? [...failures, ...findUntested(results)] : failures;
+}
+
+function findUntested(results: readonly { name: string; tested: readonly ProbeResult[] }[]): readonly GateFinding[] {
+  const untested = results.flatMap(({ name, tested }) => describeUntested(tested).map((text) => ({ name, text })));
+  return [...Map.groupBy(untested, ({ text }) => text)].map(([text, alike]) => {
+    const names = alike.map(({ name }) => name);
+    const message = `Not tested on ${shortList(names, 3)}: ${text}`;
+    return { code: "probe_not_run", severity: "warning", message, evidence: [] };
+  });
+}
+
+/** Leaves out the registries of the apps, because those may need a pull secret. */
+function listOptional(source: ProbeSource): readonly ProbeTarget[] {
+  const pods = source.pods?.filter(({ namespace }) => namespace === "kube-system");
+  return listProbeTargets({ ...source, pods }, "health");
+}
+
+function toFindings(name: string, results: readonly ProbeResult[]): readonly GateFinding[] {
+  const failed = results.filter(({ state }) => state === "fails");
+  const unknown = results.filter(({ state, whyUntested }) => state === "unknown" && whyUntested === undefined);
+  const texts = [...failed, ...unknown].map(describeProbeFailure);
+  if (texts.length === 0) return [];
+
+  const severity = failed.some(({ probe }) => probe.use === "always") ? "error" : "warning";
+  const message = `${name} runs, but ${texts[0]}`;
+  const evidence = texts.slice(1).map((text) => `${name}: ${text}`);
+  return [{ code: "probe_failed", severity, message, evidence, hint: failed[0]?.probe.advice, node: name }];
+}

@@ -1,0 +1,101 @@
+/** A node that can't call out looks healthy until it needs an image, or boots and waits for the time. */
+
+import * as z from "zod/mini";
+import { parseImageReference } from "../../talos/images/image-reference.ts";
+import { readResources } from "../effects/mismatch.ts";
+import type { KubernetesPod } from "../observation.ts";
+import { listMirrorUrls } from "./mirrors.ts";
+import { type Probe, type ProbeSource, toOutcome } from "./probe.ts";
+
+export const names: Probe = {
+  topic: "nameservers",
+  seen: "A nameserver answers the node",
+  needsOtherHost: true,
+  use: "health",
+  describeProbeFailure: () => "it can't resolve names",
+  test: async ({ node, nodes, signal }) => toOutcome(await nodes.reachesNameserver(node, { signal })),
+};
+
+const maxRegistries = 5;
+
+/** Its subject is a repository that the node uses, because registries refuse to say anything about other ones. */
+export const registries: Probe = {
+  topic: "registries",
+  seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
+  needsOtherHost: true,
+  use: "health",
+  subjects: listRepositories,
+  // The host can be a private domain, which no config has taught the redactor.
+  describeProbeFailure: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
+  test: async (source, repository) => {
+    const { node, nodes, signal } = source;
+    const isAnswered = await nodes.reachesRegistry(node, repository, { signal });
+    return toOutcome(isAnswered && !(await areMirrorsEmpty(source, hostOf(repository))));
+  },
+};
+
+/** A registry may have deleted an image that still runs, so one image shows nothing. */
+const maxSamples = 3;
+
+/**
+ * Checks whether the node has to use mirrors that have none of its images, such as with a wrong path.
+ *
+ * Talos doesn't pull an image that it has, and such a mirror answers a missing tag like any other. So the runner asks.
+ */
+async function areMirrorsEmpty({ pods = [], nodes, readConfig, signal }: ProbeSource, registry: string) {
+  const config = await readConfig();
+  if (config === undefined) return false;
+
+  const images = [...new Set(imagesOf(pods))].flatMap((image) => parseImageReference(image) ?? []);
+  const samples = images.filter((image) => image.registry === registry).slice(0, maxSamples);
+  const urls = samples.flatMap((image) => listMirrorUrls(config, image));
+  const answers = await Promise.all(urls.map((url) => nodes.isNotFound(url, { signal })));
+  return answers.length > 0 && !answers.includes(false);
+}
+
+const imagesOf = (pods: readonly KubernetesPod[]) => pods.flatMap(({ images }) => Object.values(images));
+const hostOf = (repository: string) => repository.replace(/\/.*/, "");
+
+/** Takes one repository for each registry. Those of the system go first: others may need a pod's own pull secret. */
+function listRepositories({ pods = [] }: ProbeSource): readonly string[] {
+  const { system = [], other = [] } = Object.groupBy(pods, (pod) =>
+    pod.namespace === "kube-system" ? "system" : "other",
+  );
+  const repositories = imagesOf([...system, ...other]).flatMap((image) => repositoryOf(image) ?? []);
+  const byHost = Map.groupBy(repositories, hostOf);
+  return [...byHost.values()].flatMap((ofHost) => ofHost.slice(0, 1)).slice(0, maxRegistries);
+}
+
+function repositoryOf(image: string): string | undefined {
+  const reference = parseImageReference(image);
+  return reference && `${reference.registry}/${reference.path}`;
+}
+
+const syncSchema = z.object({ syncDisabled: z.optional(z.boolean()) });
+const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), useNTS: z.optional(z.boolean()) });
+
+/**
+ * Talos keeps saying "synced" after it has lost its time servers, so they are asked.
+ *
+ * It can't ask them with NTS. The probe says so, but counts as working, so that a change to other servers is tested.
+ */
+export const time: Probe = {
+  topic: "time servers",
+  seen: "One of its time servers answers the node",
+  needsOtherHost: true,
+  use: "health",
+  describeProbeFailure: () => "none of its time servers answers",
+  test: async (source) => {
+    const { node, nodes, signal } = source;
+    const [[sync], [status]] = await Promise.all([
+      readResources(source, "runtime/TimeStatuses.v1alpha1.talos.dev", syncSchema),
+      readResources(source, "network/TimeServerStatuses.net.talos.dev", serversSchema),
+    ]);
+    const servers = status?.spec.timeServers ?? [];
+    if (servers.length === 0 || sync?.spec.syncDisabled) return { state: "works" };
+    if (status?.spec.useNTS) return { state: "works", whyUntested: "Talos has no call that asks a server with NTS" };
+
+    const answers = await Promise.all(servers.map((server) => nodes.reachesTimeServer(node, server, { signal })));
+    return toOutcome(answers.includes(true));
+  },
+};

@@ -1,0 +1,85 @@
+/** We fall back to the addresses of the nodes, so only these probes notice that `kubectl` has lost the cluster. */
+
+import * as z from "zod/mini";
+import { virtualIpPlaces } from "../../diff/dangers/cluster-rules.ts";
+import { valuesAt } from "../../diff/dangers/watched-value.ts";
+import { UserError } from "../../shared/errors.ts";
+import { readResources } from "../effects/mismatch.ts";
+import { hasAddress } from "../kubernetes-objects.ts";
+import type { NodeFacts } from "../observation.ts";
+import { type Probe, type ProbeSource, toOutcome } from "./probe.ts";
+
+const onControlPlane = ({ node }: ProbeSource) => (node.role === "controlplane" ? [""] : []);
+
+export const endpoint: Probe = {
+  topic: "the cluster's endpoint",
+  seen: "The cluster's endpoint answers the runner",
+  needsOtherHost: true,
+  isShared: true,
+  use: "health",
+  consents: ["control-plane", "identity", "network"],
+  subjects: onControlPlane,
+  describeProbeFailure: () => "the cluster's endpoint doesn't answer",
+  test: async ({ kubernetes, signal }) => {
+    const answer = await kubernetes.reachesEndpoint({ signal });
+    if (answer === "unresolved") return { state: "unknown", whyUntested: "the runner can't resolve its name" };
+    return toOutcome(answer);
+  },
+};
+
+/** It works without a virtual IP too, so that a change that adds one is tested. */
+export const virtualIpLink: Probe = {
+  topic: "virtual IPs",
+  seen: "The link of each virtual IP exists and is up, so that the node could hold it",
+  use: "always",
+  subjects: onControlPlane,
+  describeProbeFailure: () =>
+    "it can't hold the virtual IP, because the link that its config names for it is missing or down",
+  test: async (source) => {
+    const wanted = await readVirtualIps(source);
+    if (wanted.length === 0) return { state: "works" };
+
+    const addresses = await readCandidacies(source);
+    return toOutcome(wanted.every((address) => hasAddress({ addresses }, address)));
+  },
+};
+
+export const virtualIpHolder: Probe = {
+  topic: "virtual IPs",
+  seen: "Each virtual IP has a holder",
+  use: "always",
+  needsOtherHost: true,
+  isShared: true,
+  subjects: onControlPlane,
+  describeProbeFailure: () => "no node holds the virtual IP",
+  test: async (source) => {
+    const wanted = await readVirtualIps(source);
+    const areHeldBy = (nodes: readonly NodeFacts[]) => {
+      const addresses = nodes.flatMap(({ virtualAddresses }) => virtualAddresses);
+      return wanted.every((address) => hasAddress({ addresses }, address));
+    };
+    return toOutcome(areHeldBy([source.facts]) || areHeldBy(await source.readControlPlane()));
+  },
+};
+
+/** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
+async function readVirtualIps(source: ProbeSource): Promise<readonly string[]> {
+  const config = await source.readConfig();
+  if (config === undefined)
+    throw new UserError(`Cannot read the config of ${source.node.name}`, { code: "credential_invalid" });
+
+  return valuesAt(config, ...virtualIpPlaces).map(({ text }) => text);
+}
+
+const operatorSchema = z.object({ linkName: z.string(), vip: z.optional(z.object({ ip: z.string() })) });
+const linkSchema = z.object({ operationalState: z.string() });
+
+/** Lists the virtual IPs in whose election the node takes part. The rule is that of Talos' OperatorSpecController. */
+async function readCandidacies(source: ProbeSource): Promise<readonly string[]> {
+  const [operators, links] = await Promise.all([
+    readResources(source, "network/OperatorSpecs.net.talos.dev", operatorSchema),
+    readResources(source, "network/LinkStatuses.net.talos.dev", linkSchema),
+  ]);
+  const usable = links.filter(({ spec }) => ["up", "unknown"].includes(spec.operationalState)).map(({ id }) => id);
+  return operators.flatMap(({ spec: { linkName, vip } }) => (vip && usable.includes(linkName) ? [vip.ip] : []));
+}

@@ -1,0 +1,147 @@
+/**
+ * What a new pod has to be able to do on a node. One test pod answers all of these probes.
+ *
+ * A lookup through the DNS Service can end at any DNS pod. With one of two DNS pods behind a broken overlay, half of
+ * the lookups fail on the healthy nodes, and half succeed on the broken one. So only the checks that go to a pod's own
+ * address say which node is cut off.
+ */
+
+import type { KubernetesPod } from "../observation.ts";
+import type { PodTargets } from "./pod-targets.ts";
+import { type Outcome, type Probe, type ProbeSource, toOutcome } from "./probe.ts";
+import type { PodCheck, TestPodResult } from "./test-pod.ts";
+
+const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
+  ran: { state: "works" },
+  "not-started": { state: "fails" },
+  "no-room": { state: "no-room" },
+  refused: { state: "fails", text: "the API server refuses a new pod", isByApiServer: true },
+  // The kubelet pulls an image only after the pod has got its network. The probe of the registries tests the pull.
+  "lacks-image": { state: "unknown", text: "the image in the setting operations.testPod can't be pulled" },
+};
+
+export const podStart: Probe = {
+  seen: "Its own API server admits a new pod, and the pod starts on the node",
+  use: "change",
+  isSlow: true,
+  podChecks: () => [],
+  describeProbeFailure: () => "a new pod doesn't start there",
+  test: async (_source, _subject, runPod) => startOutcomes[(await runPod()).result.kind],
+};
+
+const podEgress = inTestPod(
+  ({ farDns, peers }) => [...toChecks("dns", farDns), ...toChecks("peer", peers)],
+  (passed) => toOutcome(passed.includes(true)),
+);
+
+export const podNetwork: Probe = {
+  seen: "A new pod reaches a pod on another node, by its address",
+  use: "change",
+  isSlow: true,
+  describeProbeFailure: () => "a new pod there can't reach the pods on other nodes",
+  podChecks: podEgress.podChecks,
+  test: async (source, subject, runPod) => {
+    const outcome = await podEgress.test(source, subject, runPod);
+    return outcome.state === "gone" ? testInbound(source, (await runPod()).targets) : outcome;
+  },
+};
+
+/** Tests the route from its other end. In a small cluster, one node may have every pod. */
+async function testInbound({ runTestPod, server }: ProbeSource, { neighbor, ownDns }: PodTargets): Promise<Outcome> {
+  if (neighbor === undefined || ownDns.length === 0) return { state: "gone" };
+
+  const result = await runTestPod?.({ nodeName: neighbor, server, checks: toChecks("dns", ownDns) });
+  if (result?.kind === "no-room") return { state: "no-room" };
+  return result?.kind === "ran" ? toOutcome(result.passed.length > 0) : { state: "unknown" };
+}
+
+/**
+ * Looks up a name through the DNS Service. It also asks DNS pods directly, because the Service may choose any of them.
+ *
+ * For example, the lookup works on m02, but m02 has a DNS pod of its own and reaches none on other nodes. That was
+ * luck, so the result is unknown. A failed lookup on the reference node m03 is unknown too if m03 can't reach the DNS
+ * pod on the changed m02, because the Service may have sent the lookup there.
+ */
+export const clusterNames: Probe = {
+  seen: "A new pod resolves `kubernetes.default`",
+  use: "change",
+  isSlow: true,
+  describeProbeFailure: () => "a new pod there can't resolve the names of Services",
+  ...inTestPod(
+    ({ farDns, suspectDns }) => ["service", ...toChecks("dns", [...farDns, ...suspectDns])],
+    ([resolves, ...reaches], { ownDns, farDns, suspectDns }) => {
+      const [reachesFar, reachesSuspects] = [reaches.slice(0, farDns.length), reaches.slice(farDns.length)];
+      const isLuck = farDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
+      if (resolves) return { state: isLuck ? "unknown" : "works" };
+      // The Service may have sent this node's lookups to the changed node.
+      if (reachesSuspects.includes(false)) return { state: "unknown" };
+
+      const hasDns = [...ownDns, ...farDns, ...suspectDns].length > 0;
+      return { state: "fails", otherCause: hasDns ? undefined : "and no DNS pod is ready" };
+    },
+  ),
+};
+
+/** A DNS pod forwards through its own node, and a drain may have moved it to a node that has changed. So each is asked. */
+export const outsideNames: Probe = {
+  seen: "The DNS pods resolve a name outside the cluster for a new pod",
+  use: "change",
+  isSlow: true,
+  needsOtherHost: true,
+  describeProbeFailure: () => "a new pod there can't resolve names outside the cluster",
+  ...inTestPod(
+    ({ ownDns, farDns }) => toChecks("upstream", [...ownDns, ...farDns]),
+    (passed, { ownDns, farDns }) => {
+      const failing = [...ownDns, ...farDns][passed.indexOf(false)];
+      if (failing === undefined || ownDns.includes(failing)) return toOutcome(failing === undefined);
+      return { state: "fails", otherCause: `through the DNS pod on ${failing.node}` };
+    },
+  ),
+};
+
+/**
+ * A pod inherits the search domains of its node, and tries most names there first. With a record for `*.home.example`,
+ * `github.com` gets the address of `github.com.home.example`.
+ */
+export const searchList: Probe = {
+  seen: "A new pod gets the right address for a name through its search domains",
+  use: "change",
+  isSlow: true,
+  needsOtherHost: true,
+  describeProbeFailure: () =>
+    "a new pod there can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
+  ...inTestPod(
+    () => ["search", "wildcard"],
+    ([isRight, isWrong]) => {
+      if (isRight || !isWrong) return toOutcome(isRight);
+      const text =
+        "a search domain from its config or from DHCP has a wildcard record, so new pods get wrong addresses";
+      return { state: "fails", text, hasOtherHostAnswered: true };
+    },
+  ),
+};
+
+/**
+ * Builds a probe from its checks, and from a function that gets whether each has passed. Without checks, there is
+ * nothing to test.
+ */
+function inTestPod(
+  podChecks: (targets: PodTargets) => readonly PodCheck[],
+  evaluate: (passed: readonly boolean[], targets: PodTargets) => Outcome,
+): Pick<Probe, "podChecks" | "test"> {
+  return {
+    podChecks,
+    test: async (_source, _subject, runPod) => {
+      const { result, targets } = await runPod();
+      if (result.kind === "no-room") return { state: "no-room" };
+      if (result.kind !== "ran") return { state: "unknown" };
+
+      const passed = podChecks(targets).map((check) => result.passed.includes(check));
+      return passed.length === 0 ? { state: "gone" } : evaluate(passed, targets);
+    },
+  };
+}
+
+function toChecks(kind: "dns" | "upstream" | "peer", pods: readonly KubernetesPod[]): readonly PodCheck[] {
+  return pods.map(({ address }) => `${kind}/${address}` as const);
+}

@@ -1,0 +1,119 @@
+/** The pods that worked on a node before its change have to work again. */
+
+import * as z from "zod/mini";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { causesFirst, describeDaemon, findFailedDaemons, isDaemon } from "../daemon-pods.ts";
+import { noNode, podsOn, workloadOf } from "../kubernetes-objects.ts";
+import { conditionTypes, nodeConditions } from "../node-conditions.ts";
+import type { KubernetesPod } from "../observation.ts";
+import type { Outcome, Probe, ProbeSource } from "./probe.ts";
+
+/** Its subject is a DaemonSet with the revision of its pod: `kube-system/cilium@5f7d9c`. */
+export const daemonSets: Probe = {
+  seen: "The pod of each DaemonSet is ready, and hasn't just crashed",
+  use: "change",
+  isSlow: true,
+  subjects: ({ pods = [] }) => pods.filter(isDaemon).map(subjectOf),
+  describeProbeFailure: (subject) => describeDaemon(nameIn(subject)),
+  test: async (source, subject) => {
+    if (source.pods === undefined) return { state: "unknown" };
+
+    const pods = source.pods.filter((pod) => isDaemon(pod) && workloadOf(pod) === nameIn(subject));
+    if (pods.length === 0) return probeMissingPod(source, nameIn(subject));
+
+    const [pod] = findFailedDaemons(pods, (one) => isSteady(one, source.steadySince));
+    if (pod === undefined) return { state: "works" };
+
+    const otherCause = subjectOf(pod) === subject ? undefined : "and has just got a new version";
+    return { state: "fails", since: pod.readyChangedAt, pod, otherCause };
+  },
+};
+
+const subjectOf = (pod: KubernetesPod) => `${workloadOf(pod)}@${pod.labels["controller-revision-hash"] ?? ""}`;
+const nameIn = (subject: string) => subject.replace(/@.*/, "");
+
+/** A pod without a readiness probe is ready for a moment after each crash. */
+export function isSteady({ ready, recoveredAt = 0 }: KubernetesPod, steadySince: number): boolean {
+  return ready && recoveredAt <= steadySince;
+}
+
+const count = z._default(z.number(), 0);
+const statusSchema = z.object({ status: z.object({ currentNumberScheduled: count, desiredNumberScheduled: count }) });
+
+/** A DaemonSet may have been deleted, or may no longer select the node. Then it doesn't lack a pod. */
+async function probeMissingPod({ kubernetes, signal }: ProbeSource, workload: string): Promise<Outcome> {
+  const [namespace, name] = workload.split("/");
+  const query = { apiVersion: "apps/v1", kind: "DaemonSet", namespace, name };
+  const [found] = await kubernetes.resources(query, { signal });
+
+  const status = statusSchema.safeParse(found).data?.status;
+  return { state: status && status.currentNumberScheduled < status.desiredNumberScheduled ? "fails" : "gone" };
+}
+
+/** A kubelet under pressure evicts pods. A new eviction limit can cause that, but so can an app, so it never proves harm. */
+export const resources: Probe = {
+  seen: conditionTypes.ResourcesAvailable.holds,
+  use: "change",
+  isSlow: true,
+  describeProbeFailure: () => "it is short of disk, memory or processes",
+  test: async ({ node, facts, reading }) => {
+    if (reading.kind !== "read") return { state: "unknown" };
+
+    const conditions = nodeConditions({ node, reading: { kind: "read", facts } }, reading);
+    const pressure = conditions.find(({ type }) => type === "ResourcesAvailable");
+    if (pressure === undefined) return { state: "works" };
+    return { state: "fails", text: pressure.text, otherCause: "although it didn't before the change" };
+  },
+};
+
+const maxNames = 5;
+
+/**
+ * An app has reasons of its own to fail, so a regression never proves harm.
+ *
+ * Without a reboot nothing has disturbed the apps, so they have to stay ready. A drain moves them to other nodes,
+ * so after a reboot the rollout waits for them instead: see `health/apps/`.
+ * The subject lists the workloads that were well, as hashes, because the journal has little room.
+ */
+export const apps: Probe = {
+  seen: "Without a reboot, the other workloads stay ready",
+  use: "change",
+  isSlow: true,
+  subjects: (source) => {
+    const unsteady = new Set(listApps(source).flatMap((pod) => (isSteady(pod, source.steadySince) ? [] : hashOf(pod))));
+    const well = listApps(source).filter((pod) => !unsteady.has(hashOf(pod)));
+    return well.length === 0 ? [] : [hashWorkloads(well)];
+  },
+  describeProbeFailure: () => "its workloads are down",
+  test: async (source, subject) => {
+    if (source.hasRebooted) return { state: "gone" };
+    if (source.pods === undefined) return { state: "unknown" };
+
+    const lost = listApps(source).filter((pod) => subject.includes(hashOf(pod)) && !isSteady(pod, source.steadySince));
+    const [pod] = lost.sort(causesFirst);
+    if (pod === undefined) return { state: "works" };
+
+    const names = shortList([...new Set(lost.map(workloadOf))].sort(), maxNames);
+    const lacksNode = lost.every(({ trouble }) => trouble === "no-node");
+    const text = lacksNode ? `no node can take the pods of ${names}` : `its pods of ${names} aren't ready`;
+    return { state: "fails", pod, text, otherCause: "although they worked before the change" };
+  },
+};
+
+/** Writes the subject of the probe `apps` for these pods. */
+export function hashWorkloads(pods: readonly KubernetesPod[]): string {
+  return [...new Set(pods.map(hashOf))].sort().join();
+}
+
+const hashOf = (pod: KubernetesPod) => sha256(workloadOf(pod)).slice(0, 6);
+
+/** Lists the pods of apps that are on the node or wait for one. */
+function listApps({ pods = [], reading }: ProbeSource): readonly KubernetesPod[] {
+  return [...pods, ...podsOn(noNode, reading)].filter(isApp);
+}
+
+/** DaemonSets and static pods have their own checks, and a Job ends by itself. */
+export function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean {
+  return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
+}

@@ -1,0 +1,171 @@
+/** Observes everything that `decide` asks about. */
+
+import pMap from "p-map";
+import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
+import { listMissing } from "../../../health/apps/read-app-statuses.ts";
+import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { checkStop, type Execution, reasonOf } from "../../execution/execution.ts";
+import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
+import { isRereadDue } from "../../execution/poll-cluster.ts";
+import { canRunChecks, checkObstacles } from "../../rules/failing-checks.ts";
+import { acceptsAll } from "../../rules/obstacles.ts";
+import { findNext, needsWindow } from "../../rules/order-work.ts";
+import type { FailedCheck, ObservedState, Rollout } from "../../rules/rollout.ts";
+import { type ClusterAndActions, type RolloutNode, type RolloutScope, toScope } from "../../rules/rollout-scope.ts";
+import type { Reason } from "../../state/operation.ts";
+import { isFinished } from "../../state/operation-record.ts";
+import type { PlannedTask, TaskStatus } from "../../state/planned-task.ts";
+import { awaitsBeforeJobs } from "../../steps/run-hooks.ts";
+import type { CheckJobs } from "./check-jobs.ts";
+import type { RunningActions } from "./running-actions.ts";
+import { readDueApps } from "./track-apps.ts";
+import type { Waiting } from "./waiting.ts";
+
+const concurrency = 8;
+/** While workers overlap, one ends every few seconds. GitHub isn't asked for a newer commit that often. */
+const holdValidMs = 30_000;
+
+/** What goes on between two observations. */
+export interface Activity {
+  readonly actions: RunningActions;
+  readonly waiting: Waiting;
+  readonly checkJobs: CheckJobs;
+}
+
+/** Both methods reject only if the signal aborts, the lock is lost, or for a bug. */
+export interface StateReader {
+  readAll(): Promise<ObservedState>;
+  /**
+   * Reads the checks and the apps again, and keeps the rest of `last`. The result may only prolong a wait.
+   * @returns undefined if the cluster has to be read again
+   */
+  recheck(last: ObservedState): Promise<ObservedState | undefined>;
+}
+
+/** Creates the reader of one rollout. */
+export function createStateReader(plan: Rollout, activity: Activity, execution: Execution): StateReader {
+  const { actions, waiting, checkJobs } = activity;
+  const { journal, clock } = execution;
+  const startedAt = clock.now();
+  const readCluster = createClusterReader(plan, actions, execution);
+  const readHold = createHoldReader(execution);
+  let readAllAt = startedAt;
+
+  const readAll = async (): Promise<ObservedState> => {
+    readAllAt = clock.now();
+    const running = new Set(actions.running.keys());
+    const { cluster, currentNodes } = await readCluster(running);
+    const scope = toScope(plan, journal.current(), { cluster, running });
+    const next = actions.failures.size > 0 ? [] : findNext(scope).next.filter(({ name }) => currentNodes.has(name));
+
+    const readOne = async ({ name }: RolloutNode) =>
+      [name, await readStatus(actions.task(name), cluster, execution)] as const;
+    const statuses = new Map(await pMap(next, readOne, { concurrency }));
+    const checks = await readChecks(scope, checkJobs, execution);
+    const apps = await readDueApps(scope, execution);
+    const waitsAtEnd = next.length === 0 && (Boolean(checks?.length) || listMissing(apps).length > 0);
+    const hasMoreToDo = next.some(({ task }) => !task.unchanged) || waitsAtEnd;
+    const hold = hasMoreToDo ? await readHold(next, scope) : undefined;
+
+    return {
+      ...{ cluster, statuses, checks, apps, hold, running, startedAt },
+      awaitsBeforeJobs: awaitsBeforeJobs(execution),
+      isFailing: actions.isFailing,
+      failures: new Map(actions.failures),
+      stop: checkStop(execution)?.reason,
+      waitingSince: waiting.since,
+    };
+  };
+
+  const recheck = async (last: ObservedState) => {
+    if (await isRereadDue(last.cluster, readAllAt, execution)) return undefined;
+
+    const scope = toScope(plan, journal.current(), last);
+    const [checks, apps] = await Promise.all([readChecks(scope, checkJobs, execution), readDueApps(scope, execution)]);
+    return { ...last, checks, apps, stop: checkStop(execution)?.reason, waitingSince: waiting.since };
+  };
+
+  return { readAll, recheck };
+}
+
+/** Reads the nodes that are next, as the last observation has shown them. Before the end, it reads every node once. */
+function createClusterReader(plan: Rollout, actions: RunningActions, { journal, observer }: Execution) {
+  const planned = plan.tasks.map(({ intent }) => intent.node);
+  let last: ClusterObservation | undefined;
+  let hasReadAll = false;
+
+  const findCurrentNodes = (running: ReadonlySet<string>) => {
+    if (last === undefined) return planned.filter(({ name }) => !isFinished(journal.entry(name))).slice(0, 1);
+
+    const queue = findNext(toScope(plan, journal.current(), { cluster: last, running }));
+    // A budget also counts the pods that the running nodes still have.
+    const nodes = queue.capacity.evictions ? [...queue.next, ...queue.running] : queue.next;
+    return nodes.map(({ task }) => task.intent.node);
+  };
+
+  const read = async (running: ReadonlySet<string>) => {
+    const currentNodes = findCurrentNodes(running);
+    const isEnding = running.size === 0 && (currentNodes.length === 0 || actions.failures.size > 0);
+    last = await (isEnding && !hasReadAll ? observer.all() : observer.around(currentNodes));
+    hasReadAll ||= isEnding;
+    return { cluster: last, currentNodes: new Set(currentNodes.map(({ name }) => name)) };
+  };
+
+  // The new observation may show that other nodes are next.
+  return async (running: ReadonlySet<string>) => {
+    const first = await read(running);
+    return findCurrentNodes(running).every(({ name }) => first.currentNodes.has(name)) ? first : read(running);
+  };
+}
+
+async function readStatus(
+  task: NodeTask,
+  cluster: ClusterObservation,
+  execution: Execution,
+): Promise<TaskStatus | Reason> {
+  const { journal, ports, signal } = execution;
+  const { node } = task.intent;
+  const entry = journal.entry(node.name);
+  try {
+    const status = await task.status(viewOf(node.name, cluster, entry), ports, { signal });
+    if (status === "pending" && task.unchanged) throw unplanned(node, "change");
+    return status;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return reasonOf(error, signal);
+  }
+}
+
+/** Runs each check once, if it can tell anything now. For a Job, its latest result counts. */
+async function readChecks(
+  scope: RolloutScope<ClusterAndActions>,
+  checkJobs: CheckJobs,
+  execution: Execution,
+): Promise<readonly FailedCheck[] | undefined> {
+  const { cluster, intent, ports, maxWaitSeconds, signal } = execution;
+  const doesWithoutKubernetes = intent.consents.withoutLock && scope.state.cluster.kubernetes.kind !== "read";
+  const isAccepted = acceptsAll(checkObstacles, intent.consents);
+  if (!hasChecks(cluster) || isAccepted || doesWithoutKubernetes) return [];
+  if (!canRunChecks(scope)) return undefined;
+
+  // A shorter wait for a check that reverts would blame a good change.
+  const limitOf = (check: HealthCheck) =>
+    Math.min(timeoutSeconds(check), check.onFailure === "revert" ? Infinity : maxWaitSeconds);
+  const failures = await findFailures(cluster.checks, ports.probes.kubernetes, { signal });
+  return [...failures.map((failure) => ({ ...failure, seconds: limitOf(failure.check) })), ...checkJobs.failures()];
+}
+
+function createHoldReader({ reasonToPause, clock }: Execution) {
+  let clearedAt = Number.NEGATIVE_INFINITY;
+
+  return async (next: readonly RolloutNode<PlannedTask>[], scope: RolloutScope<ClusterAndActions>) => {
+    const isRecent = scope.state.running.size > 0 && clock.now() - clearedAt < holdValidMs;
+    const disrupts = next.some((node) => needsWindow(node, scope));
+    const reason = await reasonToPause?.({ disrupts, trustsCommit: isRecent });
+    if (reason !== undefined) clearedAt = Number.NEGATIVE_INFINITY;
+    else if (!isRecent) clearedAt = clock.now();
+    return reason;
+  };
+}

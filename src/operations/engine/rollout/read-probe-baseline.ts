@@ -1,0 +1,179 @@
+/** Finds out what a node can do before its change. Only that is asked of it afterwards. */
+
+import { podStart, searchList } from "../../../health/node-probes/new-pod.ts";
+import { openSource, type ProbeSubject } from "../../../health/node-probes/open-source.ts";
+import { apps } from "../../../health/node-probes/pods.ts";
+import {
+  listProbeTargets,
+  type ProbeResult,
+  type ProbeTarget,
+  parseProbeTargets,
+  runProbes,
+} from "../../../health/node-probes/probe-node.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import { canDrain } from "../../../health/repair.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
+import { sampleMs } from "../../execution/poll.ts";
+import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
+import { noteLeftOut } from "../../steps/note-untested.ts";
+import { openTestPods } from "../../steps/run-test-pod.ts";
+import { awaitVerified } from "./await-verified.ts";
+
+/** A pod that has crashed this recently may crash again by itself. */
+const steadySeconds = 600;
+/** How long an admission webhook or a DNS pod may take to restart. */
+const hiccupMs = 20_000;
+
+const downNote =
+  "New pods weren't checked on every node, because the kubelet or Kubernetes was down before the change.";
+
+/**
+ * Lists the probes that the node passes, and those that it still owes from an earlier change.
+ *
+ * @param servesApi the node's own API server answers the runner
+ * @throws UserError `waiting`
+ */
+export async function readProbeBaseline(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
+  const { node, reading, observation } = view;
+  const at = execution.clock.now();
+  const owed = listOwed(execution.journal.entry(node.name));
+  const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
+  const canRunPods = canDrain(observation, node.name);
+  const isSecondTry = execution.journal.current().inconclusiveAttempts?.some((attempt) => attempt.node === node.name);
+  const subject = {
+    node,
+    facts: factsOf(node, reading),
+    // If the change was taken off this node, its pods may have crashed because of it.
+    steadySince: isSecondTry ? at : at - steadySeconds * 1000,
+    server: servesApi ? node : undefined,
+    runTestPod: canRunPods ? runTestPod : undefined,
+  };
+
+  // A policy stops the pod for good, so an operation waits only on its first node.
+  const awaitsHiccup = owed.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
+  const test = () => testUntilSure(subject, { owed, observation, awaitsHiccup }, execution);
+  const first = await test();
+  const isNew = ({ key }: ProbeTarget) => !owed.includes(key);
+  const hasWaited = await awaitVerified([...first.lacking, ...first.withoutRoom].filter(isNew), execution);
+  const { keys, lacking, withoutRoom, withoutRoute } = hasWaited ? await test() : first;
+  noteLeftOut(lacking.filter(isNew), withoutRoute.filter(isNew), execution);
+
+  const unchecked = lacking.filter(isNew);
+  noteUnchecked(unchecked, execution);
+  if (runTestPod && !canRunPods && owed.length === 0) execution.progress.note(downNote);
+  const lacksRoom = withoutRoom.some(isNew) || undefined;
+  return {
+    keys: [...new Set([...owed, ...keys])],
+    at,
+    hasOlderRegression: unchecked.length < lacking.length,
+    lacksRoom,
+  };
+}
+
+/** The apps that a drain has moved away are no longer the node's. The rollout waits for them. */
+function listOwed(entry: NodeRecord | undefined): readonly string[] {
+  const { keys = [], hasRebooted } = baselineOf(entry)?.probeTargets ?? {};
+  if (!hasRebooted && !hasRebootedFor(entry)) return keys;
+  return parseProbeTargets(keys).flatMap(({ key, probe }) => (probe === apps ? [] : key));
+}
+
+/** Adds the test pod's probes to the baseline of a node that was full until its drain. Call it before the reboot. */
+export async function completeProbeBaseline({ node, reading, observation }: NodeView, execution: Execution) {
+  const phase = execution.journal.entry(node.name)?.phase;
+  if (phase?.kind !== "changing" || !phase.before?.probeTargets?.lacksRoom || reading.kind !== "read") return;
+
+  const { probeTargets, servedApi } = phase.before;
+  const server = servedApi ? node : undefined;
+  const subject = {
+    node,
+    facts: reading.facts,
+    steadySince: probeTargets.at,
+    server,
+    runTestPod: openTestPods(execution),
+  };
+  // The drain may just have moved a webhook or a DNS pod.
+  const options = { owed: [], observation, awaitsHiccup: true, onlyTestPod: true };
+  const { keys, lacking, withoutRoom } = await testUntilSure(subject, options, execution);
+  noteUnchecked(lacking, execution);
+
+  const completed = {
+    ...probeTargets,
+    keys: [...new Set([...probeTargets.keys, ...keys])],
+    lacksRoom: withoutRoom.length > 0,
+  };
+  execution.journal.note(node.name, { kind: "extend-baseline", before: { ...phase.before, probeTargets: completed } });
+}
+
+interface BaselineTest {
+  readonly owed: readonly string[];
+  readonly observation: ClusterObservation;
+  readonly awaitsHiccup: boolean;
+  readonly onlyTestPod?: boolean;
+}
+
+/**
+ * Repeats the probes that the node doesn't pass, because a probe that fails now isn't asked after the change.
+ *
+ * For example, one lost DNS answer would let a config with a dead nameserver pass. So a failing probe gets two
+ * attempts, and one without an answer gets four while Kubernetes answers. With `awaitsHiccup`, a failing test
+ * pod is repeated for 20 seconds, in case a webhook or a DNS pod is just restarting.
+ */
+async function testUntilSure(
+  subject: ProbeSubject,
+  { owed, observation: { kubernetes }, awaitsHiccup, onlyTestPod }: BaselineTest,
+  execution: Execution,
+) {
+  const { clock, signal } = execution;
+  const keys: string[] = [];
+  const lacksRoute = ({ probe }: ProbeTarget) => probe.needsRoute && subject.server === undefined;
+  const isOpen = (one: ProbeTarget) => !keys.includes(one.key) && !lacksRoute(one);
+  const hiccupEndsAt = clock.now() + hiccupMs;
+
+  const needsAnother = (one: ProbeResult, attempts: number) => {
+    // Many clusters never resolve outside names.
+    const mayBeHiccup = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
+    if (mayBeHiccup && awaitsHiccup && clock.now() < hiccupEndsAt) return true;
+    return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
+  };
+
+  for (let attempts = 1; ; attempts++) {
+    const source = await openSource(subject, execution);
+    const all = parseProbeTargets([...new Set([...listProbeTargets(source).map(({ key }) => key), ...owed])]);
+    const wanted = all.filter(({ probe }) => probe.podChecks || !onlyTestPod);
+    const tested = await runProbes(source, wanted.filter(isOpen));
+    keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
+
+    const lacking = tested.filter(({ state }) => state === "fails" || state === "unknown");
+    const withoutRoom = tested.filter(({ state }) => state === "no-room");
+    const withoutRoute = all.filter(lacksRoute);
+    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking, withoutRoom, withoutRoute };
+    if (attempts > 1) await clock.sleep(sampleMs, signal);
+  }
+}
+
+/** A test pod names its node and has no controller, so a new scheduler or controller manager can't affect it. */
+function concernsPods({ restartsKubernetes, restarts = [] }: NodeTask): boolean {
+  return !restartsKubernetes || restarts.some((component) => component === "kube-apiserver" || component === "kubelet");
+}
+
+/** If it is known why a probe didn't run, no answer was lost. The node's API server is asked only if it has just answered. */
+function isUnanswered({ state, probe, text, whyUntested }: ProbeResult): boolean {
+  if (whyUntested !== undefined && !probe.needsRoute) return false;
+  return state === "unknown" && (probe.podChecks === undefined || (probe === podStart && text === undefined));
+}
+
+/** The sentences name no node, so that the report has each only once. */
+function noteUnchecked(lacking: readonly ProbeResult[], { progress, cluster }: Execution): void {
+  const first = lacking.find(({ probe }) => probe.podChecks);
+  if (first !== undefined) progress.note(describeUnchecked(first, cluster.operations.lockNamespace));
+}
+
+function describeUnchecked({ probe, text }: ProbeResult, namespace: string): string {
+  if (probe === podStart)
+    return `New pods weren't checked on every node, because ${text ?? "the test pod doesn't run"}, even without the change.`;
+  if (probe === searchList)
+    return "Search domains weren't checked on every node, because a search domain had a wildcard record or didn't answer with NXDOMAIN, even without the change.";
+  return `The network and DNS of new pods weren't fully checked, because the test pod lacked some of that before the change too. A network policy in the namespace ${namespace} can cause this.`;
+}

@@ -1,0 +1,110 @@
+/** While a control plane node is away, most commands are refused. Finds the one that still changes the other nodes. */
+
+import type { Command, OperationCommandOf } from "../chatops/command.ts";
+import { formatCommand } from "../chatops/format-command.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
+import { errorsOf, type GateCode, type GateFinding } from "../health/gate.ts";
+import type { Abortable } from "../health/probes.ts";
+import { ignoreUserError } from "../shared/errors.ts";
+import { applyOperation } from "./apply/definition.ts";
+import { readLock } from "./engine/gates/gate-lock.ts";
+import { gateUnfinished } from "./engine/gates/gate-unfinished.ts";
+import { asGivenUp } from "./engine/give-up.ts";
+import type { OperationPlan, OperationSpec, PreparePorts } from "./engine/planning/operation-spec.ts";
+import { prepare } from "./engine/prepare.ts";
+
+type Apply = Command & OperationCommandOf<"apply">;
+
+/** The errors that a missing control plane node causes. */
+const causedCodes: readonly GateCode[] = ["etcd_quorum", "node_unreachable", "operation_unfinished"];
+
+/**
+ * Gives a `sync` or `apply` that is refused for a silent control plane node a workaround as its first hint.
+ *
+ * The command in the hint is planned first, so it is offered only if it passes every gate.
+ */
+export async function withWorkaround(
+  plan: OperationPlan,
+  spec: OperationSpec,
+  ports: PreparePorts,
+  abortable: Abortable,
+): Promise<OperationPlan> {
+  const away = findAway(plan);
+  const errors = errorsOf(plan.findings);
+  const first = errors.find(({ code }) => causedCodes.includes(code));
+  const needsOnlyConsent = errors.every(({ consent }) => consent);
+  if (away.length === 0 || first === undefined || needsOnlyConsent) return plan;
+
+  const command = applyToOthers(plan);
+  const steps = command && (await findSteps({ ...spec, command }, plan, ports, abortable).catch(ignoreUserError));
+  if (steps === undefined) return plan;
+
+  const caution = `Rule out that this config has broken ${away.join(", ")}, because it could break the other nodes too.`;
+  const hint = `${caution} To change them without a reboot, run ${steps}.`;
+  const others = plan.findings.filter((finding) => finding !== first).map(withoutDeadEnd);
+  const lead = withoutDeadEnd(first);
+  return { ...plan, findings: [{ ...lead, hint: [hint, lead.hint].filter(Boolean).join(" ") }, ...others] };
+}
+
+function findAway({ observation }: OperationPlan): readonly string[] {
+  const away = observation.nodes.filter(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read");
+  return away.map(({ node }) => node.name);
+}
+
+/** Builds the `apply` for the command's nodes whose config changes without a reboot. */
+function applyToOthers({ command, safe, observation }: OperationPlan): Apply | undefined {
+  if (command.name !== "sync" && command.name !== "apply") return undefined;
+
+  const changing = safe.nodes.filter(
+    (diff) => diff.kind === "changed" && diff.documents.length > 0 && diff.reboot.kind === "none",
+  );
+  const names = new Set<string>(changing.map(({ name }) => name));
+  const nodes = toSelectors(
+    names,
+    observation.nodes.map(({ node }) => node),
+  );
+  if (nodes.length === 0) return undefined;
+
+  const { allow, dryRun } = command;
+  const { cluster, commit }: Command = command;
+  const mode = command.name === "apply" && command.mode !== "powercycle" ? command.mode : "auto";
+  return { name: "apply", nodes, mode, allow, cluster, commit, dryRun, acceptDowntime: false, withoutLock: false };
+}
+
+/** A fleet's names wouldn't fit in a command. */
+function toSelectors(names: ReadonlySet<string>, nodes: readonly Node[]): readonly string[] {
+  const workers = nodes.filter(({ role }) => role === "worker").map(({ name }) => name);
+  const hasAllWorkers = workers.length > 1 && workers.every((name) => names.has(name));
+  const selectors = nodes.filter(({ name }) => names.has(name)).map(({ name }) => name);
+  return hasAllWorkers ? [...selectors.filter((name) => !workers.includes(name)), "workers"] : selectors;
+}
+
+/** Plans the command as if `abort` had run, and writes what to run. Undefined if consent wouldn't be enough. */
+async function findSteps(
+  spec: OperationSpec<Apply>,
+  { observation }: OperationPlan,
+  ports: PreparePorts,
+  { signal }: Abortable,
+): Promise<string | undefined> {
+  const found = await readLock(observation, ports.access, { signal });
+  const isIdle = found.kind === "free" || (found.kind === "operation" && found.expired);
+  if (!isIdle) return undefined;
+
+  const lock = { ...found, record: found.record && asGivenUp(found.record, spec.requester) };
+  const trial = { ...spec, commandText: formatCommand(spec.command), diff: undefined };
+  const plan = await prepare(applyOperation, trial, ports, { signal, lock });
+  const errors = errorsOf(plan.prepared.findings);
+  if (!errors.every(({ consent }) => consent)) return undefined;
+
+  const allow = [...new Set([...(spec.command.allow ?? []), ...errors.flatMap(({ consent }) => consent ?? [])])].sort();
+  const line = `\`${formatCommand({ ...spec.command, allow: allow.length > 0 ? allow : undefined })}\``;
+  const needsAbort = errorsOf(gateUnfinished(plan, found.record)).length > 0;
+  return needsAbort ? `\`abort\` to give up the unfinished operation, and then ${line}` : line;
+}
+
+/** Removes a hint that offers the same command with a consent or after `abort`, because that would be refused again. */
+function withoutDeadEnd(finding: GateFinding): GateFinding {
+  const { severity, code, consent } = finding;
+  const isDeadEnd = severity === "error" && (consent === "unhealthy-nodes" || code === "operation_unfinished");
+  return isDeadEnd ? { ...finding, consent: undefined, hint: undefined } : finding;
+}

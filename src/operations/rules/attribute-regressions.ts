@@ -1,0 +1,186 @@
+/** One rule for every probe: compare the changed node with itself before, and with the other nodes now. */
+
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
+import { causesFirst, isNetworkAgent } from "../../health/daemon-pods.ts";
+import type { Consents } from "../../health/intent.ts";
+import { names, registries } from "../../health/node-probes/egress.ts";
+import { clusterNames, outsideNames, podNetwork, podStart, searchList } from "../../health/node-probes/new-pod.ts";
+import { podLimit } from "../../health/node-probes/pod-limit.ts";
+import { daemonSets } from "../../health/node-probes/pods.ts";
+import type { Probe } from "../../health/node-probes/probe.ts";
+import { describeProbeFailure, type ProbeResult, type ProbeTarget } from "../../health/node-probes/probe-node.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { type NodeRecord, openChangeOf } from "../state/operation-record.ts";
+import { acceptsAll, limitOf } from "./obstacles.ts";
+
+/** Checks whether a probe that passed before the change has to pass afterwards too. A consent can waive that. */
+export function mustStillPass({ probe }: ProbeTarget, { allow = [] }: Pick<Consents, "allow">): boolean {
+  return !acceptsAll(["ability_lost"], { allow }) && !probe.consents?.some((name) => allow.includes(name));
+}
+
+/** While a probe fails, it explains these others. */
+const effectsByCause = new Map<Probe, readonly Probe[]>([
+  [names, [outsideNames, searchList]],
+  [registries, [daemonSets]],
+  [podLimit, [daemonSets]],
+  [podStart, [podNetwork, clusterNames, outsideNames, searchList]],
+  [podNetwork, [clusterNames, outsideNames, searchList]],
+  [clusterNames, [searchList]],
+  [outsideNames, [searchList]],
+]);
+
+/**
+ * Checks whether one failed probe is the likely reason for another. `effectsByCause` has most of the pairs.
+ *
+ * For example, if no new pod starts on m02, no new pod can resolve a name there either. A failing network agent, such
+ * as Cilium, explains every test pod and every pod on the pod network. An unknown result never explains a sure failure.
+ */
+function explains(cause: ProbeResult, effect: ProbeResult): boolean {
+  if (cause.probe === daemonSets && cause.pod !== undefined && isNetworkAgent(cause.pod)) {
+    return effect.probe.podChecks !== undefined || (effect.pod !== undefined && !effect.pod.hostNetwork);
+  }
+
+  const isAsSure = cause.state === "fails" || effect.state === "unknown";
+  return isAsSure && effectsByCause.get(cause.probe)?.includes(effect.probe) === true;
+}
+
+/** Leaves out the regressions that another one explains, so that the blame follows the cause. */
+export function withoutEffects(failed: readonly ProbeResult[]): readonly ProbeResult[] {
+  return failed.filter((effect) => !failed.some((cause) => explains(cause, effect)));
+}
+
+/** Checks whether the same test on other nodes could tell whether the change has caused a regression. */
+export function needsReferenceNode({ state, otherCause, probe }: ProbeResult): boolean {
+  return state === "fails" && otherCause === undefined && !probe.isShared;
+}
+
+const maxReferenceNodes = 2;
+
+/**
+ * Chooses the nodes to compare with: those without the change, and the same role first.
+ *
+ * For the last node there are none. Then it takes nodes that have passed these probes with the change, and never one
+ * that is still changing.
+ */
+export function chooseReferenceNodes(
+  changed: Node,
+  nodes: readonly Node[],
+  entries: readonly NodeRecord[],
+): readonly Node[] {
+  const entryOf = new Map(entries.map((entry) => [entry.name, entry]));
+  const others = nodes.filter(({ name }) => name !== changed.name && openChangeOf(entryOf.get(name)) === undefined);
+  const unchanged = others.filter(({ name }) => entryOf.get(name)?.attempt === undefined);
+
+  const distance = ({ role }: Node) => Number(role !== changed.role);
+  return (unchanged.length > 0 ? unchanged : others)
+    .toSorted((one, other) => distance(one) - distance(other))
+    .slice(0, maxReferenceNodes);
+}
+
+/** A test that a changed node has to pass, and hasn't passed since its change. */
+export interface Regression extends Symptom {
+  /** How long that may take without progress. */
+  readonly seconds: number;
+  /** The setting that gives this time. */
+  readonly limit?: "rebootTimeout" | "restartTimeout";
+  readonly probe?: Probe;
+}
+
+export interface Comparison {
+  /** The results of the same probes on the reference nodes. */
+  readonly elsewhere: readonly ProbeResult[];
+  /** When the change began, in Unix milliseconds. */
+  readonly changedAt: number;
+  readonly hasRebooted: boolean;
+  readonly settings: OperationSettings;
+}
+
+/**
+ * Attributes each regression to the change, or to something else. Returns the causes, the likeliest first, each with
+ * its consequences.
+ */
+export function attributeRegressions(failed: readonly ProbeResult[], comparison: Comparison): readonly Regression[] {
+  // Without DNS, a lookup through the search list fails too, but not because of a search domain.
+  const failing = failed.filter(({ state, probe }) => state === "fails" && probe !== searchList);
+  const byProbe = [...Map.groupBy(withoutEffects(failed), ({ probe }) => probe).values()];
+  const causes = byProbe.flatMap((alike) => alike.sort(byPods));
+
+  const regressions = causes.map((cause) => ({
+    ...attributeRegression(cause, comparison),
+    consequences: failing.filter((effect) => explains(cause, effect)).map(describeProbeFailure),
+  }));
+  return regressions.sort((one, other) => Number(one.kind !== "ability") - Number(other.kind !== "ability"));
+}
+
+function byPods({ pod }: ProbeResult, other: ProbeResult): number {
+  return pod && other.pod ? causesFirst(pod, other.pod) : Number(!pod) - Number(!other.pod);
+}
+
+function attributeRegression(failed: ProbeResult, comparison: Comparison): Regression {
+  const { probe, pod, state } = failed;
+  const otherCause = state === "fails" ? (failed.otherCause ?? findOtherCause(failed, comparison)) : undefined;
+  const kind = state === "fails" && otherCause === undefined ? "ability" : "elsewhere";
+  const text =
+    otherCause === undefined ? describeProbeFailure(failed) : `${describeProbeFailure(failed)}, ${otherCause}`;
+  return { kind, text, probe, pod, advice: probe.advice, ...chooseLimit(kind, probe, comparison) };
+}
+
+/**
+ * Says why a failed probe may not be the changed node's fault. Undefined means that the change is to blame.
+ *
+ * For example, m02 can't pull from ghcr.io after its change. If the reference node m03 can, the change is to blame. If m03
+ * can't either, the registry may be down. If no reference node answers, m02 isn't blamed, because this probe needs an
+ * outside host.
+ *
+ * A reference node that is known to have failed since before the change doesn't count, such as one with a DaemonSet's
+ * pod that has crashed there since yesterday.
+ */
+function findOtherCause(failed: ProbeResult, { elsewhere, changedAt }: Comparison) {
+  const { key, probe, isByApiServer } = failed;
+  const mayBeOutage = probe.needsOtherHost && !failed.hasOtherHostAnswered;
+  const same = elsewhere.filter((other) => other.key === key);
+  const worksElsewhere = same.some(({ state }) => state === "works");
+  // A reference node may have been broken for days, and a test pod can't tell. If the cluster were broken, none would
+  // pass.
+  if (worksElsewhere && probe.podChecks && !mayBeOutage) return undefined;
+
+  const isNewlyBroken = ({ state, since = changedAt }: ProbeResult) => state === "fails" && since >= changedAt;
+  if (same.some(isNewlyBroken)) return "and other nodes have the same problem";
+
+  if (probe === podNetwork && same.length === 0) return "and the other nodes are down";
+
+  const isAlone = (mayBeOutage || isByApiServer) && !worksElsewhere;
+  return isAlone ? "and no other node shows that the cause is on this node" : undefined;
+}
+
+/** What needs no start of a program is back within seconds, or not at all. */
+export const quickSeconds = 30;
+
+/**
+ * Chooses how long a regression is waited for.
+ *
+ * The reference nodes haven't rebooted, so they can't show what any reboot does. For example, a storage agent that crashes
+ * five times after each boot sits out 310 seconds of the kubelet's back-off, with the old Talos as with the new one.
+ */
+function chooseLimit(
+  kind: Regression["kind"],
+  probe: Probe,
+  { hasRebooted, settings }: Comparison,
+): Pick<Regression, "seconds" | "limit"> {
+  const { rebootSeconds, restartSeconds } = settings;
+  if (hasRebooted) return { seconds: rebootSeconds, limit: "rebootTimeout" };
+  if (kind === "elsewhere") return { seconds: limitOf("broken_elsewhere", settings) };
+  return probe.isSlow ? { seconds: restartSeconds, limit: "restartTimeout" } : { seconds: quickSeconds };
+}
+
+/**
+ * Checks whether another node has rebooted since a change began. That explains a problem, and also its end.
+ * @param changedAt Unix milliseconds
+ */
+export function hasOtherRebooted(changed: Node, changedAt: number, { nodes }: ClusterObservation): boolean {
+  return nodes.some(
+    ({ node, reading }) =>
+      node.name !== changed.name && reading.kind === "read" && reading.facts.bootTime >= Math.floor(changedAt / 1000),
+  );
+}

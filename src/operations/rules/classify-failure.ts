@@ -1,0 +1,130 @@
+/** Says which obstacle a failed action is, and whether its change can be undone. */
+
+import { quorumOf } from "../../health/etcd-members.ts";
+import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { hasSentConfig } from "../state/node-attempt.ts";
+import { type Baseline, baselineOf, type NodeRecord, openChangeOf, waitingCode } from "../state/operation-record.ts";
+import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
+import type { Failure } from "./rollout.ts";
+import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+
+/** Names a symptom in the journal: `service/etcd`. */
+export function keyOf({ kind, name }: Symptom): string {
+  return name === undefined ? kind : `${kind}/${name}`;
+}
+
+/** Every other symptom means that the node is broken. */
+const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
+  ability: "ability_lost",
+  check: "check_broken",
+  crash: "nodes_crash",
+  controller: "controller_failed",
+  effect: "not_in_effect",
+  "locked-out": "locked_out",
+};
+
+/**
+ * Finds the obstacle behind the symptoms of a node that didn't become healthy after its change.
+ *
+ * A symptom counts against the change only if the node's baseline lacks it. For example, the kubelet on m02 is down
+ * after a new config. If the kubelet ran before, that is `node_broken`, which means harm. If it was down already, that
+ * is `damaged`, which only pauses the operation.
+ *
+ * Silence is `node_lost` while the node's change is unverified, and `no_answer` afterwards.
+ */
+export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
+  const open = openChangeOf(entry);
+  const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
+  if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
+  if (caused.some(({ kind }) => obstaclesByKind[kind] === undefined)) return "node_broken";
+
+  const [first] = caused;
+  if (first !== undefined) return obstaclesByKind[first.kind] ?? "node_broken";
+  if (symptoms.some(({ kind }) => kind === "elsewhere")) return "broken_elsewhere";
+  if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
+
+  // A node that was verified may just have been switched off.
+  if (open !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
+  return symptoms.some(isMissingAnswer) ? "no_answer" : "damaged";
+}
+
+function isCaused(symptom: Symptom, before: Baseline | undefined): boolean {
+  const isUndecided = isMissingAnswer(symptom) || symptom.kind === "backing-off" || symptom.kind === "elsewhere";
+  return !isUndecided && !before?.symptoms.includes(keyOf(symptom));
+}
+
+/** Checks whether a failure only says that something took too long, which is a reason to pause. */
+export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
+  if (failure.action === "undo" || failure.action === "uncordon") return false;
+  if (failure.code === waitingCode) return true;
+  if (failure.action === "revert") return false;
+
+  const obstacle = failure.symptoms ? obstacleOfSymptoms(failure.symptoms, entry) : obstacleOf(failure);
+  return obstacle !== undefined && obstacles[obstacle].meaning !== "harm";
+}
+
+/**
+ * Checks whether a failure says nothing about the change, so that the operation pauses instead of failing.
+ *
+ * That is so if something has only taken too long, or if other nodes have taken etcd's quorum away. For example, m01
+ * and m03 lose power while m02 is being verified. m02 is then unhealthy with any config.
+ */
+export function isTolerated(name: string, failure: Failure, { nodes, state }: RolloutScope): boolean {
+  const entry = nodes.get(name)?.entry;
+  if (isOnlyLate(failure, entry)) return true;
+  if (failure.symptoms === undefined || failure.action === "revert") return false;
+  return obstacleOfSymptoms(failure.symptoms, entry) === "node_broken" && othersTookQuorum(name, state.cluster);
+}
+
+function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean {
+  const controlPlane = nodes.filter(({ node }) => node.role === "controlplane");
+  const silent = controlPlane.filter(({ node, reading }) => node.name !== name && reading.kind === "problem");
+  return controlPlane.length - silent.length < quorumOf(controlPlane.length);
+}
+
+/**
+ * Checks whether a failed node is reverted. It has to be unhealthy, and a failed revert is never repeated.
+ *
+ * As a rule, a revert needs `autoRevert`, a failure that isn't tolerated, and a plan that covers the revert. For example,
+ * m02 is reverted if its kubelet exits with a new config. These cases differ:
+ * - m02 fails after it was verified. It is reverted only if that is still safe: see late-revert.ts.
+ * - m02 has the config in try mode. It is reverted even without `autoRevert` or with a tolerated failure, because Talos
+ *   would restore the old config anyway. The plan still has to cover the revert, and the baseline needs a config.
+ * - Talos has rolled back an upgrade by itself. Only a config that came with the upgrade is left to revert.
+ * - m02 hasn't come back, so it can't be told to revert.
+ */
+export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutScope): boolean {
+  const { name, entry } = node;
+  const { plan } = scope;
+  if (failure.symptoms === undefined || failure.action === "revert" || failure.action === "undo") return false;
+  // A lost connection has interrupted the revert.
+  if (entry.phase.kind === "reverting") return true;
+
+  const mayRevert = plan.settings.autoRevert && !isTolerated(name, failure, scope);
+  if (failure.action === "watch") return mayRevert && canRevertLate(node, scope);
+  if (!plansRevert(node) || baselineOf(entry)?.config === undefined) return false;
+
+  if (openChangeOf(entry)?.revertsAt !== undefined) return true;
+
+  const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
+  if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);
+  return mayRevert && obstacle !== "node_lost";
+}
+
+/** A late revert must not reboot a node while another one is still down for its own change. */
+function canRevertLate({ name, entry: { revertible } }: RolloutNode, { nodes }: RolloutScope): boolean {
+  if (revertible === undefined) return false;
+
+  const isDown = (other: RolloutNode) =>
+    openChangeOf(other.entry) && other.entry.attempt?.disruption && !isReachable(other);
+  return !revertible.hasRebooted || ![...nodes.values()].some((other) => other.name !== name && isDown(other));
+}
+
+/** Checks whether the approved plan covers a revert of the node in this run. */
+function plansRevert({ entry, task, takesRunnerDown }: RolloutNode): boolean {
+  if (!task?.revertible || takesRunnerDown) return false;
+
+  const isFromAnotherOperation = task.unchanged && !entry.attempt?.hasChanged;
+  return !isFromAnotherOperation;
+}

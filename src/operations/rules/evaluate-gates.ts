@@ -1,0 +1,93 @@
+/** Runs a node's gates, and says whether its work goes ahead, waits or is refused. */
+
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
+import { isApiDown } from "../../health/api-outage.ts";
+import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import { gateNode } from "../../health/gates/gate-node.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { gateLastMembers, gateSpread, isRepair, tolerateForRepair, tolerateForRevert } from "../../health/repair.ts";
+import type { Reason } from "../state/operation.ts";
+import type { NodeRecord } from "../state/operation-record.ts";
+import { obstacleOf } from "./obstacles.ts";
+import type { Wait } from "./rollout.ts";
+
+export type GateResult =
+  | { readonly kind: "go" }
+  | { readonly kind: "wait"; readonly waits: readonly Wait[] }
+  | { readonly kind: "refuse"; readonly reason: Reason };
+
+export interface GateInputs {
+  readonly cluster: ClusterObservation;
+  readonly intent: OperationIntent;
+  readonly settings: OperationSettings;
+  /** The nodes that are changing. Their own steps watch them. */
+  readonly underWay: readonly string[];
+  readonly formerHosts: OperationIntent["formerHosts"];
+  /** The work takes back the change of a failed operation. */
+  readonly isRevert?: boolean;
+  /** What the journal has on the node. */
+  readonly entries: readonly (NodeRecord | undefined)[];
+}
+
+/** Evaluates a node's gates, before its work starts and again right before the node goes down. */
+export function evaluateGates(
+  node: Node,
+  { cluster, intent, settings, underWay, formerHosts, entries, isRevert }: GateInputs,
+): GateResult {
+  const removedMember = entries.some((entry) => entry?.attempt?.etcd === "left") ? node.name : undefined;
+  const current = { ...intent, workerLimit: settings, underWay, removedMember, formerHosts };
+  const run = isRevert && !isRepair(cluster, node.name, intent) ? runRevertGates : runGates;
+  return toGateResult(errorsOf(run(cluster, node, current)));
+}
+
+/** Waits if every error is an obstacle. Any other error won't go away by itself. */
+export function toGateResult(errors: readonly GateFinding[]): GateResult {
+  if (errors.length === 0) return { kind: "go" };
+
+  const waits: Wait[] = [];
+  for (const { code, message, hint, evidence } of errors) {
+    const obstacle = obstacleOf({ code });
+    if (obstacle === undefined) return { kind: "refuse", reason: refusalOf(errors) };
+
+    const onlyFact = evidence.length === 1 ? evidence[0] : undefined;
+    waits.push({ obstacle, message, hint, evidence: onlyFact });
+  }
+  return { kind: "wait", waits };
+}
+
+function refusalOf(errors: readonly GateFinding[]): Reason {
+  return { code: "gate_refused", message: errors.map(({ message }) => message).join("; and "), hint: errors[0]?.hint };
+}
+
+/**
+ * Runs a node's gates, and adapts them to the unhealthy nodes in the cluster.
+ *
+ * For example, a bad config has broken the kubelets of m01 and m02, and a sync brings the fix. m01 is a repair, so the
+ * errors about both broken nodes become warnings. The healthy m03 has to wait until both have recovered, because
+ * nothing shows before then that the new config is good.
+ *
+ * `intent.repairs` is undefined for a command that applies no config, such as `reboot`, which can't spread damage.
+ */
+function runGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+  const findings = gateNode(observation, node, intent);
+  if (isRepair(observation, node.name, intent)) {
+    const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
+    // A revert brings back a config that has worked. Any other one may be what broke the missing etcd member.
+    const isRevert = intent.nodes.some(({ repairs }) => repairs);
+    const quorum = isRevert ? [] : gateLastMembers(observation, node, intent);
+    return [...tolerateForRepair(findings, observation, [node.name]), ...unanswered, ...quorum];
+  }
+
+  if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
+
+  // Until its work has started, the node's own damage counts too: a frozen kubelet can't be drained.
+  const idle = observation.nodes.filter(({ node: { name } }) => !intent.underWay?.includes(name));
+  return [...gateSpread({ ...observation, nodes: idle }, intent), ...gateLastMembers(observation, node, intent)];
+}
+
+/** A previous value can't spread damage, so a healthy node gets it while the failed change still harms other nodes. */
+function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+  const findings = tolerateForRevert(gateNode(observation, node, intent), observation);
+  return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);
+}

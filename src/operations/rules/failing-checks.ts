@@ -1,0 +1,119 @@
+/** Says which of the user's checks hold up which work. */
+
+import { guardsAll } from "../../desired/cluster/cluster.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { type ObstacleName, obstacleOf } from "./obstacles.ts";
+import type { Action, Decision, FailedCheck, ObservedState, Rollout, Wait } from "./rollout.ts";
+import { type ClusterAndActions, idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+
+/** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
+export function canRunChecks({ nodes, state }: RolloutScope<ClusterAndActions>): boolean {
+  const isAway = ({ name, task, isDrained }: RolloutNode) =>
+    isDrained || (state.running.has(name) && task?.intent.disrupts !== false);
+  return state.cluster.kubernetes.kind === "read" && ![...nodes.values()].some(isAway);
+}
+
+/** Checks whether the results of the check Jobs stop counting: the cluster is about to change, or can't be checked. */
+export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: ObservedState): boolean {
+  if (checks === undefined || next.kind === "run-before-jobs") return true;
+
+  const changesNothing = ({ kind, node }: Action) =>
+    kind === "change" && tasks.some(({ intent, unchanged }) => intent.node.name === node && unchanged);
+  return next.kind === "start" && !next.actions.every(changesNothing);
+}
+
+/** More failing objects than this count as worse each time, so that the journal stays small. */
+const maxKnown = 200;
+
+/**
+ * Hashes what is wrong: one hash for each object that fails, with the values that the check has read.
+ *
+ * So a check is worse if another object fails, or if `HEALTH_WARN` has become `HEALTH_ERR`.
+ */
+export function hashFailures(failed: readonly FailedCheck[]): readonly string[] {
+  return failed.filter(guardsEveryChange).flatMap(hashesOf).slice(0, maxKnown);
+}
+
+function guardsEveryChange({ check }: FailedCheck): boolean {
+  return guardsAll(check);
+}
+
+function hashesOf({ check, objects }: FailedCheck): readonly string[] {
+  const id = idOf(check);
+  return objects.map((object) => `${id}${sha256(object).slice(0, 10)}`);
+}
+
+function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: FailedCheck["check"]): string {
+  return sha256(JSON.stringify([apiVersion, kind, name, namespace, labelSelector, expr])).slice(0, 6);
+}
+
+/**
+ * Lists the checks that are worse than when they last let the operation go on. An unreadable check counts as worse.
+ *
+ * For example, Ceph has `HEALTH_WARN` before the operation starts. That is a known failure, and doesn't hold up a new
+ * sysctl. If Ceph has `HEALTH_ERR` after m01 has got the sysctl, the check is worse, and m02 waits.
+ */
+export function findWorseChecks({ journal: { knownFailures }, state }: RolloutScope): readonly FailedCheck[] {
+  const isNew = (hash: string) => knownFailures !== undefined && !knownFailures.includes(hash);
+  return (state.checks ?? [])
+    .filter(guardsEveryChange)
+    .filter((failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
+}
+
+/** Lists the checks with `onFailure: revert` that passed before the latest change, and no longer do. */
+export function findBrokenChecks(scope: RolloutScope): readonly FailedCheck[] {
+  const { knownFailures = [] } = scope.journal;
+  const hasPassed = ({ check }: FailedCheck) => !knownFailures.some((hash) => hash.startsWith(idOf(check)));
+  return findWorseChecks(scope).filter((failed) => failed.check.onFailure === "revert" && hasPassed(failed));
+}
+
+/** Names the nodes that the checks haven't passed with yet, although they did before the change. */
+export function findSuspects(scope: RolloutScope): readonly string[] {
+  const isSuspect = ({ entry: { phase } }: RolloutNode) => phase.kind === "stable" && phase.before.passedChecks;
+  return idleNodes(scope)
+    .filter(isSuspect)
+    .map(({ name }) => name);
+}
+
+/** Lists what the next work has to wait for: every failing check if it disrupts, and otherwise those that are worse. */
+export function awaitChecks(
+  scope: RolloutScope,
+  { isDisruptive }: { readonly isDisruptive: boolean },
+): readonly Wait[] {
+  const { checks } = scope.state;
+  if (checks === undefined) return [cannotRun(scope)];
+
+  const blocking = isDisruptive ? checks : findWorseChecks(scope);
+  return blocking.map(toWait);
+}
+
+function cannotRun({ nodes }: RolloutScope): Wait {
+  const drained = [...nodes.values()].find(({ isDrained }) => isDrained);
+  const cause = drained ? `${drained.name} is drained` : "the Kubernetes API doesn't answer";
+  const message = `Cannot run the checks while ${cause}`;
+  return { obstacle: "no_answer", message };
+}
+
+/** Turns a failing check into a wait for its timeout. */
+export function toWait({ check, finding, seconds, log }: FailedCheck): Wait {
+  const accept = "To go on without the checks, run `<command> --allow failing-checks`.";
+  const advice = finding.hint ?? "If the check only needs more time, raise its `timeout`.";
+  return {
+    obstacle: obstacleOf(finding) ?? "check_unreadable",
+    message: finding.message,
+    subject: idOf(check),
+    // The first line is the expression.
+    evidence: finding.evidence[1],
+    log,
+    hint: `${advice} ${accept}`,
+    seconds,
+  };
+}
+
+/** The obstacles that the user's checks can cause. */
+export const checkObstacles: readonly ObstacleName[] = ["check_false", "check_broken", "check_unreadable"];
+
+/** Checks whether a wait is for one of the user's checks. */
+export function isForCheck({ obstacle }: Wait): boolean {
+  return checkObstacles.includes(obstacle);
+}

@@ -1,0 +1,42 @@
+/** A false check holds back the next change. After the last one it has nothing to hold back, so it is only reported. */
+
+import type { GateFinding } from "../../health/gate.ts";
+import { plural } from "../../shared/plain-text.ts";
+import { findWorseChecks, toWait } from "./failing-checks.ts";
+import { obstacleOf, obstacles } from "./obstacles.ts";
+import type { Decision, FailedCheck } from "./rollout.ts";
+import type { RolloutScope } from "./rollout-scope.ts";
+import { findOverdue } from "./wait-or-pause.ts";
+
+/** Storage needs a few minutes after a reboot, and that isn't worth a notice. */
+const graceSeconds = 300;
+
+/**
+ * Waits briefly for the false checks, and then finishes with a warning. Undefined if a check can still pause or revert
+ * the rollout.
+ */
+export function finishDespiteChecks(scope: RolloutScope, now: number): Decision | undefined {
+  const failed = findWorseChecks(scope);
+  if (!scope.plan.endsDespiteChecks || failed.length === 0 || !failed.every(isOnlyFalse)) return undefined;
+
+  const waits = failed.map((check) => toWait({ ...check, seconds: Math.min(check.seconds, graceSeconds) }));
+  const isOver = waits.every((wait) => findOverdue([wait], scope, now) !== undefined);
+  return isOver ? { kind: "finish", warning: toWarning(failed) } : { kind: "wait", waits };
+}
+
+function isOnlyFalse({ check, finding }: FailedCheck): boolean {
+  const isHarm = check.onFailure === "revert" || obstacles.check_false.meaning === "harm";
+  return obstacleOf(finding) === "check_false" && !isHarm;
+}
+
+function toWarning(failed: readonly FailedCheck[]): GateFinding {
+  const messages = failed.map(({ finding }) => finding.message);
+  return {
+    code: "check_still_false",
+    severity: "warning",
+    message: `${plural(failed.length, "check")} didn't pass after the last node. ${messages.join(". ")}`,
+    // The first line is the expression.
+    evidence: failed.flatMap(({ finding }) => finding.evidence.slice(1)),
+    hint: "Find out why. If a commit is the cause, revert it and run `sync`. If that needs a reboot, run `sync --allow failing-checks`.",
+  };
+}

@@ -1,0 +1,144 @@
+/** After a failure, no new work starts. What was harmed is reverted, and then the rollout ends. */
+
+import { isFinal, type Reason } from "../state/operation.ts";
+import { isUndoing, openChangeOf } from "../state/operation-record.ts";
+import { revertHint } from "../state/revert-hint.ts";
+import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
+import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
+import { canRevert, isTolerated } from "./classify-failure.ts";
+import { findBrokenChecks, toWait } from "./failing-checks.ts";
+import type { Action, Decision, Failure } from "./rollout.ts";
+import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import { findOverdue, pause, tooLong, waitForActions } from "./wait-or-pause.ts";
+
+/** Decides if an action has failed, or a revert was interrupted. Undefined otherwise. */
+export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
+  const { failures, running, isFailing } = scope.state;
+  const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
+  if (reverts.length > 0) return startReverts(reverts, scope);
+
+  const isReverting = [...running].some((name) => scope.nodes.get(name)?.entry.phase.kind === "reverting");
+  if (failures.size === 0 && !isFailing && !isReverting) return undefined;
+  if (running.size > 0) return waitForActions;
+
+  const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
+  const [first] = failures.values();
+  if (serious.size > 0 || first === undefined) return followUp(serious, scope) ?? stop(serious, scope, now);
+  // What has held up this node may be an earlier node that has failed with the change.
+  return watchBroken(scope) ?? pause(tooLong(first.message, first.hint), scope);
+}
+
+/**
+ * Checks whether the node's revert has to start now.
+ *
+ * Nodes that changed in one batch may be reverted at the same time. A node that fails after it was verified isn't part
+ * of that batch, so its revert waits until no other action is running.
+ */
+function needsRevert(node: RolloutNode, scope: RolloutScope): boolean {
+  const { failures, running } = scope.state;
+  const failure = failures.get(node.name);
+  if (failure === undefined) return node.entry.phase.kind === "reverting";
+  return canRevert(node, failure, scope) && (failure.action !== "watch" || running.size === 0);
+}
+
+/** An interrupted revert of the runner's own node needs another runner. Skipping it would spread the bad change. */
+function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decision {
+  const { state } = scope;
+  const toRevert = ({ name, entry }: RolloutNode): Action => {
+    if (isUndoing(entry)) return { kind: "undo", node: name };
+    if (entry.phase.kind === "reverting") return { kind: "revert", node: name, isHarm: entry.phase.cause === "harm" };
+
+    const failure = state.failures.get(name);
+    return { kind: "revert", node: name, isHarm: failure === undefined || !isTolerated(name, failure, scope) };
+  };
+
+  const own = nodes.find(({ name, takesRunnerDown }) => takesRunnerDown && !state.failures.has(name));
+  if (own === undefined) return { kind: "start", actions: nodes.map(toRevert) };
+
+  const message = `Cannot finish the revert of ${own.name}: the runner is on that node`;
+  const hint = "Run `continue` from another node, or from outside the cluster.";
+  return { kind: "blame", nodes: [own.name], failure: { code: "canary_not_reverted", message, hint } };
+}
+
+/**
+ * Decides what happens to the earlier nodes, once the failed ones have had their revert.
+ *
+ * The code `canary_failed` means that a node was reverted and is healthy again, whether or not it was the first node.
+ * For example, m03 has recovered without the new config. That proves the config bad, so it comes off m02 and then m01.
+ * If m03 was reverted for a check, the proof also needs that check to pass again.
+ */
+function followUp(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): Decision | undefined {
+  const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
+  const isProven = haveHelped && (![...failures.values()].some(isForCheck) || findBrokenChecks(scope).length === 0);
+
+  const affectedNode = nextToUndo(failures, scope, isProven);
+  if (affectedNode !== undefined) return { kind: "start", actions: [{ kind: "undo", node: affectedNode }] };
+
+  // A node that needs a reboot is reverted only if it is broken itself.
+  return haveHelped ? (watchBroken(scope) ?? watchLeftDrained(scope)) : undefined;
+}
+
+function watchBroken(scope: RolloutScope): Decision | undefined {
+  const broken = firstBroken(scope);
+  return broken === undefined ? undefined : { kind: "start", actions: [{ kind: "watch", node: broken }] };
+}
+
+/** Verifies and uncordons a worker of an interrupted batch. After a final failure, no `continue` would get to it. */
+function watchLeftDrained(scope: RolloutScope): Decision | undefined {
+  const isLeft = ({ name, isDrained, entry }: RolloutNode) =>
+    isDrained && openChangeOf(entry)?.before !== undefined && !scope.state.failures.has(name);
+  const left = idleNodes(scope).filter(isReachable).find(isLeft);
+  return left && { kind: "start", actions: [{ kind: "watch", node: left.name }] };
+}
+
+function isForCheck({ code, symptoms }: Failure): boolean {
+  return code === "canary_failed" && symptoms?.[0]?.kind === "check";
+}
+
+/** Ends the rollout as failed. After a revert for a check, it first waits to tell whether the revert has helped. */
+function stop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: number): Decision {
+  const hasCheck = [...failures.values()].some(isForCheck);
+  const waits = hasCheck ? findBrokenChecks(scope).map(toWait) : [];
+  if (waits.length > 0 && findOverdue(waits, scope, now) === undefined) return { kind: "wait", waits };
+
+  const main = hasCheck ? afterCheck(summarize(failures), waits[0]?.message) : summarize(failures);
+  const reason = { ...main, message: [main.message, ...summarizeAffectedNodes(failures, scope)].join(". ") };
+  return {
+    kind: "stop",
+    reason,
+    failed: listFailed(failures, scope),
+    affectedNodes: describeAffectedNodes(failures, scope),
+  };
+}
+
+/** Gives a reason for each node whose action has failed, or that has broken since it was verified. */
+function listFailed(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): ReadonlyMap<string, Reason> {
+  const failed = new Map<string, Reason>();
+  for (const [name, { code, message, hint }] of failures) failed.set(name, { code, message, hint });
+  for (const [name, { text }] of findBroken(scope)) {
+    failed.set(name, { code: "node_failed", message: describeLate(name, text) });
+  }
+  return failed;
+}
+
+/** Merges the failures into one reason. A failure that can be resumed gives the code, so that the journal is kept. */
+function summarize(failures: ReadonlyMap<string, Failure>): Reason {
+  const all = [...failures.values()];
+  const main = all.find((failure) => !isFinal(failure)) ?? all[0];
+  if (main === undefined) throw new Error("the rollout stops without a failure");
+
+  const { code, message, hint, log } = main;
+  const others = [...failures.keys()].filter((name) => failures.get(name) !== main);
+  return { code, message: others.length === 0 ? message : `${message}. ${others.join(", ")} failed too`, hint, log };
+}
+
+function afterCheck(reason: Reason, stillFailing: string | undefined): Reason {
+  if (stillFailing === undefined) {
+    return {
+      ...reason,
+      hint: "Fix or revert the change, then run `<command>`. If the check only needed more time, raise its `timeout`.",
+    };
+  }
+  const message = `${reason.message}. The revert hasn't helped: ${stillFailing}`;
+  return { ...reason, message, hint: `Find out why the check fails. ${revertHint}` };
+}

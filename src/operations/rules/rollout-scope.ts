@@ -1,0 +1,115 @@
+/** Puts together what the plan, the journal and the observation say about each node. */
+
+import type { OperationIntent } from "../../health/intent.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import type { NodeRecord, OperationRecord } from "../state/operation-record.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
+import type { ObservedState, Rollout } from "./rollout.ts";
+
+export type RolloutJournal = Pick<
+  OperationRecord,
+  | "nodes"
+  | "rounds"
+  | "verifiedKinds"
+  | "knownFailures"
+  | "reverts"
+  | "fixes"
+  | "firstRestartAt"
+  | "formerHosts"
+  | "evictedApps"
+>;
+
+/** One node of the journal. A `RolloutNode<PlannedTask>` is known to have a task. */
+export interface RolloutNode<Task = PlannedTask | undefined> {
+  readonly name: string;
+  readonly entry: NodeRecord;
+  readonly observed: ObservedNode;
+  /** Undefined if this rollout has no task for it. */
+  readonly task: Task;
+  /** No other node may change at the same time. */
+  readonly goesAlone: boolean;
+  /** Its task would end this process, so another run has to do the task. */
+  readonly takesRunnerDown: boolean;
+  /** It has a cordon of ours, which this operation has to remove. */
+  readonly hasCordon: boolean;
+  /** That cordon is part of its work. A handover also cordons a node, but only to keep the next runner away. */
+  readonly isDrained: boolean;
+}
+
+export interface RolloutScope<State = ObservedState> {
+  readonly plan: Rollout;
+  readonly journal: RolloutJournal;
+  readonly state: State;
+  /** By name. The nodes with a task come first, in the order of the plan. */
+  readonly nodes: ReadonlyMap<string, RolloutNode>;
+}
+
+/** The part of the observed state that is enough to tell which nodes are next. */
+export type ClusterAndActions = Pick<ObservedState, "cluster" | "running">;
+
+/** Indexes the nodes of the journal. It leaves out a node that is no longer in the settings. */
+export function toScope<State extends ClusterAndActions>(
+  plan: Rollout,
+  journal: RolloutJournal,
+  state: State,
+): RolloutScope<State> {
+  const entries = new Map(journal.nodes.map((entry) => [entry.name, entry]));
+  const readings = new Map(state.cluster.nodes.map((observed) => [observed.node.name, observed]));
+  const nodes = new Map<string, RolloutNode>();
+
+  const add = (name: string, task?: PlannedTask) => {
+    const [entry, observed] = [entries.get(name), readings.get(name)];
+    if (entry === undefined || observed === undefined || nodes.has(name)) return;
+    const hasCordon = plan.owned.has(name) && hasOurCordon(observed, state.cluster);
+    const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || entry.attempt?.cordon === "drained");
+    const goesAlone = task !== undefined && mustGoAlone(task, plan, journal);
+    const takesRunnerDown = name === plan.runnerNode && task?.intent.disrupts === true && !task.unchanged;
+    nodes.set(name, { name, entry, observed, task, goesAlone, takesRunnerDown, hasCordon, isDrained });
+  };
+  for (const task of plan.tasks) add(task.intent.node.name, task);
+  for (const { name } of journal.nodes) add(name);
+  return { plan, journal, state, nodes };
+}
+
+function mustGoAlone({ intent }: PlannedTask, plan: Rollout, journal: RolloutJournal): boolean {
+  const { name, role } = intent.node;
+  if (role !== "worker" || intent.staysAway || name === plan.runnerNode) return true;
+  return plan.intent.repairs?.includes(name) === true || isRevertOf(name, journal);
+}
+
+/** Checks whether this rollout has a task for the node. */
+export function hasTask(node: RolloutNode): node is RolloutNode<PlannedTask> {
+  return node.task !== undefined;
+}
+
+/** Lists the nodes on which no action is running. */
+export function idleNodes({ nodes, state }: RolloutScope<ClusterAndActions>): readonly RolloutNode[] {
+  return [...nodes.values()].filter(({ name }) => !state.running.has(name));
+}
+
+/** Checks whether the node's work in the current round takes a failed change back. */
+export function isRevertOf(name: string, { reverts, rounds }: Pick<RolloutJournal, "reverts" | "rounds">): boolean {
+  return reverts?.includes(name) === true && (rounds === undefined || rounds[0]?.reverts === true);
+}
+
+/** Checks whether that work replaces the node's own unverified change. What follows its revert is an ordinary change. */
+export function isFixOf(name: string, journal: Pick<RolloutJournal, "fixes" | "reverts" | "rounds">): boolean {
+  return journal.fixes?.includes(name) === true && (!journal.reverts?.includes(name) || isRevertOf(name, journal));
+}
+
+/** Checks whether the node's Talos API has answered. */
+export function isReachable({ observed }: RolloutNode): boolean {
+  return observed.reading.kind === "read";
+}
+
+/** Checks for a cordon of talos-chatops. `kubectl uncordon` leaves our annotation behind, so that alone isn't one. */
+export function hasOurCordon(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
+  const known = findKubernetesNode(observed, kubernetes);
+  return known?.cordon !== undefined && known.unschedulable;
+}
+
+/** Names the nodes that an operation may uncordon. */
+export function ownedBy({ traits, nodes }: OperationIntent): ReadonlySet<string> {
+  return new Set(traits.keepsCordons ? [] : nodes.map(({ node }) => node.name));
+}

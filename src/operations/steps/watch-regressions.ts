@@ -1,0 +1,153 @@
+/** A healthy node may no longer do what it did. So the probes that it has passed before its change run again. */
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { findSymptoms } from "../../health/node-conditions.ts";
+import { openSource, type ProbeSubject } from "../../health/node-probes/open-source.ts";
+import {
+  type ProbeResult,
+  type ProbeTarget,
+  parseProbeTargets,
+  runProbes,
+} from "../../health/node-probes/probe-node.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import type { Execution } from "../execution/execution.ts";
+import {
+  attributeRegressions,
+  chooseReferenceNodes,
+  mustStillPass,
+  needsReferenceNode,
+  type Regression,
+  withoutEffects,
+} from "../rules/attribute-regressions.ts";
+import { hasRebootedFor } from "../state/node-attempt.ts";
+import { type Baseline, openChangeOf } from "../state/operation-record.ts";
+import { noteUntested } from "./note-untested.ts";
+import { openTestPods } from "./run-test-pod.ts";
+
+/** Lists what the node has yet to get back, causes first. @throws UserError `lock_held` */
+export type FindRegressions = (facts: NodeFacts) => Promise<readonly Regression[]>;
+
+interface RegressionWatch {
+  /** Default: all probe targets. */
+  readonly isWanted?: (probeTarget: ProbeTarget) => boolean;
+  /** Called if a test pod had no room, which isn't a regression. Default: the report says so. */
+  readonly onNoRoom?: () => void;
+}
+
+const describeNoRoom = ({ name }: Node) =>
+  `New pods weren't fully checked on ${name}, because the limit of pods (maxPods) left no room for the test pod.`;
+
+/** Returns a function for each look at the node. It doesn't repeat a probe that has passed. */
+export function watchRegressions(
+  node: Node,
+  before: Pick<Baseline, "probeTargets" | "servedApi"> | undefined,
+  execution: Execution,
+  { isWanted = () => true, onNoRoom = () => execution.progress.note(describeNoRoom(node)) }: RegressionWatch = {},
+): FindRegressions {
+  const { journal, intent, cluster, clock } = execution;
+  const { keys = [], at: changedAt = 0 } = before?.probeTargets ?? {};
+  const server = before?.servedApi ? node : undefined;
+  const mayBeSilent = ({ probe }: ProbeTarget) => probe.needsRoute && !before?.servedApi;
+  const isLost = (one: ProbeResult) => one.state === "fails" || (one.state === "unknown" && !mayBeSilent(one));
+  let missing = parseProbeTargets(keys).filter(
+    (probeTarget) => isWanted(probeTarget) && mustStillPass(probeTarget, intent.consents),
+  );
+  let failed: ProbeResult[] = [];
+
+  return withGrowingPauses(clock, async (facts) => {
+    if (before?.probeTargets?.lacksRoom) onNoRoom();
+    if (missing.length === 0) return [];
+
+    const hasRebooted = before?.probeTargets?.hasRebooted || hasRebootedFor(journal.entry(node.name));
+    const tested = await testOn({ node, facts, server, hasRebooted }, missing, execution);
+    const settled = tested.filter((one) => !isLost(one));
+    noteUntested(settled, execution);
+    if (settled.some(({ state }) => state === "no-room")) onNoRoom();
+    failed = tested.map((one) => keepFailure(one, failed)).filter(isLost);
+    missing = failed;
+
+    const elsewhere = await testOnReferenceNodes(
+      node,
+      facts,
+      withoutEffects(failed).filter(needsReferenceNode),
+      execution,
+    );
+    return attributeRegressions(failed, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
+  });
+}
+
+/** A failure doesn't end when its node fills up. But it may have been a short one, so the change isn't blamed. */
+function keepFailure(current: ProbeResult, earlier: readonly ProbeResult[]): ProbeResult {
+  const failure = earlier.find(({ key, state }) => key === current.key && state === "fails");
+  if (current.state !== "no-room" || failure === undefined) return current;
+  // A pod that the kubelet has rejected got past the API server.
+  if (failure.isByApiServer) return current;
+  return { ...failure, otherCause: "and its limit of pods (maxPods) leaves no room for another test pod" };
+}
+
+const maxPauseMs = 30_000;
+
+/** Repeats the last answer during a pause. A look can start three pods, and a regression may last a quarter of an hour. */
+function withGrowingPauses(clock: Execution["clock"], find: FindRegressions): FindRegressions {
+  let regressions: readonly Regression[] = [];
+  let firstAt: number | undefined;
+  let nextAt = Number.NEGATIVE_INFINITY;
+
+  return async (facts) => {
+    if (clock.now() < nextAt) return regressions;
+
+    regressions = await find(facts);
+    firstAt ??= clock.now();
+    nextAt = clock.now() + Math.min(maxPauseMs, (clock.now() - firstAt) / 10);
+    return regressions;
+  };
+}
+
+async function testOn(
+  subject: Omit<ProbeSubject, "steadySince">,
+  probeTargets: readonly ProbeTarget[],
+  execution: Execution,
+) {
+  const { clock, cluster, journal } = execution;
+  const steadySince = clock.now() - cluster.operations.stabilizationSeconds * 1000;
+  const unverified = journal.nodes().flatMap((entry) => openChangeOf(entry)?.before?.kubernetesName ?? []);
+  const suspects = [...unverified, ...(subject.suspects ?? [])];
+  const source = await openSource(
+    { ...subject, steadySince, suspects, runTestPod: openTestPods(execution) },
+    execution,
+  );
+  return runProbes(source, probeTargets);
+}
+
+/** Tests other nodes, through neither the API server nor the pods of the changed one. */
+async function testOnReferenceNodes(
+  changed: Node,
+  facts: NodeFacts,
+  probeTargets: readonly ProbeTarget[],
+  execution: Execution,
+) {
+  const { nodes, intent, journal, ports, signal } = execution;
+  if (probeTargets.length === 0) return [];
+
+  const present = nodes.filter(({ name }) => !intent.absent?.includes(name));
+  const server = await findOtherServer(changed, execution);
+  const test = async (node: Node) => {
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    // A node that is down has its own reasons to fail a probe, so it shows nothing.
+    if (reading.kind !== "read" || findSymptoms({ node, reading }, undefined).length > 0) return [];
+
+    const suspects = [facts.kubernetesName ?? changed.name];
+    return testOn({ node, facts: reading.facts, server, suspects }, probeTargets, execution);
+  };
+
+  const tested = (await Promise.all(chooseReferenceNodes(changed, present, journal.nodes()).map(test))).flat();
+  const mayHaveAskedChanged = server === undefined && changed.role === "controlplane";
+  return tested.filter(({ isByApiServer }) => !(isByApiServer && mayHaveAskedChanged));
+}
+
+/** Undefined if there is no other API server, or the runner has no route to one. */
+async function findOtherServer(changed: Node, { nodes, journal, ports, signal }: Execution): Promise<Node | undefined> {
+  const controlPlane = nodes.filter(({ role }) => role === "controlplane");
+  const candidates = chooseReferenceNodes(changed, controlPlane, journal.nodes());
+  const answers = await Promise.all(candidates.map((node) => ports.probes.kubernetes.isServing(node, { signal })));
+  return candidates[answers.indexOf(true)];
+}

@@ -1,0 +1,47 @@
+/** Reads the nodes again at the start of a round, and makes sure that only this operation has changed their configs. */
+
+import pMap from "p-map";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { pollCluster } from "../execution/poll-cluster.ts";
+import { readOwnConfig } from "../steps/read-own-config.ts";
+import { findDrift, type NodeDrift, type NodeGoal } from "./node-goal.ts";
+
+export interface RoundStart {
+  readonly observation: ClusterObservation;
+  readonly drifts: readonly NodeDrift[];
+}
+
+const concurrency = 16;
+
+/**
+ * Observes the cluster and finds each node's current drift. It retries while a node doesn't answer.
+ * @throws UserError `plan_changed`, or `unreachable` if a node stays silent
+ */
+export async function readDrifts(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
+  const { observer, cluster } = execution;
+  const read = async (observation: ClusterObservation) => ({
+    observation,
+    drifts: await pMap(goals, (goal) => readDrift(goal, observation, execution), { concurrency }),
+  });
+  const ignoreSilence = (error: unknown): undefined => {
+    if (!(error instanceof UserError) || error.code !== "unreachable") throw error;
+  };
+
+  const attempt = (observation: ClusterObservation) => read(observation).catch(ignoreSilence);
+  const start = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
+  return start ?? read(await observer.all());
+}
+
+async function readDrift(goal: NodeGoal, observation: ClusterObservation, execution: Execution): Promise<NodeDrift> {
+  const { node } = goal.desired;
+  const source = { ...execution, node, entry: execution.journal.entry(node.name) };
+  return findDrift(goal, await readOwnConfig(source, approvedConfig(node, execution)), observation);
+}
+
+/** Returns the hash of the config that the node had when the sync was approved. */
+export function approvedConfig({ name }: Node, { journal }: Execution): string | undefined {
+  return journal.current().digestParts[`live/${name}`];
+}

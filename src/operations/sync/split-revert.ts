@@ -1,0 +1,62 @@
+/** Splits the revert of a failed change from the rest of a commit, so that it can have the first rounds of a sync. */
+
+import { configChanges, isRevert, revertedConfig, talosChanges } from "../../diff/changed-values.ts";
+import { compareConfigs } from "../../diff/compare-configs.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { pendingInstall } from "../../diff/install-record.ts";
+import { minorsBetween } from "../../health/gates/gate-versions.ts";
+import { runsTarget } from "../../health/node-state.ts";
+import type { Round } from "../state/operation-record.ts";
+import { atVersion } from "./choose-task.ts";
+import type { NodeDrift } from "./node-goal.ts";
+
+/**
+ * Limits the drift to the previous values that the node gets back.
+ *
+ * For example, a sysctl has failed. Alice reverts its commit, and Renovate has raised Talos in the meantime. The
+ * result lacks only the previous sysctl, and has no target.
+ */
+function limitToRevert(drift: NodeDrift): NodeDrift {
+  const { current, facts, failedValues = [] } = drift;
+  const reverted = revertedConfig(current, drift.config, failedValues);
+  const previous = previousTarget(drift);
+  // An older minor version may not read the config that stays.
+  const target = reverted || minorsBetween(facts.version, previous?.version ?? "") === 0 ? previous : undefined;
+
+  // A reboot for the config would start that install.
+  const hasOtherInstall = target === undefined && pendingInstall(facts) !== undefined;
+  const config = hasOtherInstall ? current : (reverted ?? current);
+  return { ...drift, config, documents: compareConfigs(config, current), target };
+}
+
+/** Returns the drift's target, as far as it brings no version or schematic that is new to the node. */
+function previousTarget({ facts, target, failedValues = [] }: NodeDrift): NodeDrift["target"] {
+  if (target === undefined || runsTarget(facts, target)) return target;
+
+  const [version, schematic] = talosChanges(facts, target);
+  const revertsVersion = isRevert(version, failedValues);
+  if (!isRevert(schematic, failedValues)) return revertsVersion && schematic.from === schematic.to ? target : undefined;
+  return revertsVersion || version.from === version.to ? target : atVersion(target, facts.version);
+}
+
+/** Lists the `limitToRevert` of each node that gets a previous value back. */
+export function listRevertDrifts(drifts: readonly NodeDrift[]): readonly NodeDrift[] {
+  const hasWork = (drift: NodeDrift) =>
+    drift.documents.length > 0 || (drift.target && !runsTarget(drift.facts, drift.target)) || hasUnsavedRevert(drift);
+  return drifts
+    .filter(({ failedValues }) => failedValues !== undefined)
+    .map(limitToRevert)
+    .filter(hasWork);
+}
+
+/** A killed revert can leave the previous config in try mode, so that Talos would bring the failed one back. */
+function hasUnsavedRevert({ desired, live, current, failedValues = [] }: NodeDrift): boolean {
+  const { persistent } = parseLiveConfig(desired.node, live);
+  const changes = persistent ? configChanges(persistent, current).filter(({ from, to }) => from !== to) : [];
+  return changes.length > 0 && changes.every((change) => isRevert(change, failedValues));
+}
+
+/** Returns the part of the drift that a round works on. */
+export function driftIn(round: Round, drift: NodeDrift): NodeDrift {
+  return round.reverts && round.kind !== "kubernetes" ? limitToRevert(drift) : drift;
+}
