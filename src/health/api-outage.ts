@@ -1,5 +1,6 @@
 /** Tells a Kubernetes API that is down from one that only this runner can't reach. */
 
+import type { Node } from "../desired/cluster/cluster.ts";
 import type { ClusterObservation, ObservedNode } from "./observation.ts";
 import { failedPods } from "./static-pods.ts";
 
@@ -17,11 +18,12 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
  * Checks whether the runner has lost its own connection, because nothing answers.
  *
  * That can't be known with a single control plane node. If that node is dead, nothing answers either.
+ * @param changed the node that is being changed. A worker's change can't silence the control plane node.
  */
-export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation): boolean {
+export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation, changed?: Node): boolean {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   const isAllSilent = kubernetes.kind === "problem" && nodes.every(({ reading }) => reading.kind === "problem");
-  return isAllSilent && controlPlanes.length > 1;
+  return isAllSilent && (controlPlanes.length > 1 || changed?.role === "worker");
 }
 
 /** Checks that the node is known to have no working API server. A pod whose state is unknown may be one. */

@@ -34,7 +34,7 @@ export interface OperationIntent {
   readonly kubernetesVersion?: string;
 }
 
-/** How an operation differs from others. The engine and the gates read these, and never a command's name. */
+/** How an operation differs from others. The engine and the gates read these, so that a new command needs no change to them. */
 export interface OperationTraits {
   /**
    * How it uses the cluster lock.

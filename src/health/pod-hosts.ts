@@ -6,7 +6,7 @@ import { whyNoPods } from "./node-conditions.ts";
 import type { ClusterObservation, KubernetesNode, KubernetesPod, ObservedNode, Taint } from "./observation.ts";
 import type { PodName } from "./probes.ts";
 
-/** Checks that the Node has no taint that keeps the pod away. Without a pod, it asks for one that tolerates none. */
+/** Checks that the Node has no taint that keeps the pod away. Without a pod, no taint is tolerated. */
 export function admits({ taints = [] }: KubernetesNode, pod?: KubernetesPod): boolean {
   return taints.every((taint) => pod !== undefined && tolerates(pod, taint));
 }

@@ -31,7 +31,7 @@ export function isRepair(observation: ClusterObservation, name: string, intent: 
   return intent.repairs?.includes(name) === true && findUnhealthyNodes(observation).includes(name);
 }
 
-/** Checks that evicted pods would end. That needs the Kubernetes API and the node's kubelet. */
+/** Checks that evicted pods can terminate. That needs the Kubernetes API and the node's kubelet. */
 export function canDrain({ nodes, kubernetes }: ClusterObservation, name: string): boolean {
   const observed = nodes.find(({ node }) => node.name === name);
   if (observed?.reading.kind !== "read") return false;
@@ -66,7 +66,7 @@ export function tolerateForRepair(
     if (code === "drain_without_target") return true;
     // The other tool may be waiting for the very node that needs the repair.
     if (code === "upgrader_at_work" || code === "upgrader_unreadable") return true;
-    if (etcdOutageCodes.has(code)) return isOnlyEtcdDown(observation);
+    if (etcdOutageCodes.has(code)) return isSoleMemberDown(observation);
     return unhealthyCodes.has(code) && (unhealthy.includes(node) || !changing.includes(node));
   };
   return findings.map((finding) => (isTolerated(finding) ? asWarning(finding) : finding));
@@ -90,7 +90,7 @@ export function tolerateForRevert(
 }
 
 /** Checks that etcd has failed on the only control plane node. There is no quorum to lose then, and no snapshot to take. */
-export function isOnlyEtcdDown(observation: ClusterObservation): boolean {
+export function isSoleMemberDown(observation: ClusterObservation): boolean {
   const [only, ...others] = observation.nodes.filter(({ node }) => node.role === "controlplane");
   if (only === undefined || others.length > 0 || etcdSources([only]).length > 0) return false;
 

@@ -100,15 +100,17 @@ export async function prepareResume(
 }
 
 /** Adds what only the journal shows: that a node has been processed, or that its change may still be reverted. */
-function withProgress(planned: OperationPlan["nodes"][number], { nodes }: OperationRecord) {
-  const entry = nodes.find(({ name }) => name === planned.node.name);
+function withProgress(planned: OperationPlan["nodes"][number], record: OperationRecord) {
+  const entry = record.nodes.find(({ name }) => name === planned.node.name);
+  const mayReboot = entry?.revertible?.hasRebooted && !isStopped(record);
+  const caveat = mayReboot ? "; if the node fails later, the revert can drain and reboot it" : "";
 
   if (isDone(entry) && entry?.phase.work === "command") {
-    return { ...planned, summary: "already done", disruptive: false, unchanged: true };
+    return { ...planned, summary: `already done${caveat}`, disruptive: false, unchanged: true };
   }
 
   const isUnverified = baselineOf(entry) !== undefined;
-  if (!isUnverified || !planned.unchanged) return planned;
+  if (!isUnverified || !planned.unchanged) return { ...planned, summary: planned.summary + caveat };
 
   const summary =
     "was changed, but not checked afterwards; if the node is unhealthy, the revert can drain and reboot it";

@@ -15,15 +15,18 @@ import { findUnhealthyNodes } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeTask } from "../execution/node-task.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
-import type { TalosLimits } from "./gates/gate-plan.ts";
-import { gateRunnerNode, gateTalosLimits, unplannable } from "./gates/gate-plan.ts";
+import { gateRunnerNode, gateTalosLimits, type TalosLimits, unplannable } from "./gates/gate-plan.ts";
 import { needsSnapshot } from "./gates/gate-snapshots.ts";
-import type { BoundPlan } from "./planning/bind-plan.ts";
-import { bindParts } from "./planning/bind-plan.ts";
-import type { ChosenTask } from "./planning/choose-tasks.ts";
-import { blockedNode, chooseDrain, chooseRebootMode, extraParts, unread } from "./planning/choose-tasks.ts";
-import type { ExecutablePlan, PlanInputs } from "./planning/executable-plan.ts";
-import { intentOf, toPrepared } from "./planning/executable-plan.ts";
+import { type BoundPlan, bindParts } from "./planning/bind-plan.ts";
+import {
+  blockedNode,
+  type ChosenTask,
+  chooseDrain,
+  chooseRebootMode,
+  extraParts,
+  unread,
+} from "./planning/choose-tasks.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { batchParts } from "./planning/plan-batches.ts";
 import { withRepairs } from "./planning/plan-repair.ts";

@@ -1,14 +1,15 @@
 /**
  * The one way to resume: hold the lock, let the nodes settle, and then read the journal, observe and decide.
  *
- * No step is ever picked up in its middle, because it may have arrived, and another node may have failed meanwhile.
+ * A step never resumes halfway, because its request may have reached the node, and another node may have failed since.
  * The occasions differ only in how they get the lock and the plan:
  * - After a pause or a lost runner, `continueOperation` acquires the lock, and plans the journal's command again.
  * - After a lost connection, the process still has the plan, and `reconnect` gets the lock back.
  *
  * For example, the runner is lost while m02 reboots. The journal has m02 as `changing`, with its old boot time. The next
- * run waits for the boot, and `decide` starts m02 first, because m02 is drained. The task's `status` sees a new boot
- * time, so `changeNode` only uncordons and verifies m02. With the old boot time, the task would run from its beginning.
+ * run waits for the boot, and `decide` starts m02 first, because m02 is drained. The task's `status` finds the work
+ * done: a new boot for `reboot`, the target version for `upgrade`. So `changeNode` only uncordons and verifies m02.
+ * If the reboot has never arrived, the task runs from its beginning.
  */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
@@ -20,8 +21,10 @@ import { UserError } from "../../shared/errors.ts";
 import { checkStop, type Execution } from "../execution/execution.ts";
 import { poll, retry, type Timing } from "../execution/poll.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
+import { wasReplacedByHand } from "../rules/interrupted-change.ts";
 import { limitOf, obstacleOf } from "../rules/obstacles.ts";
 import { bootSecondsLeft, isFinished, type NodeRecord, openChangeOf } from "../state/operation-record.ts";
+import { changedSincePlan } from "../steps/read-own-config.ts";
 import { watchSeconds } from "../steps/verify-node.ts";
 
 interface SettleOptions extends Timing {
@@ -33,9 +36,9 @@ interface SettleOptions extends Timing {
 const marginMs = 60_000;
 
 /**
- * Waits for what a node finishes by itself, so that the next observation stays true.
+ * Waits for a boot to finish, or for a nearly expired try mode to end.
  *
- * That is a boot, or try mode with too little time left to verify the node. That config is then applied again.
+ * Otherwise Talos would restore the old config in the middle of the verification. The new config is then applied again.
  */
 export async function awaitSettled(node: Node, entry: NodeRecord | undefined, options: SettleOptions): Promise<void> {
   const { probe, limits, clock, signal } = options;
@@ -64,13 +67,13 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
 
   // A silent node may be broken, unless everything else is silent too.
   const hasSeenProblem = symptoms?.some((symptom) => !isMissingAnswer(symptom) && symptom.kind !== "elsewhere");
-  return !hasSeenProblem && isRunnerCutOff(await execution.observer.around([]));
+  return !hasSeenProblem && isRunnerCutOff(await execution.observer.around([]), node);
 }
 
 /**
  * Waits until this process holds the lock again, and the node whose work was interrupted has settled.
  *
- * @throws UserError `kubernetes_unreachable`, or `lock_held` if another process has held the lock since
+ * @throws UserError `kubernetes_unreachable`, `plan_changed`, or `lock_held` if another process has held the lock since
  */
 export function reconnect(execution: Execution, node?: Node): Promise<void> {
   const { journal, progress, cluster, ports } = execution;
@@ -81,8 +84,24 @@ export function reconnect(execution: Execution, node?: Node): Promise<void> {
   return progress.step(node?.name, "wait", async (detail) => {
     detail("for the connection to the cluster");
     await retry(store, execution, limitOf("no_answer", limits), isUnanswered);
-    if (node) await awaitSettled(node, journal.entry(node.name), { ...execution, limits, probe: ports.probes.nodes });
+    if (node === undefined) return;
+
+    await awaitSettled(node, journal.entry(node.name), { ...execution, limits, probe: ports.probes.nodes });
+    await requireNoHandChange(node, execution);
   });
+}
+
+/** A person may have taken the change back during the outage. A new run finds that in its plan, by the same rule. */
+async function requireNoHandChange(node: Node, { journal, ports, signal }: Execution): Promise<void> {
+  const entry = journal.entry(node.name);
+  const [configs, reading] = await Promise.all([
+    ports.liveNodes.read(node, { signal }),
+    ports.probes.nodes.observe(node, { signal }),
+  ]);
+  if (entry === undefined || configs.kind !== "read" || reading.kind !== "read") return;
+
+  const live = { ...configs.live, lastSave: reading.facts.lastSave };
+  if (wasReplacedByHand(entry, live, journal.current())) throw changedSincePlan(node);
 }
 
 /** Runs work on the whole cluster, and once more after a lost connection. The work has to observe before it writes. */

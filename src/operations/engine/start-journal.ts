@@ -9,17 +9,20 @@
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { apps, resources } from "../../health/node-probes/pods.ts";
 import { parseProbeTargets } from "../../health/node-probes/probe-node.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import { listArrived } from "../rules/interrupted-change.ts";
 import { isRevertOf } from "../rules/rollout-scope.ts";
-import { hasRebootedFor, hasSentComponent } from "../state/node-attempt.ts";
+import { hasSentComponent, mayHaveRebooted } from "../state/node-attempt.ts";
 import { type NodeEvent, newEntry, transition } from "../state/node-lifecycle.ts";
 import type { WorkName } from "../state/operation.ts";
 import {
   type Baseline,
   isSameHash,
+  isStopped,
   type NodeRecord,
   type OperationRecord,
   type Round,
+  shortBootId,
   unverifiedOf,
   workOf,
 } from "../state/operation-record.ts";
@@ -33,11 +36,12 @@ type Start = Pick<
 
 /** Goes on where the operation's own journal has stopped. */
 export function resumeNodes(plan: ExecutablePlan, record: OperationRecord): Start {
-  const afterFailure = record.state === "failed";
+  const afterStop = isStopped(record);
   const entries = newEntries(plan, workOf(record.rounds));
   for (const entry of record.nodes) {
     const sent = listArrived(entry, plan.prepared.configs);
-    entries.set(entry.name, transition(entry, { kind: "resume", afterFailure, sent }));
+    const boot = shortBootId(factsIn(plan.prepared.observation, entry.name) ?? {});
+    entries.set(entry.name, transition(entry, { kind: "resume", afterStop, sent, boot }));
   }
 
   return {
@@ -45,7 +49,7 @@ export function resumeNodes(plan: ExecutablePlan, record: OperationRecord): Star
     knownFailures: record.knownFailures,
     formerHosts: record.formerHosts,
     inconclusiveAttempts: record.inconclusiveAttempts,
-    firstRestartAt: afterFailure ? undefined : record.firstRestartAt,
+    firstRestartAt: afterStop ? undefined : record.firstRestartAt,
   };
 }
 
@@ -106,7 +110,7 @@ function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): Node
 function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
   if (probeTargets === undefined) return {};
 
-  const kept = { ...probeTargets, hasRebooted: probeTargets.hasRebooted || hasRebootedFor(entry) };
+  const kept = { ...probeTargets, hasRebooted: probeTargets.hasRebooted || mayHaveRebooted(entry) };
   if (!plan.reverts?.includes(entry.name)) {
     const isReplaced = hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found);
     return isReplaced ? { probeTargets: undefined, mustLead: undefined } : { probeTargets: kept };

@@ -108,7 +108,7 @@ export interface WaitContext extends StepContext {
 /** For a task, which puts the steps in order. The members here need the whole operation. */
 export interface NodeContext extends NodeView, WaitContext {
   readonly task: NodeTask;
-  /** Takes an etcd snapshot once, before the first control plane node. */
+  /** Takes an etcd snapshot once in each run, before the first control plane node. */
   snapshot(): Promise<void>;
   /**
    * Call it after the slow preparations, and before the node is disturbed. It notes the apps that a drain will move.

@@ -31,7 +31,9 @@ function findAffectedNodes(failures: Failures, { nodes }: RolloutScope): readonl
   const isHarm = ({ symptoms, action }: Failure) => symptoms !== undefined || action === "revert";
   const harmed = [...failures].flatMap(([name, failure]) => (isHarm(failure) ? (nodes.get(name) ?? []) : []));
   // A new Talos may fail on one machine only, which says nothing about the config that came with it.
-  const badFields = new Set(harmed.flatMap(({ entry, task }) => (task?.intent.target ? [] : entry.fields)));
+  const badFields = new Set(
+    harmed.flatMap(({ entry, task }) => (task?.intent.target || entry.attempt?.image ? [] : entry.fields)),
+  );
 
   return [...nodes.values()].filter(
     ({ name, entry }) => entry.verified && !failures.has(name) && entry.fields.some((field) => badFields.has(field)),

@@ -3,7 +3,7 @@
 import { quorumOf } from "../../health/etcd-members.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { hasSentConfig } from "../state/node-attempt.ts";
+import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
 import { type Baseline, baselineOf, type NodeRecord, openChangeOf, waitingCode } from "../state/operation-record.ts";
 import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
 import type { Failure } from "./rollout.ts";
@@ -98,6 +98,7 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   const { name, entry } = node;
   const { plan } = scope;
   if (failure.symptoms === undefined || failure.action === "revert" || failure.action === "undo") return false;
+  if (revertRebootsRunner(node, scope)) return false;
   // A lost connection has interrupted the revert.
   if (entry.phase.kind === "reverting") return true;
 
@@ -110,6 +111,11 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   if (obstacle === "rolled_back") return mayRevert && hasSentConfig(entry);
   return mayRevert && obstacle !== "node_lost";
+}
+
+/** A resumed run can be on a node that an earlier run has rebooted for its change. The revert would reboot it again. */
+export function revertRebootsRunner({ name, entry }: RolloutNode, { plan }: RolloutScope): boolean {
+  return name === plan.runnerNode && (mayHaveRebooted(entry) || entry.revertible?.hasRebooted === true);
 }
 
 /** A late revert must not reboot a node while another one is still down for its own change. */

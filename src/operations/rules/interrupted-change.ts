@@ -10,7 +10,7 @@ import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
 import { parseBootedSystem } from "../state/booted-system.ts";
-import { hasRebootedFor, hasSentConfig, wasTouched } from "../state/node-attempt.ts";
+import { hasSentConfig, mayHaveRebooted, wasTouched } from "../state/node-attempt.ts";
 import { isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
 import { isOwnConfig } from "./own-config.ts";
 
@@ -43,6 +43,17 @@ export function findDeliveries(
     return [[name, delivery] as const];
   });
   return new Map(deliveries);
+}
+
+/** Checks whether the node has had the latest config of the operation, and a person has replaced it since. */
+export function wasReplacedByHand(
+  entry: NodeRecord,
+  live: LiveNode & Pick<NodeFacts, "lastSave">,
+  journal: OperationRecord,
+): boolean {
+  return (
+    hasSentConfig(entry) && configDeliveryOf({ ...entry, sent: entry.sent.slice(-1) }, live, journal) === "arrived"
+  );
 }
 
 /** Returns a node's `sent` for a resumed run, without a last config that the lost runner has noted but not delivered. */
@@ -78,7 +89,7 @@ function systemDeliveryOf(entry: NodeRecord, { version, schematicId }: LiveNode,
 
   const old = parseBootedSystem(entry.attempt?.start?.system);
   const runsOldSystem = old.version === version && old.schematicId === schematicId;
-  const wasUpgraded = isDone(entry) && entry.attempt?.image !== undefined && hasRebootedFor(entry);
+  const wasUpgraded = isDone(entry) && entry.attempt?.image !== undefined && mayHaveRebooted(entry);
   const areUpgradesOver = journal.rounds?.every(({ kind }) => kind === "config" || kind === "kubernetes");
   return (wasUpgraded && runsOldSystem) || areUpgradesOver ? "arrived" : "own";
 }

@@ -5,7 +5,7 @@ import { isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
 import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
 import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
-import { canRevert, isTolerated } from "./classify-failure.ts";
+import { canRevert, isTolerated, revertRebootsRunner } from "./classify-failure.ts";
 import { findBrokenChecks, toWait } from "./failing-checks.ts";
 import type { Action, Decision, Failure } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -52,7 +52,8 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
     return { kind: "revert", node: name, isHarm: failure === undefined || !isTolerated(name, failure, scope) };
   };
 
-  const own = nodes.find(({ name, takesRunnerDown }) => takesRunnerDown && !state.failures.has(name));
+  const endsRunner = (node: RolloutNode) => node.takesRunnerDown || revertRebootsRunner(node, scope);
+  const own = nodes.find((node) => endsRunner(node) && !state.failures.has(node.name));
   if (own === undefined) return { kind: "start", actions: nodes.map(toRevert) };
 
   const message = `Cannot finish the revert of ${own.name}: the runner is on that node`;

@@ -33,7 +33,7 @@ export interface RolloutNode<Task = PlannedTask | undefined> {
   readonly takesRunnerDown: boolean;
   /** It has a cordon of ours, which this operation has to remove. */
   readonly hasCordon: boolean;
-  /** That cordon is part of its work. A handover also cordons a node, but only to keep the next runner away. */
+  /** That cordon is part of its work, whether or not the drain has ended. A handover also cordons a node, but only to keep the next runner away. */
   readonly isDrained: boolean;
 }
 
@@ -62,7 +62,7 @@ export function toScope<State extends ClusterAndActions>(
     const [entry, observed] = [entries.get(name), readings.get(name)];
     if (entry === undefined || observed === undefined || nodes.has(name)) return;
     const hasCordon = plan.owned.has(name) && hasOurCordon(observed, state.cluster);
-    const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || entry.attempt?.cordon === "drained");
+    const isDrained = hasCordon && (entry.phase.kind !== "handed-over" || entry.attempt?.cordon === "drain-started");
     const goesAlone = task !== undefined && mustGoAlone(task, plan, journal);
     const takesRunnerDown = name === plan.runnerNode && task?.intent.disrupts === true && !task.unchanged;
     nodes.set(name, { name, entry, observed, task, goesAlone, takesRunnerDown, hasCordon, isDrained });

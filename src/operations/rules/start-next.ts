@@ -64,7 +64,7 @@ function holdBack(
   return scope.state.running.size > 0 ? waitForActions : readiness;
 }
 
-/** Work that has begun is finished without a gate. New work waits for everything that could stand in its way. */
+/** Only a `pending` task goes through the gates. Any other task has made its change, and only has to finish. */
 function checkReadiness(
   node: RolloutNode<PlannedTask>,
   concurrent: readonly RolloutNode<PlannedTask>[],
@@ -86,7 +86,7 @@ function checkReadiness(
   return needsBeforeJobs(node, scope) ? { kind: "run-before-jobs" } : progress;
 }
 
-/** A pause for the maintenance window calls nobody. So the apps of the last drain have to be back, or reported, first. */
+/** A pause for the maintenance window notifies nobody. So the apps of the last drain have to be back, or reported, first. */
 function holdOrAwaitApps(reason: Reason, scope: RolloutScope): Readiness {
   const waits = reason.code === "outside_window" && !isReverting(scope) ? awaitApps(scope.state.apps) : [];
   return waits.length > 0 ? { kind: "wait", waits } : { kind: "hold", reason };

@@ -96,10 +96,10 @@ export const attemptSchema = storedObject({
   start: z.optional(storedObject({ bootTime: z.number(), system: z.string(), lastSave: z.optional(z.string()) })),
   /** The installer image that the node is to run. */
   image: z.optional(z.string()),
-  /** A step may have changed the node's config, Talos or disks. */
+  /** A step may have changed the node's config or Talos, or taken it down. */
   hasChanged: z.boolean(),
   hasInstalled: z.boolean(),
-  cordon: z.enum(["none", "set", "drained", "removed"]),
+  cordon: z.enum(["none", "set", "drain-started", "removed"]),
   /** Only a config in try mode gets confirmed. */
   config: z.enum(["none", "sent", "confirmed"]),
   etcd: z.enum(["kept", "left", "restored"]),

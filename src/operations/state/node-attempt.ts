@@ -9,7 +9,7 @@ interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled"
 }
 
 /**
- * A new step needs a row here. `{}` is right if it changes neither the config, nor Talos, nor the disks.
+ * A new step needs a row here. Use `{}` if it leaves nothing that a resumed run has to wait for, verify or undo.
  *
  * A resumed run starts the node's task from its beginning, unless the task's `status` finds the work done. So a step has
  * to be safe to repeat, or has to look at the node first, as `installOnce` does.
@@ -20,7 +20,7 @@ const stepEffects: Readonly<Record<WriteStep, StepEffect>> = {
   "move-leader": {},
 
   cordon: { cordon: "set" },
-  drain: { cordon: "drained" },
+  drain: { cordon: "drain-started" },
   uncordon: { cordon: "removed" },
 
   apply: { hasChanged: true, config: "sent" },
@@ -55,7 +55,7 @@ export function withStep(attempt: Partial<Attempt> | undefined, step: WriteStep,
 type Attempted = Pick<NodeRecord, "attempt"> | undefined;
 
 /** Checks whether the current work may have rebooted the node. */
-export function hasRebootedFor(entry: Attempted): boolean {
+export function mayHaveRebooted(entry: Attempted): boolean {
   const by = entry?.attempt?.disruption?.by;
   return by === "reboot" || by === "rollback" || by === "upgrade";
 }
@@ -67,7 +67,7 @@ export function hasSentConfig(entry: Attempted): boolean {
 
 /** Checks whether the current work may have given the node a new config or a new boot. */
 export function hasActivated(entry: Attempted): boolean {
-  return hasRebootedFor(entry) || hasSentConfig(entry);
+  return mayHaveRebooted(entry) || hasSentConfig(entry);
 }
 
 /** Checks whether the current work may have given the node another version of a Kubernetes component. */

@@ -8,11 +8,11 @@
  * - `stable`: the node is verified, but the user's checks have yet to pass with its change.
  * - `done`, `unchanged`: the work is over, with or without a write.
  * - `failed`: the operation has stopped at this node. `continue` goes on as from `changing`.
- * - `reverting`: the change is coming off. After harm the node stays here, so a resumed run stops too.
+ * - `reverting`: the change is being reverted. If it has harmed this node, the phase stays, so a resumed run stops too.
  * - `reverted`: the change is off again, because it has harmed another node.
  */
 
-import { hasRebootedFor, isComponent, wasTouched, withStep } from "./node-attempt.ts";
+import { isComponent, mayHaveRebooted, wasTouched, withStep } from "./node-attempt.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
 import {
   type Attempt,
@@ -34,7 +34,7 @@ export type NodeEvent =
   // A new operation takes over a change that an earlier one hasn't verified.
   | { readonly kind: "inherit"; readonly before: Baseline; readonly deferred?: Baseline }
   // A new run starts from the stored journal. `sent` leaves out a config that has never arrived.
-  | { readonly kind: "resume"; readonly afterFailure: boolean; readonly sent: readonly string[] }
+  | { readonly kind: "resume"; readonly afterStop: boolean; readonly sent: readonly string[]; readonly boot?: string }
   | { readonly kind: "hand-over" }
   | Begin
   // The maintenance window has closed before the node was disturbed. `earlier` is its entry before `begin`.
@@ -142,7 +142,7 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
     case "inherit":
       return { ...entry, phase: { work, kind: "changing", before: event.before }, deferred: event.deferred };
     case "resume":
-      return resume({ ...entry, sent: event.sent }, event.afterFailure);
+      return resume({ ...entry, sent: event.sent }, event.afterStop, event.boot);
     case "hand-over":
       // The next run needs the baseline of an unverified change.
       return open?.before ? entry : { ...entry, phase: { work, kind: "handed-over" } };
@@ -190,7 +190,9 @@ function advance(entry: NodeRecord, work: WorkName): NodeRecord {
 }
 
 /**
- * For example, a sync inherits an unverified m02, and finds it healthy. m02 is then `done`, but not with the API server.
+ * Switches the entry to another work, for which earlier work doesn't count.
+ *
+ * For example, a sync inherits an unverified m02, and finds it healthy. m02 is then `done`, but still needs its API server.
  * If m02 isn't verified yet, it keeps its baseline, and the new work verifies it.
  */
 function assign(entry: NodeRecord, work: WorkName): NodeRecord {
@@ -201,13 +203,14 @@ function assign(entry: NodeRecord, work: WorkName): NodeRecord {
 /**
  * A node that needed no change is looked at again.
  *
- * After a failure, a person has taken over. For example, Alice reboots m01 while she looks for the cause, and then runs
+ * After a failure or an abort, a person has taken over. For example, Alice reboots m01 while she looks for the cause, and then runs
  * `continue`. Her reboot must not count as a crash, and what she breaks must not roll m01 back.
  */
-function resume(entry: NodeRecord, afterFailure: boolean): NodeRecord {
+function resume(entry: NodeRecord, afterStop: boolean, boot: string | undefined): NodeRecord {
   const { kind, work } = entry.phase;
   const resumed: NodeRecord = kind === "unchanged" ? { ...entry, phase: { work, kind: "pending" } } : entry;
-  if (!afterFailure) return resumed;
+  // No run has seen that reboot, so it may be a person's too.
+  if (!afterStop) return isUnplannedBoot(entry, boot) ? { ...resumed, revertible: undefined } : resumed;
 
   const verified = entry.verified && { ...entry.verified, boot: undefined, hasRestarted: false };
   return { ...resumed, verified, revertible: undefined };
@@ -264,7 +267,7 @@ function watched(entry: NodeRecord, boot: string | undefined, hasTask: boolean):
 function revert(entry: NodeRecord, { cause, failure, before }: Revert): NodeRecord {
   const phase = { ...openChangeOf(entry), work: entry.phase.work, kind: "reverting", cause, failure, before } as const;
   // The change may be from an earlier work, and its revert may reboot the node only if the change has done so.
-  const hasEarlierReboot = entry.revertible?.hasRebooted && !hasRebootedFor(entry);
+  const hasEarlierReboot = entry.revertible?.hasRebooted && !mayHaveRebooted(entry);
   const attempt = hasEarlierReboot ? withStep(entry.attempt, "reboot", 0) : entry.attempt;
   return { ...entry, phase, attempt, revertible: undefined };
 }

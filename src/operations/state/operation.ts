@@ -6,7 +6,10 @@ import type { Problem } from "../../shared/errors.ts";
 import type { Component } from "../../talos/images/kubernetes-images.ts";
 import type { Role } from "../../talos/role.ts";
 
-/** The steps that write to a node. The journal records each one, and `stepEffects` in node-attempt.ts says what it leaves behind. */
+/**
+ * The steps that write to a node or to Kubernetes. The journal records each one.
+ * `stepEffects` in node-attempt.ts says what it leaves behind.
+ */
 export type WriteStep =
   | "apply"
   | "confirm"
@@ -31,6 +34,7 @@ export type WriteStep =
   | "uncordon"
   | "upgrade";
 
+/** `check` is any look before a write: a baseline, a dry run or the gates. */
 export type StepName =
   | WriteStep
   | StageName

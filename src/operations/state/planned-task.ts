@@ -25,7 +25,13 @@ export interface PlannedTask {
   readonly changes?: readonly string[];
 }
 
-/** `started`: an interrupted operation has changed the node. Finishing that work needs no gate. */
+/**
+ * How far a task has come, as the node shows it.
+ * - `pending`: the change isn't active, although the node may be drained, or have the image installed. The task starts over.
+ * - `started`: the change was made, but the task has to finish it, such as by confirming a config, or by reporting that
+ *   Talos has rolled an upgrade back.
+ * - `done`: only the uncordon and the verification may be left.
+ */
 export type TaskStatus = "started" | "done" | "pending";
 
 /**

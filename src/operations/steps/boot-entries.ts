@@ -81,7 +81,7 @@ export async function awaitInstaller(context: StepContext, before: NodeFacts, pe
  * Reboots into the default entry, with a fallback. An installer can fail before it sets one,
  * and Talos drops it if the current boot gets ready only after the install.
  */
-export async function startInstalled(context: StepContext, mode: RebootMode): Promise<void> {
+export async function rebootIntoDefault(context: StepContext, mode: RebootMode): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("reboot", async () => {
     await setFallback(context, true);

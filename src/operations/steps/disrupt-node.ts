@@ -15,9 +15,10 @@ const recoverySeconds = 60;
 
 export interface Disruption {
   /** Runs after the drain, while the node is still up. */
-  readonly prepare?: () => Promise<void>;
+  readonly afterDrain?: () => Promise<void>;
   /** Takes the node down. */
   readonly act: () => Promise<void>;
+  /** Returns when the node is as the task wants it. An upgrade may need further reboots for that. */
   readonly wait: () => Promise<unknown>;
 }
 
@@ -27,14 +28,14 @@ export interface Disruption {
  * An etcd snapshot comes first if one is due. After a failure, only a healthy node is uncordoned.
  * @throws UserError that includes the node's state
  */
-export async function disruptNode(context: NodeContext, { prepare, act, wait }: Disruption): Promise<void> {
+export async function disruptNode(context: NodeContext, { afterDrain, act, wait }: Disruption): Promise<void> {
   refuseUnplanned(context);
   await context.snapshot();
   await context.endPreparation();
 
   try {
     await context.cordonAndDrain();
-    await prepare?.();
+    await afterDrain?.();
     await takeDown(context, act);
     await wait();
     await uncordonCurrentNode(context);
@@ -69,7 +70,7 @@ export async function afterFailure(context: NodeContext, error: unknown): Promis
   if (context.kubernetesName === undefined) return error;
 
   const hasHadItsTime = findUnhealthy(error)?.code === "node_timeout";
-  if (!hasHadItsTime) await recoverNode(context);
+  if (!hasHadItsTime) await uncordonIfHealthy(context);
   if (!(error instanceof UserError)) return error;
 
   const message = [error.message, ...(await describeInstall(context))].join(". ");
@@ -90,7 +91,7 @@ async function describeInstall({ node, task, ports, signal }: NodeContext): Prom
 }
 
 /** Uncordons the node if it becomes healthy soon. Never rejects. */
-async function recoverNode(context: WaitContext): Promise<void> {
+async function uncordonIfHealthy(context: WaitContext): Promise<void> {
   if (context.signal.aborted) return;
 
   try {

@@ -19,7 +19,7 @@ export interface ImagePull {
 const concurrency = 8;
 
 /**
- * Pulls the images side by side. A pull changes nothing that runs, so the journal doesn't record it.
+ * Pulls the images side by side. These pulls belong to no node's task, so the journal doesn't record them.
  *
  * It pulls nothing if the operation is about to pause, or resumes work that began after the pulls.
  * @returns the result if a pull has failed. Never rejects.

@@ -23,17 +23,17 @@ export function describeReboot(mode: RebootMode): string {
 /**
  * Drains and reboots the node, waits until it is back, and uncordons it.
  *
- * @param prepare runs after the drain
+ * @param afterDrain runs after the drain
  */
 export async function drainAndReboot(
   context: NodeContext,
   mode: RebootMode,
-  prepare?: () => Promise<void>,
+  afterDrain?: () => Promise<void>,
 ): Promise<void> {
   const { node, ports, signal } = context;
   const { bootTime: bootTimeBefore } = factsOf(node, context.reading);
   await disruptNode(context, {
-    prepare,
+    afterDrain,
     act: () => context.write("reboot", () => ports.nodeControl.reboot(node, mode, { signal })),
     wait: () =>
       context.step("wait", async (detail) => {

@@ -81,7 +81,7 @@ async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> 
   const { node } = context;
   const target = pendingInstall(before)?.previous;
   await disruptNode(context, {
-    prepare: async () => {
+    afterDrain: async () => {
       await readSameBoot(context, before);
     },
     act: () => switchEntry(context, before),

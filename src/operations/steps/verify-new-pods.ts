@@ -9,7 +9,7 @@ import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
 import { graceMs, guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
 import { hasOurCordon } from "../rules/rollout-scope.ts";
-import { hasRebootedFor } from "../state/node-attempt.ts";
+import { mayHaveRebooted } from "../state/node-attempt.ts";
 import { baselineOf } from "../state/operation-record.ts";
 import { type FindRegressions, watchRegressions } from "./watch-regressions.ts";
 
@@ -19,8 +19,8 @@ export function watchNewPods(view: NodeView, execution: Execution): FindRegressi
   const watchersByBoot = new Map<string | undefined, FindRegressions>();
 
   return async (facts) => {
-    const mayHaveRebooted = hasRebootedFor(execution.journal.entry(node.name)) || hasOurCordon(view, observation);
-    if (!mayHaveRebooted || !hasOtherHost(node.name, observation)) return [];
+    const isAfterBoot = mayHaveRebooted(execution.journal.entry(node.name)) || hasOurCordon(view, observation);
+    if (!isAfterBoot || !hasOtherHost(node.name, observation)) return [];
 
     const find = watchersByBoot.get(facts.bootId) ?? watchBoot(view, await hasBacklog(facts, execution), execution);
     watchersByBoot.set(facts.bootId, find);

@@ -70,7 +70,7 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
   );
 }
 
-/** Within one stage, only the whole node shows progress, or a service that keeps failing. */
+/** Within one stage of a boot, only a full reading shows progress, or a service that keeps failing. */
 const rereadSeconds = 15;
 
 /** Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same. */

@@ -18,7 +18,7 @@ import {
   type Regression,
   withoutEffects,
 } from "../rules/attribute-regressions.ts";
-import { hasRebootedFor } from "../state/node-attempt.ts";
+import { mayHaveRebooted } from "../state/node-attempt.ts";
 import { type Baseline, openChangeOf } from "../state/operation-record.ts";
 import { noteUntested } from "./note-untested.ts";
 import { openTestPods } from "./run-test-pod.ts";
@@ -57,7 +57,7 @@ export function watchRegressions(
     if (before?.probeTargets?.lacksRoom) onNoRoom();
     if (missing.length === 0) return [];
 
-    const hasRebooted = before?.probeTargets?.hasRebooted || hasRebootedFor(journal.entry(node.name));
+    const hasRebooted = before?.probeTargets?.hasRebooted || mayHaveRebooted(journal.entry(node.name));
     const tested = await testOn({ node, facts, server, hasRebooted }, missing, execution);
     const settled = tested.filter((one) => !isLost(one));
     noteUntested(settled, execution);

@@ -49,7 +49,10 @@ export async function upgradeKubernetes(
 ): Promise<ExecutionResult> {
   let snapshotting: Promise<void> | undefined;
   const snapshot = () => {
-    snapshotting ??= snapshotOnce(observation, execution);
+    // Workers that start together share one attempt. After a lost connection, there is another one.
+    snapshotting ??= snapshotOnce(observation, execution).finally(() => {
+      snapshotting = undefined;
+    });
     return snapshotting;
   };
 

@@ -13,8 +13,8 @@ import {
   awaitInstaller,
   installOnce,
   readSameBoot,
+  rebootIntoDefault,
   recordStart,
-  startInstalled,
   switchEntry,
   type UpgradeTarget,
 } from "../steps/boot-entries.ts";
@@ -148,12 +148,12 @@ async function installAndReboot(
   const pinned = staged ? target.image : await pull(context, target.image);
 
   await disruptNode(context, {
-    prepare: async () => {
+    afterDrain: async () => {
       if (staged) await awaitInstaller(context, running, staged);
       else await installOnce(context, running, target, pinned);
       await beforeReboot?.(context);
     },
-    act: () => startInstalled(context, mode),
+    act: () => rebootIntoDefault(context, mode),
     wait: () => wait(context, running, target),
   });
 }
@@ -180,26 +180,26 @@ async function rebootFirst(
   const isInstalled = pending.state === "installed";
 
   await disruptNode(context, {
-    prepare: async () => {
+    afterDrain: async () => {
       if (isInstalled) await readSameBoot(context, before);
       else await awaitInstaller(context, before, pending);
       await beforeReboot?.(context);
     },
-    act: () => (isInstalled ? switchEntry(context, before) : startInstalled(context, mode)),
+    act: () => (isInstalled ? switchEntry(context, before) : rebootIntoDefault(context, mode)),
     wait: async () => {
-      const settled = await leaveUnwanted(context, await wait(context, before), before, target);
+      const settled = await rollBackIfUnwanted(context, await wait(context, before), before, target);
       if (runsTarget(settled, target)) return;
 
       await context.gate();
       await installOnce(context, settled, target, pinned);
-      await takeDown(context, () => startInstalled(context, mode));
+      await takeDown(context, () => rebootIntoDefault(context, mode));
       await wait(context, settled, target);
     },
   });
 }
 
 /** Goes back if the node has started an image that is no longer the target. The gates checked the step from `before`. */
-async function leaveUnwanted(context: NodeContext, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
+async function rollBackIfUnwanted(context: NodeContext, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
   if (runsTarget(now, target) || runsSystem(now, before)) return now;
 
   await takeDown(context, () => switchEntry(context, now));
@@ -236,7 +236,7 @@ async function upgradeAtOnce(
   const isStaging = stage || !context.task.intent.drains || context.observation.kubernetes.kind !== "read";
 
   await disruptNode(context, {
-    prepare: async () => beforeReboot?.(context),
+    afterDrain: async () => beforeReboot?.(context),
     act: () =>
       context.write("upgrade", async () => {
         await recordStart(context, running, target, "at-once");

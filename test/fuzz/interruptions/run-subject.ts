@@ -111,8 +111,6 @@ function inject({ kind, at, seconds }: Interruption, process: Process, { world, 
 function loseConnection(write: string, seconds: number, world: World): void {
   const apis = ["kubernetes", ...world.nodes.map(({ node }) => node.name)];
   if (seconds > 0) for (const api of apis) world.cutOff(api, seconds * 1000);
-  // The store of the snapshots isn't in the cluster.
-  if (write.startsWith("keep ")) return;
 
   const isToKubernetes = /^(acquire|save|release|cordon|uncordon|evict|elect|apply|put|remove)( |$)/.test(write);
   throw new UserError("The answer was lost", { code: isToKubernetes ? "kubernetes_unreachable" : "unreachable" });

@@ -4,7 +4,7 @@ import { findSymptoms } from "../../../src/health/node-conditions.ts";
 import { viewOf } from "../../../src/operations/execution/node-task.ts";
 import { evaluateGates } from "../../../src/operations/rules/evaluate-gates.ts";
 import type { Action, Failure } from "../../../src/operations/rules/rollout.ts";
-import { hasCordoned, hasRebootedFor } from "../../../src/operations/state/node-attempt.ts";
+import { hasCordoned, mayHaveRebooted } from "../../../src/operations/state/node-attempt.ts";
 import { type NodeEvent, transition } from "../../../src/operations/state/node-lifecycle.ts";
 import type { WriteStep } from "../../../src/operations/state/operation.ts";
 import { baselineOf, openChangeOf } from "../../../src/operations/state/operation-record.ts";
@@ -184,7 +184,7 @@ function end(action: Action, state: State): void {
 
   const attempt = entry?.attempt;
   const revertible =
-    before && attempt?.hasChanged ? { before, system: "new", hasRebooted: hasRebootedFor({ attempt }) } : undefined;
+    before && attempt?.hasChanged ? { before, system: "new", hasRebooted: mayHaveRebooted({ attempt }) } : undefined;
   note(state, name, { ...complete, hasWorked: attempt !== undefined, revertible });
 }
 

@@ -46,7 +46,7 @@ interface Case {
   readonly cluster?: ClusterChanges;
 }
 
-function afterFailure({ autoRevert = true, cluster, runnerNode, ...more }: Case) {
+function afterStop({ autoRevert = true, cluster, runnerNode, ...more }: Case) {
   const sync = intent("sync", names);
   const tasks = sync.nodes.map((one) => ({
     intent: { ...one, target: more.target },
@@ -73,7 +73,7 @@ describe("canRevert()", () => {
   const noQuorum = { readings: { "c-m1": silent, "c-m2": silent } };
 
   function judge(one: Case) {
-    const { failure, scope } = afterFailure(one);
+    const { failure, scope } = afterStop(one);
     return canRevert(scope.nodes.get("c-m3") ?? expect.fail("c-m3 is no member"), failure, scope);
   }
 
@@ -133,7 +133,7 @@ describe("describeAffectedNodes()", () => {
     ["names none after a failure that did no harm", { failure: { symptoms: undefined } }, []],
     ["names none if a new Talos may be the cause", upgrade, []],
   ])("%s", (_, one, affectedNodes) => {
-    const { failures, scope } = afterFailure(one);
+    const { failures, scope } = afterStop(one);
     expect([...describeAffectedNodes(failures, scope).keys()]).toEqual(affectedNodes);
   });
 });
@@ -151,7 +151,7 @@ describe("nextToUndo()", () => {
       next: "c-m1",
     },
   ])("$name", ({ isProven = true, next, ...one }) => {
-    const { failures, scope } = afterFailure(one);
+    const { failures, scope } = afterStop(one);
     expect(nextToUndo(failures, scope, isProven)).toBe(next);
   });
 });
@@ -178,7 +178,7 @@ describe("reconcileFailures()", () => {
     ],
     ["stops if it hasn't", { failure: { action: "revert", code: "canary_not_reverted" } }, {}, { kind: "stop" }],
   ])("%s", (_, one, state, decision) => {
-    const { scope } = afterFailure(one);
+    const { scope } = afterStop(one);
     expect(reconcileFailures({ ...scope, state: { ...scope.state, ...state } }, 0)).toMatchObject(decision);
   });
 });

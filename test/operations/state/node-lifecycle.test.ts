@@ -21,7 +21,7 @@ const events: readonly NodeEvent[] = [
   { kind: "advance", work: "config" },
   { kind: "assign", work: "kubelet" },
   { kind: "inherit", before },
-  { kind: "resume", afterFailure: true, sent: [] },
+  { kind: "resume", afterStop: true, sent: [] },
   { kind: "postpone", earlier: first },
   { kind: "write", step: "apply", at: 1, sends: "new", revertsAt: 2 },
   { kind: "written", step: "confirm" },
@@ -76,7 +76,7 @@ describe("transition()", () => {
     verify,
     { kind: "fail" },
     { kind: "keep" },
-    { kind: "resume", afterFailure: true, sent: [] },
+    { kind: "resume", afterStop: true, sent: [] },
   ])("doesn't let a harmed node go on after $kind", (event) =>
     expect(play(begin, revert, event).phase.kind).toBe("reverting"),
   );
@@ -84,8 +84,8 @@ describe("transition()", () => {
   it.each<[NodeEvent, boolean]>([
     [{ kind: "advance", work: "config" }, true],
     [{ kind: "advance", work: "kube-apiserver" }, false],
-    [{ kind: "resume", afterFailure: false, sent: [] }, true],
-    [{ kind: "resume", afterFailure: true, sent: [] }, false],
+    [{ kind: "resume", afterStop: false, sent: [] }, true],
+    [{ kind: "resume", afterStop: true, sent: [] }, false],
   ])("after %j, a verified change may still be reverted: %s", (event, expected) => {
     expect(play(begin, verify, event).revertible !== undefined).toBe(expected);
   });

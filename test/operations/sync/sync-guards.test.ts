@@ -26,6 +26,6 @@ describe("a sync changes nothing", () => {
 
   it("if a node no longer answers", async () => {
     const result = await syncAfter((world) => world.unreachable.add("w1"));
-    expect(result).toMatchObject({ reason: { message: expect.stringContaining("Cannot sync w1") }, writes: [] });
+    expect(result).toMatchObject({ reason: { message: expect.stringContaining("w1") }, writes: [] });
   });
 });

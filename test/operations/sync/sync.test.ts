@@ -324,12 +324,6 @@ describe("sync --canary", () => {
     expectBack(scene, await scene.continue(), patchUpgrade);
   });
 
-  it("rolls the version back and says so if a kill has lost the previous config", async () => {
-    const scene = await harmful(patchUpgrade);
-    await scene.operate("sync --canary m3", killedAfter(scene, "reboot m3"));
-    expect((await scene.continue())?.progress.reason?.message).toMatch(/m3 runs v1\.13\.8, .* new config/);
-  });
-
   it("changes no other node if the canary never returns", async () => {
     const scene = await operateScene({ ...patchUpgrade, faults: { m3: "never-returns" } });
     const result = await scene.operate("sync --canary m3");

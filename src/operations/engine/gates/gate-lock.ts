@@ -31,7 +31,7 @@ export async function readLock(
   }
 }
 
-/** Only a warning, or a forged journal could block a repair. */
+/** This is a warning, so that a forged journal can't block a repair. */
 export const invalidJournal = {
   code: "journal_invalid",
   severity: "warning",

@@ -37,7 +37,7 @@ export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
   readonly view: NodeView;
   readonly awaitCordons: DrainOptions["awaitCordons"];
-  /** The nodes whose work has gone back to `decide` after its preparation. That happens once, so that the work ends. */
+  /** The nodes whose work has gone back to `decide` after its preparation. Once for each node, to avoid an endless loop. */
   readonly prepared: Set<string>;
 }
 
@@ -138,7 +138,7 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
     await verify();
     return true;
   } catch (error) {
-    // Only an error of the verification comes after all writes, and not in a try, which has yet to be confirmed.
+    // All writes are done once the verification starts, unless a config in Talos' try mode has yet to be confirmed.
     const isWritten = verifying !== undefined && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
     const symptoms = isWritten ? findUnhealthy(error)?.symptoms : undefined;
     if (symptoms && goesOnDespite(symptoms, node.name, execution)) return false;

@@ -2,7 +2,7 @@
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { canDrain, isOnlyEtcdDown, isRepair } from "../../../health/repair.ts";
+import { canDrain, isRepair, isSoleMemberDown } from "../../../health/repair.ts";
 import { awaitGates } from "../../execution/await-gates.ts";
 import { createStepContext } from "../../execution/create-step-context.ts";
 import type { Execution } from "../../execution/execution.ts";
@@ -89,7 +89,7 @@ export function createNodeContext(
       await completeProbeBaseline(view, execution);
     },
     snapshot: async () => {
-      if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
+      if (repairs && isSoleMemberDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
       if (node.role === "controlplane") await snapshotOnce(observation, execution);
     },
   };

@@ -7,12 +7,15 @@ import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
+import { ignoreUserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
-import type { NodeContext, WaitContext } from "../../execution/node-task.ts";
+import type { WaitContext } from "../../execution/node-task.ts";
 import { isOwnConfig } from "../../rules/own-config.ts";
 import { bootedSystem, parseBootedSystem } from "../../state/booted-system.ts";
-import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { type NodeRecord, shortHash } from "../../state/operation-record.ts";
+import { withReconnect } from "../resume.ts";
+import { readLive } from "./baseline.ts";
 import { findPreviousConfig } from "./previous-config.ts";
 import type { Restoration } from "./restore-node.ts";
 
@@ -25,12 +28,12 @@ const risksAfterBoot: readonly ConsentName[] = ["control-plane", "network"];
 export async function readRevertible(context: WaitContext, execution: Execution): Promise<NodeRecord["revertible"]> {
   const { node, before } = context;
   const entry = execution.journal.entry(node.name);
-  const risks = hasRebootedFor(entry) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
+  const risks = mayHaveRebooted(entry) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
   const isLasting = execution.intent.consents.allow?.some((name) => risks.includes(name));
   // The plan doesn't cover the revert of a change that another operation has made.
   if (!entry?.attempt?.hasChanged || before?.config === undefined || isLasting) return undefined;
 
-  const live = await readOnce(context);
+  const live = await readPatiently(node, execution);
   if (live === undefined) return undefined;
 
   const config = findPreviousConfig(node.name, live, execution) ?? live.config;
@@ -39,7 +42,7 @@ export async function readRevertible(context: WaitContext, execution: Execution)
 
   const { image, system, symptoms, passedChecks, keptUntilReboot } = before;
   const small = { config: shortHash(before.config), image, system, symptoms, passedChecks, keptUntilReboot };
-  return { before: small, system: bootedSystem(live), hasRebooted: hasRebootedFor(entry) };
+  return { before: small, system: bootedSystem(live), hasRebooted: mayHaveRebooted(entry) };
 }
 
 /**
@@ -59,7 +62,7 @@ export async function beginLateRevert(
     !runsSystem(live, parseBootedSystem(before?.system)) ||
     findPreviousConfig(node.name, live, execution) !== undefined;
 
-  const live = await readOnce({ ...execution, node });
+  const live = await readPatiently(node, execution);
   const isPossible = live !== undefined && isUntouched(live, entry) && canRestore(live);
   journal.note(node.name, isPossible ? { kind: "revert", cause, failure, before } : { kind: "keep" });
   return isPossible;
@@ -74,13 +77,9 @@ function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
   return runsSystem(live, parseBootedSystem(revertible.system)) && isOwnConfig(live.config, [], latest);
 }
 
-async function readOnce({
-  node,
-  ports,
-  signal,
-}: Pick<NodeContext, "node" | "ports" | "signal">): Promise<LiveNode | undefined> {
-  const reading = await ports.liveNodes.read(node, { signal });
-  return reading.kind === "read" ? reading.live : undefined;
+/** A node that can't be read keeps its change for good, so a lost connection must not decide that. */
+function readPatiently(node: Node, execution: Execution): Promise<LiveNode | undefined> {
+  return withReconnect(() => readLive({ ...execution, node }), execution).catch(ignoreUserError);
 }
 
 /**

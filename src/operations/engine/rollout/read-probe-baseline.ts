@@ -15,7 +15,7 @@ import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import { noteLeftOut } from "../../steps/note-untested.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
@@ -75,7 +75,7 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
 /** The apps that a drain has moved away are no longer the node's. The rollout waits for them. */
 function listOwed(entry: NodeRecord | undefined): readonly string[] {
   const { keys = [], hasRebooted } = baselineOf(entry)?.probeTargets ?? {};
-  if (!hasRebooted && !hasRebootedFor(entry)) return keys;
+  if (!hasRebooted && !mayHaveRebooted(entry)) return keys;
   return parseProbeTargets(keys).flatMap(({ key, probe }) => (probe === apps ? [] : key));
 }
 

@@ -12,15 +12,17 @@ import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeContext, type NodeTask, viewOf } from "../../execution/node-task.ts";
 import { apiSeconds, poll, retry } from "../../execution/poll.ts";
 import { toGateResult } from "../../rules/evaluate-gates.ts";
+import { isOwnConfig } from "../../rules/own-config.ts";
 import { chooseRevertStrategy } from "../../rules/revert-strategy.ts";
 import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { parseBootedSystem } from "../../state/booted-system.ts";
-import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import type { RevertCause } from "../../state/node-lifecycle.ts";
 import { openChangeOf } from "../../state/operation-record.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
+import { changedSincePlan } from "../../steps/read-own-config.ts";
 import { drainAndReboot } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
@@ -69,6 +71,11 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const facts = factsOf(node, context.reading);
   const live = await readLive(context);
 
+  // While the revert was interrupted, a person may have repaired the node.
+  const entry = execution.journal.entry(node.name);
+  const isOwn = isOwnConfig(live.persistentConfig ?? live.config, entry?.sent, before?.config);
+  if (entry?.phase.kind === "reverting" && !isOwn) throw changedSincePlan(node);
+
   const found = findPreviousConfig(node.name, live, execution);
   const config = found ?? live.config;
 
@@ -79,7 +86,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
     needsReboot: hasRebooted && listRebootFields(node, live, config).length > 0,
   });
   const rollsBack = strategy === "rollback";
-  const hasRolledBack = execution.journal.entry(node.name)?.attempt?.disruption?.by === "rollback";
+  const hasRolledBack = entry?.attempt?.disruption?.by === "rollback";
   if (found === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
 
   // A config that was built from the previous image means the same as the original, but may be spelled differently.
@@ -111,7 +118,7 @@ async function openNodeContext(task: NodeTask, execution: Execution): Promise<No
   };
   const view = await retry(observe, execution, apiSeconds);
 
-  const disrupts = hasRebootedFor(execution.journal.entry(node.name));
+  const disrupts = mayHaveRebooted(execution.journal.entry(node.name));
   const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
   // The change has taken its snapshot. A new one would only hold the damage.

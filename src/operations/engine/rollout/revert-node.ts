@@ -6,7 +6,7 @@ import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { hasRebootedFor } from "../../state/node-attempt.ts";
+import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
@@ -156,7 +156,7 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
 
   const next = "Revert the commit, then run `sync`.";
   if (symptom !== undefined) {
-    const otherwise = hasRebootedFor(entry) ? "the change isn't its only cause" : `run \`reboot ${name}\``;
+    const otherwise = mayHaveRebooted(entry) ? "the change isn't its only cause" : `run \`reboot ${name}\``;
     const hint = withPodAdvice(symptom, `${next} If the problem stays, ${otherwise}.`);
     return { state: `${name} hasn't recovered after its revert: ${symptom.text}`, hint };
   }
@@ -174,5 +174,5 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
 /** Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one. */
 function isChangeGone(name: string, { nodes, change, startedAt }: OperationRecord): boolean {
   const hasTakenOver = change !== undefined && change.since < startedAt;
-  return !hasTakenOver && nodes.every((entry) => (entry.name === name ? hasRebootedFor(entry) : !entry.verified));
+  return !hasTakenOver && nodes.every((entry) => (entry.name === name ? mayHaveRebooted(entry) : !entry.verified));
 }
