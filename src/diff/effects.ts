@@ -11,7 +11,7 @@ import type { DocumentDiff } from "./node-diff.ts";
 export interface ExpectedEffects {
   readonly names: readonly EffectName[];
   /** The controllers that may fail until the node has its new image. */
-  readonly excused: readonly string[];
+  readonly tolerated: readonly string[];
   /** The changed fields that become active without a visible effect. They are from the table, so they have no config text. */
   readonly unverified: readonly string[];
 }
@@ -39,7 +39,7 @@ export function expectEffects(documents: readonly DocumentDiff[], options: Effec
   );
   return {
     names: names.filter(isAvailable),
-    excused: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
+    tolerated: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
     unverified: [...new Set(unverified.map(({ field }) => field))],
   };
 }

@@ -28,7 +28,7 @@ export function toBaseline(
   );
   return {
     names: expected.names,
-    known: [...new Set([...expected.excused, ...known])].slice(0, maxKnown),
+    known: [...new Set([...expected.tolerated, ...known])].slice(0, maxKnown),
     brokeBoot: breaksBoot(mismatches) || undefined,
   };
 }

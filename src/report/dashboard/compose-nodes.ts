@@ -68,8 +68,8 @@ function describeAbort(context: NodesContext): string {
 }
 
 function describeHealth(report: Report, context: NodesContext): string | undefined {
-  const excused = report.findings.flatMap(({ code, node }) => (isAbsence({ code }) ? node : []));
-  const unhealthy = report.nodes.flatMap(({ name, healthy }) => (healthy || excused.includes(name) ? [] : name));
+  const tolerated = report.findings.flatMap(({ code, node }) => (isAbsence({ code }) ? node : []));
+  const unhealthy = report.nodes.flatMap(({ name, healthy }) => (healthy || tolerated.includes(name) ? [] : name));
   if (unhealthy.length === 0 && knownProblems(report).length === 0) return undefined;
 
   const subject = unhealthy.length === 0 ? "The cluster" : escapeMarkdown(shortList(unhealthy, 4));

@@ -134,7 +134,7 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       state: { checks: [ceph("HEALTH_ERR")] },
       expected: waits,
     },
-    { name: "that has recovered is no longer excused", reboots: false, journal: known, expected: "settle" },
+    { name: "that has recovered is no longer tolerated", reboots: false, journal: known, expected: "settle" },
     { name: "that is worse holds the end", entries: allDone, state: { checks: [warning] }, expected: waits },
     {
       name: "that is no worse doesn't hold the end",

@@ -88,7 +88,7 @@ const backOffSeconds = 100;
 async function readEffects(task: NodeTask, view: NodeView, execution: Execution): Promise<Baseline["effects"]> {
   if (acceptsAll(["controller_failed", "not_in_effect"], execution.intent.consents)) return undefined;
 
-  const { effects = { names: [], excused: [], unverified: [] }, intent } = task;
+  const { effects = { names: [], tolerated: [], unverified: [] }, intent } = task;
   const { node, reading, observation } = view;
   const facts = factsOf(node, reading);
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;

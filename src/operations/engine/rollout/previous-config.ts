@@ -1,9 +1,11 @@
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { patchImage } from "../../../talos/images/patch-image.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { isOwnConfig } from "../../rules/own-config.ts";
 import { baselineOf, isSameHash } from "../../state/operation-record.ts";
+import { gitRevertHint } from "../../state/revert-hint.ts";
 
 /**
  * Finds the config that a node had before its change. Undefined if it is lost.
@@ -30,7 +32,12 @@ export function findPreviousConfig(
   return Buffer.from(patchImage(Buffer.from(live.config).toString(), field, reference, name));
 }
 
-/** Says that a node can't get its previous config back from this run. */
-export function describeLostConfig(name: string): string {
-  return `${name} keeps the new config, because only the run that has changed it had the previous one`;
+/** The node can't go back, because this process doesn't have its previous config. */
+export class LostConfigError extends UserError {
+  constructor(name: string, { journal }: Execution) {
+    super(`${name} keeps the new config, because only the run that has changed it had the previous one`, {
+      code: "node_failed",
+      hint: gitRevertHint([name], journal.current()),
+    });
+  }
 }

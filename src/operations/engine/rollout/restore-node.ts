@@ -19,7 +19,6 @@ import { parseBootedSystem } from "../../state/booted-system.ts";
 import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import type { RevertCause } from "../../state/node-lifecycle.ts";
 import { openChangeOf } from "../../state/operation-record.ts";
-import { gitRevertHint } from "../../state/revert-hint.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { changedSincePlan } from "../../steps/read-own-config.ts";
@@ -31,20 +30,13 @@ import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { listRebootFields } from "./forecast-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
-import { describeLostConfig, findPreviousConfig } from "./previous-config.ts";
+import { findPreviousConfig, LostConfigError } from "./previous-config.ts";
 
 export interface Restoration {
   readonly task: NodeTask;
   readonly cause: RevertCause;
   /** The message of the failure. */
   readonly failure: string;
-}
-
-/** The node can't go back, because this process doesn't have its previous config. */
-export class LostConfigError extends UserError {
-  constructor(name: string, { journal }: Execution) {
-    super(describeLostConfig(name), { code: "node_failed", hint: gitRevertHint([name], journal.current()) });
-  }
 }
 
 /** A node can end a try later than announced. */
@@ -94,7 +86,6 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   if (rollsBack) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, target))));
 
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
-
   execution.journal.note(node.name, { kind: "revert", cause, failure, before: target });
   // Saved before the drain: from here on, an interruption can't lose the config.
   await context.write({ step: "revert", config: isInPlace ? undefined : config }, async (detail) => {

@@ -13,7 +13,8 @@ import { gitRevertHint } from "../../state/revert-hint.ts";
 import { effectHint, intendedRegressionHint, withPodAdvice } from "../../steps/verify-node.ts";
 import type { JournalUpdate } from "./change-node.ts";
 import { beginLateRevert } from "./late-revert.ts";
-import { LostConfigError, type Restoration, restorePreviousState, verifyRevert } from "./restore-node.ts";
+import { LostConfigError } from "./previous-config.ts";
+import { type Restoration, restorePreviousState, verifyRevert } from "./restore-node.ts";
 
 interface Revert extends Restoration {
   readonly log?: string;
