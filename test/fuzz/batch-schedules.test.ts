@@ -11,8 +11,8 @@ it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no 
   expect((await runBatchSchedule(seed)).failure).toBeUndefined();
 });
 
-/** The revert of `upgrade-k8s` starts with one kubelet, while a check fails. */
-const pastBadChanges = [38];
+/** The revert of `upgrade-k8s` starts with one kubelet, while a check fails. A staged change isn't a revert. */
+const pastBadChanges = [38, 67000030];
 
 it.each([...seeds, ...pastBadChanges])(
   "the bad change with seed %i stops at its batch, and its revert is accepted",

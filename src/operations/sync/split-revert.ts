@@ -1,11 +1,12 @@
 /** Splits the revert of a failed change from the rest of a commit, so that it can have the first rounds of a sync. */
 
-import { configChanges, isRevert, revertedConfig, talosChanges } from "../../diff/changed-values.ts";
+import { configChanges, isRevert, revertedConfig, talosChanges, type ValueChange } from "../../diff/changed-values.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { minorsBetween } from "../../health/gates/gate-versions.ts";
 import { runsTarget } from "../../health/node-state.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Round } from "../state/operation-record.ts";
 import { atVersion } from "./choose-task.ts";
 import type { NodeDrift } from "./node-goal.ts";
@@ -49,11 +50,19 @@ export function listRevertDrifts(drifts: readonly NodeDrift[]): readonly NodeDri
     .filter(hasWork);
 }
 
-/** A killed revert can leave the previous config in try mode, so that Talos would bring the failed one back. */
-function hasUnsavedRevert({ desired, live, current, failedValues = [] }: NodeDrift): boolean {
+/**
+ * A killed revert can leave the previous config in try mode, so that Talos would bring the failed one back.
+ *
+ * A node on which the change is only staged looks the same, so Git has to want a previous value too.
+ */
+function hasUnsavedRevert({ desired, live, current, complete, failedValues = [] }: NodeDrift): boolean {
   const { persistent } = parseLiveConfig(desired.node, live);
-  const changes = persistent ? configChanges(persistent, current).filter(({ from, to }) => from !== to) : [];
-  return changes.length > 0 && changes.every((change) => isRevert(change, failedValues));
+  if (persistent === undefined) return false;
+
+  const changesTo = (config: MachineConfig) => configChanges(persistent, config).filter(({ from, to }) => from !== to);
+  const goesBack = (change: ValueChange) => isRevert(change, failedValues);
+  const unsaved = changesTo(current);
+  return unsaved.length > 0 && unsaved.every(goesBack) && changesTo(complete).some(goesBack);
 }
 
 /** Returns the part of the drift that a round works on. */
