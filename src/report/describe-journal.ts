@@ -4,13 +4,12 @@ import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
 import { expiryOf } from "../operations/state/approval.ts";
 import { isLostAgain } from "../operations/state/lost-runs.ts";
-import { wasTouched } from "../operations/state/node-attempt.ts";
+import { wasCordoned, wasTouched } from "../operations/state/node-attempt.ts";
 import {
   awaitsNextRun,
   isScheduled,
   type NodePhase,
   type OperationRecord,
-  wasCordoned,
 } from "../operations/state/operation-record.ts";
 import { shortList } from "../shared/plain-text.ts";
 

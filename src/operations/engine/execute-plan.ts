@@ -21,6 +21,7 @@ import { type ProgressRecorder, recordProgress } from "../execution/record-progr
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
 import { isLostAgain, listLostRuns } from "../state/lost-runs.ts";
+import { wasCordoned } from "../state/node-attempt.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   type NodeRecord,
@@ -29,7 +30,6 @@ import {
   shortParts,
   timeLimitCode,
   waitingCode,
-  wasCordoned,
 } from "../state/operation-record.ts";
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
 import { workedMs } from "../state/worked-time.ts";

@@ -9,7 +9,8 @@ import type { Abortable } from "../../health/probes.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { releaseUnused } from "../execution/journal.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
-import { isFinished, mayBeCordoned, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+import { mayBeCordoned } from "../state/node-attempt.ts";
+import { isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
 
 /**
  * Marks the operation's journal as given up.

@@ -15,6 +15,7 @@ import { obstacleOf } from "../rules/obstacles.ts";
 import { describeInvalidReason, findInvalidReason, isAborted, isFromGit, rulesOf } from "../state/approval.ts";
 import { listAffectedNodes } from "../state/bad-changes.ts";
 import type { Push } from "../state/merge-schema.ts";
+import { wasCordoned } from "../state/node-attempt.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -23,7 +24,6 @@ import {
   type OperationRecord,
   statesIn,
   unverifiedOf,
-  wasCordoned,
 } from "../state/operation-record.ts";
 import { type Comparison, compareStates, recordComparison } from "./compare-states.ts";
 import { findHold } from "./find-hold.ts";

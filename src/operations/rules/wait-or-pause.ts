@@ -1,8 +1,9 @@
 /** Waiting too long is a pause, and a pause leaves no node cordoned. */
 
 import type { ErrorCode } from "../../shared/errors.ts";
+import { mayBeCordoned, wasCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
-import { mayBeCordoned, waitingCode, wasCordoned } from "../state/operation-record.ts";
+import { waitingCode } from "../state/operation-record.ts";
 import { revertHint } from "../state/revert-hint.ts";
 import { findSuspects } from "./failing-checks.ts";
 import { limitOf, obstacles } from "./obstacles.ts";

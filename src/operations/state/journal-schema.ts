@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { evictedAppSchema } from "../../health/apps/evicted-app-schema.ts";
 import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
 import { growingName, storedObject } from "../../shared/stored-schema.ts";
-import type { ImageField } from "../../talos/images/patch-image.ts";
+import type { ImageField } from "../../talos/images/kubernetes-images.ts";
 import { operationStates, type WorkName, type WriteStep } from "./operation.ts";
 
 /** The largest valid JavaScript date. */

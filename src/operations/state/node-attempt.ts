@@ -2,7 +2,7 @@
 
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import type { Attempt, NodeRecord } from "./operation-record.ts";
+import { type Attempt, isFinished, type NodeRecord } from "./operation-record.ts";
 
 interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
   readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
@@ -88,4 +88,14 @@ export function hasCordoned(entry: Attempted): boolean {
 /** Checks whether the operation has written to the node, in the current work or an earlier one. */
 export function wasTouched(entry: NodeRecord | undefined): boolean {
   return entry?.attempt !== undefined || entry?.changedEarlier === true;
+}
+
+/** Checks whether the node was about to be cordoned, and its work hasn't ended. */
+export function wasCordoned(record: NodeRecord): boolean {
+  return !isFinished(record) && hasCordoned(record);
+}
+
+/** Checks whether a cordon may still be there. It is for the times when Kubernetes can't be asked. */
+export function mayBeCordoned(record: NodeRecord): boolean {
+  return wasCordoned(record) && record.attempt?.cordon !== "removed";
 }

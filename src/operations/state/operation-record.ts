@@ -12,7 +12,6 @@ import type {
   phaseSchema,
   roundSchema,
 } from "./journal-schema.ts";
-import { hasCordoned } from "./node-attempt.ts";
 import type { NodeState, WorkName } from "./operation.ts";
 
 export interface OperationRecord extends Stored<typeof journalSchema> {}
@@ -99,16 +98,6 @@ export function bootSecondsLeft(disruption: Attempt["disruption"], limits: Opera
   const installSeconds = disruption.by === "upgrade" ? limits.installSeconds : 0;
   const passedSeconds = Math.max(0, Math.floor((now - disruption.at) / 1000));
   return Math.max(0, limits.rebootSeconds + installSeconds - passedSeconds);
-}
-
-/** Checks whether the node was about to be cordoned, and its work hasn't ended. */
-export function wasCordoned(record: NodeRecord): boolean {
-  return !isFinished(record) && hasCordoned(record);
-}
-
-/** Checks whether a cordon may still be there. It is for the times when Kubernetes can't be asked. */
-export function mayBeCordoned(record: NodeRecord): boolean {
-  return wasCordoned(record) && record.attempt?.cordon !== "removed";
 }
 
 const shownStates: Readonly<Record<NodePhase["kind"], NodeState>> = {

@@ -20,7 +20,6 @@ import type { ClusterObservation, NodeFacts } from "../../health/observation.ts"
 import { withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imageOf, imagePlace } from "../../talos/images/kubernetes-images.ts";
-import { withImage } from "../../talos/images/patch-image.ts";
 import { withoutOptions } from "../../talos/kubernetes/without-options.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -28,6 +27,7 @@ import { Secret } from "../../talos/tree/secret.ts";
 import { optionCode } from "../../talos/validation/check-options.ts";
 import { addsUnknownNames, findNewErrors } from "../../talos/validation/find-new-errors.ts";
 import { factsOf, viewOf } from "../execution/node-task.ts";
+import { withImage } from "../steps/patch-image.ts";
 import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
 import { findPostponed, type PostponedOption, stillPostponed } from "./postpone-options.ts";

@@ -13,10 +13,10 @@ import {
   isProxyDisabled,
   versionOf,
 } from "../../talos/images/kubernetes-images.ts";
-import { patchImage } from "../../talos/images/patch-image.ts";
 import { compareTalosVersions, parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
+import { patchImage } from "../steps/patch-image.ts";
 
 export interface LiveKubernetesNode {
   readonly node: Node;

@@ -1,8 +1,7 @@
 /** Finds the images of Kubernetes components in a config. */
 
 import { type ScalarNode, scalarAt } from "../tree/config-node.ts";
-import type { MachineConfig } from "../tree/machine-config.ts";
-import { rootDocument } from "../tree/machine-config.ts";
+import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 
 /** The static pods of a control plane node, in upgrade order. */
 export const staticPods = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
@@ -21,6 +20,9 @@ export const componentPlaces: Readonly<Record<Component, { kind: string; section
   "kube-proxy": { kind: "KubeProxyConfig", section: "cluster.proxy" },
   "kube-scheduler": { kind: "KubeSchedulerConfig", section: "cluster.scheduler" },
 };
+
+/** The images that an upgrade changes. */
+export type ImageField = Component | "installer";
 
 export interface ImagePlace {
   /** Kind of the document, undefined for the root document. */

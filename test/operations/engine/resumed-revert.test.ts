@@ -3,8 +3,7 @@ import { UserError } from "../../../src/shared/errors.ts";
 import { saveConfig } from "../../support/world/open-ports.ts";
 import { operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
-import type { Process, World, WorldNode } from "../../support/world/world.ts";
-import { threeAndOne } from "../../support/world/world.ts";
+import { type Process, threeAndOne, type World, type WorldNode } from "../../support/world/world.ts";
 
 const talos = syncing({}, { talos: "v1.13.9" });
 const kubernetes = syncing({}, { kubernetes: "v1.34.2" });

@@ -1,11 +1,11 @@
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { patchImage } from "../../../talos/images/patch-image.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { isOwnConfig } from "../../rules/own-config.ts";
 import { baselineOf, isSameHash } from "../../state/operation-record.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
+import { patchImage } from "../../steps/patch-image.ts";
 
 /**
  * Finds the config that a node had before its change. Undefined if it is lost.

@@ -3,13 +3,10 @@
 import { type Document, isMap, isScalar, type LineCounter, type Scalar, type YAMLMap } from "yaml";
 import { valuesAt } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type ConfigNode, equalNodes, type MapNode } from "../tree/config-node.ts";
-import { type MachineConfig, parseMachineConfig } from "../tree/machine-config.ts";
-import { parseDocuments } from "../tree/parse-documents.ts";
-import { type Component, type ImagePlace, imagePlace } from "./kubernetes-images.ts";
-
-/** The images that an upgrade changes. */
-export type ImageField = Component | "installer";
+import { type ImageField, type ImagePlace, imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { type ConfigNode, equalNodes, type MapNode } from "../../talos/tree/config-node.ts";
+import { type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import { parseDocuments } from "../../talos/tree/parse-documents.ts";
 
 /**
  * Sets an image in the text of a config, and verifies that no other value has changed.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { patchImage } from "../../../src/operations/steps/patch-image.ts";
 import type { UserError } from "../../../src/shared/errors.ts";
 import type { Component } from "../../../src/talos/images/kubernetes-images.ts";
-import { patchImage } from "../../../src/talos/images/patch-image.ts";
 
 const image = "r.io/x:v2";
 const patch = (text: string, component: Component = "kube-apiserver") => patchImage(text, component, image, "m1");
