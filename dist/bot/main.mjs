@@ -39208,6 +39208,7 @@ var package_default = {
     "test:coverage": "NODE_DISABLE_COMPILE_CACHE=1 vitest run --mode safety --coverage",
     "test:mutations": "stryker run",
     fuzz: "node scripts/fuzz.ts",
+    interrupt: "node scripts/interrupt.ts",
     explore: "node scripts/explore.ts",
     stages: "node scripts/run-stages.ts",
     quick: "node scripts/run-stages.ts quick",
@@ -40888,9 +40889,9 @@ var markerStart = "<!-- talos-chatops issue ";
 function isAssociated(association) {
   return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
 }
-function takesCommands({ body, user: user2, author_association }) {
+function takesCommands({ body, user: user3, author_association }) {
   const hasMarker = typeof body === "string" && body.startsWith(markerStart);
-  return hasMarker && (Object(user2).type === "Bot" || isAssociated(author_association));
+  return hasMarker && (Object(user3).type === "Bot" || isAssociated(author_association));
 }
 
 // src/adapters/github/despite-lock.ts
@@ -40933,7 +40934,7 @@ async function listComments(github, number2, options2) {
     () => paginate2(
       rest.issues.listComments,
       { ...repo, issue_number: number2, per_page: 100 },
-      ({ data }) => data.flatMap(({ id: id5, body = "", html_url: url3, user: user2 }) => isAuthor(identity2, user2) ? [{ id: id5, body, url: url3 }] : [])
+      ({ data }) => data.flatMap(({ id: id5, body = "", html_url: url3, user: user3 }) => isAuthor(identity2, user3) ? [{ id: id5, body, url: url3 }] : [])
     )
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
@@ -40978,8 +40979,8 @@ async function readComment(github, id5, options2) {
   const call = rest.issues.getComment({ ...repo, comment_id: id5 }).catch(ignoreStatus(404));
   const response = await awaitApi(call, "read the comment", "pull-requests: read");
   if (response === void 0) return void 0;
-  const { body = "", user: user2, created_at: createdAt, updated_at, issue_url } = response.data;
-  const author = { login: user2?.login ?? "ghost", id: user2?.id ?? 0 };
+  const { body = "", user: user3, created_at: createdAt, updated_at, issue_url } = response.data;
+  const author = { login: user3?.login ?? "ghost", id: user3?.id ?? 0 };
   return { id: id5, body, author, createdAt, edited: updated_at !== createdAt, number: Number(issue_url.split("/").at(-1)) };
 }
 async function listRecentComments(github, { number: number2, since: since2 }, options2) {
@@ -40987,10 +40988,10 @@ async function listRecentComments(github, { number: number2, since: since2 }, op
   const call = onceFound(
     () => paginate2(rest.issues.listComments, { ...repo, issue_number: number2, since: since2, per_page: 100 })
   );
-  return (await awaitApi(call, "read the comments", "pull-requests: read")).map(({ id: id5, body = "", user: user2, performed_via_github_app: app, created_at, updated_at }) => ({
+  return (await awaitApi(call, "read the comments", "pull-requests: read")).map(({ id: id5, body = "", user: user3, performed_via_github_app: app, created_at, updated_at }) => ({
     id: id5,
     body,
-    author: { id: user2?.id ?? 0, login: user2?.login ?? "ghost", isBot: user2?.type === "Bot" },
+    author: { id: user3?.id ?? 0, login: user3?.login ?? "ghost", isBot: user3?.type === "Bot" },
     appId: app?.id,
     createdAt: created_at,
     edited: updated_at !== created_at
@@ -41311,15 +41312,15 @@ function spellPorts(text3) {
   return [...new Set(text3.split("-").map(Number))].join("-");
 }
 function spellUrl(text3) {
-  const [, scheme, user2, host, path5 = "", rest = ""] = /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text3) ?? [];
+  const [, scheme2, user3, host, path5 = "", rest = ""] = /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text3) ?? [];
   const hasSecretReference = text3.split("://").length > 2;
-  if (scheme === void 0 || hasSecretReference) return void 0;
-  const login = user2 === void 0 ? "" : `${spellLogin(user2)}@`;
+  if (scheme2 === void 0 || hasSecretReference) return void 0;
+  const login = user3 === void 0 ? "" : `${spellLogin(user3)}@`;
   const escapedPath = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path5) ? escapeAnew(path5, /[^\w.~$&+,;=:@/-]+/g) : path5;
-  return `${scheme.toLowerCase()}://${login}${host}${escapedPath}${rest.replace(/#$/, "")}`;
+  return `${scheme2.toLowerCase()}://${login}${host}${escapedPath}${rest.replace(/#$/, "")}`;
 }
-function spellLogin(user2) {
-  const [name3 = "", ...password] = user2.split(":").map((part) => escapeAnew(part, /[^\w.~$&+,;=-]+/g));
+function spellLogin(user3) {
+  const [name3 = "", ...password] = user3.split(":").map((part) => escapeAnew(part, /[^\w.~$&+,;=-]+/g));
   return password.length > 0 ? `${name3}:${password.join("%3A")}` : name3;
 }
 function escapeAnew(text3, reserved2) {
@@ -43648,7 +43649,7 @@ var paths = /* @__PURE__ */ new Map([
 var commandPath = /[\w/.#%+=~-]+/;
 var patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
-    (scheme) => `${scheme.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme) ?? commandPath).source}`
+    (scheme2) => `${scheme2.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme2) ?? commandPath).source}`
   );
   const reference3 = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
   return new RegExp(`(?:${reference3})(?:\\|(?<filter>b64dec|quote))?`, "g");
@@ -43656,40 +43657,82 @@ var patternOf = memoize((schemes) => {
 function parseReference(written, schemes) {
   const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written);
   const text3 = isOnePassword || written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
-  const scheme = text3.slice(0, text3.indexOf("://"));
-  return { scheme, path: text3.slice(scheme.length + 3), text: text3 };
+  const scheme2 = text3.slice(0, text3.indexOf("://"));
+  return { scheme: scheme2, path: text3.slice(scheme2.length + 3), text: text3 };
 }
 
 // src/diff/redaction/redact-url.ts
-var url = /^[a-z][a-z0-9+.-]*:\/\/(?:([^/?#]*)@)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/dis;
 function urlSecrets(text3) {
-  const user2 = url.exec(text3)?.[1];
-  const password = user2 ? [decode2(user2.slice(user2.indexOf(":") + 1))] : [];
-  const isName = ({ start, value }) => text3[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
-  return [...findCredentials(text3).flatMap((part) => isName(part) ? [] : [part.value]), ...password];
+  const credentials = findCredentials(text3).filter((part) => !mayBeNodeName(part, text3));
+  const passwords = findLogins(text3).map(({ start, end: end2 }) => passwordOf(text3.slice(start, end2)));
+  return [...credentials.map(({ value }) => value), ...passwords];
 }
 function redactUrl(text3, secrets2) {
   return secrets2.replace(text3, "setting", findCredentials(text3));
 }
+function mayBeNodeName({ start, value }, text3) {
+  return text3[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
+}
+function passwordOf(login) {
+  return decode2(login.slice(login.indexOf(":") + 1));
+}
+var scheme = "[a-z][a-z0-9+.-]*://";
+var optionalLogin = "(?:(?<login>[^/?#]*)@)?";
+var hostAndPath = "(?<hostAndPath>[^?#]*)";
+var optionalQuery = "(?:[?](?<query>[^#]*))?";
+var optionalFragment = "(?:#(?<fragment>.*))?";
+var url = new RegExp(`^${scheme}${optionalLogin}${hostAndPath}${optionalQuery}${optionalFragment}$`, "dis");
+var user = "[^/?#:[,]*";
+var notAPort = String.raw`(?!\d+[/?#,])`;
+var unescapedPassword = "[^@/?#]*[/?#][^@]*";
+var unescapedLogin = new RegExp(`^${scheme}(?<login>${user}:${notAPort}${unescapedPassword})@`, "di");
+var wholePart = /(?<value>.+)/dgs;
+var pathSegment = /(?<value>[^/]+)/dg;
+var queryParameter = /(?:[^&=]*=)?(?<value>[^&]*)/dg;
+var paddedParameter = /(?:^|&)(?<value>[^&=]+={1,2})(?=&|$)/dg;
 function findCredentials(text3) {
   const match = url.exec(text3);
   if (match === null) return [];
-  const parts = (group, pattern) => [...(match[group] ?? "").matchAll(pattern)].map(({ 0: whole, 1: part = whole, index }) => {
-    const end2 = (match.indices?.[group]?.[0] ?? 0) + index + whole.length;
-    return { start: end2 - part.length, end: end2, value: decode2(part) };
-  });
-  const tokens2 = parts(2, /[^/]+/g).filter(isToken);
-  const query = parts(3, /(?:[^&=]*=)?([^&]*)/g);
-  return [...parts(1, /.+/gs), ...tokens2, ...query, ...parts(4, /.+/gs)].filter(({ value }) => value !== "");
+  return [
+    ...findLogins(text3),
+    ...findValues(match, "hostAndPath", pathSegment).filter(isToken),
+    ...findValues(match, "query", queryParameter),
+    ...findValues(match, "query", paddedParameter).filter(({ value }) => looksGenerated(value)),
+    ...findValues(match, "fragment", wholePart)
+  ];
 }
-var beforeToken = /^(?:token|(?:api)?key|secret|pass(?:word)?|(?:web)?hooks?)$/i;
-var wordWithDigits = /^(?:v\d+(?:alpha|beta|rc)\d*|(?:alpha|beta|sha|aarch|riscv|oauth|route)\d+)$|k8s/;
+function findLogins(text3) {
+  const matches2 = [url.exec(text3), unescapedLogin.exec(text3)].filter((match) => match !== null);
+  return matches2.flatMap((match) => findValues(match, "login", wholePart));
+}
+function findValues(match, part, pattern) {
+  const text3 = match.groups?.[part] ?? "";
+  const [offset] = match.indices?.groups?.[part] ?? [0];
+  return [...text3.matchAll(pattern)].flatMap(({ indices }) => {
+    const [start, end2] = indices?.groups?.["value"] ?? [0, 0];
+    if (start === end2) return [];
+    return { start: offset + start, end: offset + end2, value: decode2(text3.slice(start, end2)) };
+  });
+}
+var gitHosts = /* @__PURE__ */ new Set(["github.com", "raw.githubusercontent.com", "gitlab.com"]);
+var manifestFile = /\.(?:ya?ml|json)$/;
+var tokenLabel = /^(?:token|key|apikey|secret|pass|password|hooks?|webhooks?)$/i;
 function isToken({ value: segment }, index, segments) {
-  const isRepository = index <= 2 && /^(?:github|raw\.githubusercontent|gitlab)\.com$/.test(segments[0]?.value ?? "");
-  if (index === 0 || isRepository || /\.(?:ya?ml|json)$/.test(segment)) return false;
-  if (index > 1 && beforeToken.test(segments[index - 1]?.value ?? "")) return true;
-  const words2 = segment.split(/[-_.]/).filter((word3) => word3.length >= 6 && word3.length < 40 && !wordWithDigits.test(word3));
-  return words2.some((word3) => /\d/.test(word3) && /[a-z]/i.test(word3) || /(?:[a-z]{1,2}[A-Z]{1,3}){3}/.test(word3));
+  const isHost = index === 0;
+  const isRepository = index <= 2 && gitHosts.has(segments[0]?.value ?? "");
+  if (isHost || isRepository || manifestFile.test(segment)) return false;
+  const followsLabel = index > 1 && tokenLabel.test(segments[index - 1]?.value ?? "");
+  return followsLabel || segment.split(/[-_.]/).some(looksGenerated);
+}
+var technicalWords = [/^v\d+(?:alpha|beta|rc)\d*$/, /^(?:alpha|beta|sha|aarch|riscv|oauth|route)\d+$/, /k8s/];
+var alternatingCase = /(?:[a-z]{1,2}[A-Z]{1,3}){3}/;
+var minTokenLength = 6;
+var minDigestLength = 40;
+function looksGenerated(word3) {
+  if (word3.length < minTokenLength || word3.length >= minDigestLength) return false;
+  if (technicalWords.some((pattern) => pattern.test(word3))) return false;
+  const hasLettersAndDigits = /[a-z]/i.test(word3) && /\d/.test(word3);
+  return hasLettersAndDigits || alternatingCase.test(word3);
 }
 function decode2(part) {
   try {
@@ -52578,25 +52621,25 @@ async function createOnce2(repo, record2, read) {
 // src/bot/commands/read-payload.ts
 init_mini();
 var id3 = int().check(_positive());
-var user = object({ id: id3, login: string2(), type: optional(string2()) });
+var user2 = object({ id: id3, login: string2(), type: optional(string2()) });
 var sha2 = string2().check(_regex(/^[0-9a-f]{40,64}$/));
 var commentEvent = object({
   action: string2(),
   issue: object({
     number: id3,
     body: nullish2(string2()),
-    user: nullish2(user),
+    user: nullish2(user2),
     author_association: optional(string2()),
     pull_request: nullish2(object({}))
   }),
   comment: object({
     id: id3,
     body: string2(),
-    user: nullable(user),
+    user: nullable(user2),
     created_at: iso_exports.datetime(),
     performed_via_github_app: optional(nullable(object({})))
   }),
-  sender: user
+  sender: user2
 });
 var botCommentMarker = "<!-- talos-chatops ";
 function readCommentPayload(payload) {
@@ -52643,7 +52686,7 @@ var labelEvent = object({
     updated_at: iso_exports.datetime(),
     head: object({ sha: sha2 })
   }),
-  sender: user
+  sender: user2
 });
 function readLabelPayload(payload) {
   const result = safeParse(labelEvent, payload);
