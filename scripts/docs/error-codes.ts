@@ -191,6 +191,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "No runner took the job of an approved operation, or the runner died before it could report.",
     "Bring the runner back. Then run `continue`, or the command again if nothing was changed.",
   ],
+  secret_store_unreachable: [
+    "A secret store doesn't answer, or its program isn't installed.",
+    "Check its address, or [install its program](../guides/secrets.md#install-a-program-on-the-runner).",
+  ],
   secret_store_failed: [
     "A secret store can't be read.",
     "Check its [settings and credentials](../guides/secrets.md#stores).",

@@ -65,6 +65,7 @@ export type ErrorCode =
   | "notification_failed"
   | "runner_lost"
   | "secret_store_failed"
+  | "secret_store_unreachable"
   | "self_approval"
   | "settings_invalid"
   | "settings_missing"

@@ -1,6 +1,7 @@
 import { isAbsolute } from "node:path";
 import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
+import { installStep, renderingJobs } from "../../shared/install-step.ts";
 import { isInside, pathOutside } from "../../shared/search-path.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import { exchangeReferences } from "./exchange-references.ts";
@@ -47,7 +48,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
   const { root, trustedFiles, maxBytes = defaultMaxBytes } = options;
   const named = trustedFiles?.filter((file) => programArguments.some((argument) => argument.includes(file)));
 
-  const run: Run = (input, signal) => {
+  const run: Run = async (input, signal) => {
     const runIn = (directory: string) =>
       runProgram(program, programArguments, {
         input,
@@ -56,7 +57,9 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
         directory,
         maxBytes,
       });
-    return named === undefined ? runIn(root) : withOnlyFiles(root, named, runIn);
+    const result = await (named === undefined ? runIn(root) : withOnlyFiles(root, named, runIn));
+    if (result.kind === "missing") throw programMissing(options.scheme, program);
+    return result;
   };
 
   return {
@@ -68,7 +71,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
 /** If the first references all fail, the program itself is broken. */
 const maxFailures = 5;
 
-type Run = (input: string, signal: AbortSignal) => Promise<ProgramResult>;
+type Run = (input: string, signal: AbortSignal) => Promise<Exclude<ProgramResult, { kind: "missing" }>>;
 
 function isTrusted(program: string, root: string): boolean {
   if (!program.includes("/") && !program.includes("\\")) return program !== "";
@@ -79,6 +82,17 @@ function untrusted(scheme: string, program: string | undefined): UserError {
   const reason = `${program || "an empty name"} isn't a program outside the repository`;
   const hint = "Use a program on the PATH, or an absolute path.";
   return new UserError(`Cannot use secrets.commands.${scheme}: ${reason}`, { code: "settings_invalid", hint });
+}
+
+function programMissing(scheme: string, program: string): UserError {
+  const inWorkflow =
+    program === "op"
+      ? "`talos-chatops setup` adds the step that installs it. If that step has failed, check that the runner has unzip and gpg."
+      : `put this step first in the jobs ${renderingJobs}: \`${installStep(program)}\``;
+  return new UserError(`Cannot read ${scheme}:// secrets with ${program}: there is no such program on the PATH`, {
+    code: "secret_store_unreachable",
+    hint: `Install ${program}. For the workflows, ${inWorkflow}`,
+  });
 }
 
 /** Keeps the job's tokens from the program, and repository folders out of its PATH. */

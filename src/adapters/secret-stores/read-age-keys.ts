@@ -2,13 +2,17 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
+/** Where sops looks on Linux, and on macOS. */
+const configFolders = [".config", "Library/Application Support"];
+
 /** Reads the keys that SOPS would use, as the text of one key file. */
 export async function readAgeKeys(environment: Readonly<Record<string, string | undefined>>): Promise<string> {
   const { SOPS_AGE_KEY: text, SOPS_AGE_KEY_FILE: file, XDG_CONFIG_HOME: configHome, HOME: home } = environment;
-  const folder = configHome || (home && join(home, ".config"));
-  const defaultKeys = folder && (await readFile(join(folder, "sops/age/keys.txt"), "utf8").catch(() => ""));
+  const folders = configHome ? [configHome] : configFolders.flatMap((folder) => (home ? join(home, folder) : []));
+  const readDefault = (folder: string) => readFile(join(folder, "sops/age/keys.txt"), "utf8").catch(() => "");
+  const defaultKeys = await Promise.all(folders.map(readDefault));
   const fileKeys = file && (await readFile(file, "utf8").catch((error) => (text ? "" : refuse(error))));
-  return [text, fileKeys, defaultKeys].join("\n");
+  return [text, fileKeys, ...defaultKeys].join("\n");
 }
 
 /** Throws for an unreadable key file. Doesn't name the path: the variable may hold the key itself by mistake. */

@@ -66,7 +66,7 @@ function toRequestInit({ method = "GET", headers, body }: JsonRequest): RequestI
 
 function failed(name: string, baseUrl: string, reason: string, cause?: unknown): UserError {
   return new UserError(`Cannot read secrets from ${name} at ${new URL(baseUrl).host}: ${reason}`, {
-    code: "secret_store_failed",
+    code: "secret_store_unreachable",
     hint: "Check its address in the settings, and that it is reachable from here.",
     cause,
   });

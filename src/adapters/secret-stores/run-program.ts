@@ -12,6 +12,7 @@ export interface ProgramOptions {
 
 export type ProgramResult =
   | { readonly kind: "done"; readonly output: string }
+  | { readonly kind: "missing" }
   /** `reason` never quotes the program's output, which may contain secrets. */
   | { readonly kind: "failed"; readonly reason: string };
 
@@ -44,7 +45,7 @@ export async function runProgram(
   };
   signal.addEventListener("abort", cancel, { once: true });
 
-  child.on("error", (error) => resolve({ kind: "failed", reason: describeStart(error) }));
+  child.on("error", (error) => resolve(failedStart(error)));
   child.stdout.on("data", (chunk: Buffer) => {
     length += chunk.length;
     chunks.push(chunk);
@@ -75,8 +76,8 @@ function finish(code: number | null, killedBy: string | null, output: Buffer): P
   }
 }
 
-function describeStart(error: Error): string {
+function failedStart(error: Error): ProgramResult {
   const code = systemErrorCode(error);
-  if (code === "ENOENT") return "there is no such program on the PATH";
-  return code === "EACCES" ? "it isn't executable" : "it cannot be started";
+  if (code === "ENOENT") return { kind: "missing" };
+  return { kind: "failed", reason: code === "EACCES" ? "it isn't executable" : "it cannot be started" };
 }

@@ -85,7 +85,10 @@ const config = z.strictObject({
   ),
   topf: optional(path, "Path of topf.yaml."),
   talhelper: optional(path, "Path of talconfig.yaml."),
-  envFiles: optional(z.array(path), "Replaces talenv.yaml and talenv.sops.yaml, like talhelper's --env-file."),
+  envFiles: optional(
+    z.array(path),
+    "Files of NAME=value lines, such as the file for op run. With talhelper, they replace talenv.yaml and talenv.sops.yaml.",
+  ),
   secretsBundle: optional(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
   generate: optional(generate, "Options of talosctl gen config. Its result takes the place of base."),
   patches: optional(

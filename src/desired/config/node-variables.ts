@@ -7,6 +7,7 @@ import type { ConfigSources, Definition } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { type InlineNames, type InlineValue, renderInline } from "../templates/jinja/index.ts";
 import { parseDataFile, parseDefinitions } from "./parse-data-file.ts";
+import { parseEnvFile } from "./parse-env-file.ts";
 
 /** What the templates of the settings' variables see, besides `files`. */
 export type VariableScope = {
@@ -14,7 +15,7 @@ export type VariableScope = {
   readonly cluster: { readonly name: string };
 };
 
-type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles">;
+type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles" | "envFiles">;
 type FileAccess = {
   readonly files: RepositoryFiles;
   readonly signal?: AbortSignal;
@@ -43,7 +44,11 @@ export async function nodeVariables(sources: Sources, scope: VariableScope, revi
   const definitions = Object.entries(sources.definitions).map(
     ([name, value]) => [name, define(name, value ?? unknown(name), names)] as const,
   );
-  return { environment: Object.fromEntries(variables), definitions: Object.fromEntries([...data, ...definitions]) };
+  const fromFiles = await Promise.all((sources.envFiles ?? []).map((file) => readEnvFile(file, revision)));
+  return {
+    environment: Object.fromEntries([...fromFiles.flat(), ...variables]),
+    definitions: Object.fromEntries([...data, ...definitions]),
+  };
 }
 
 /** Lists the files that values name as `files['path']`. */
@@ -52,6 +57,18 @@ export function valueFiles({ variables, definitions }: Sources): ReadonlySet<str
     (value) => typeof value === "string",
   );
   return new Set(texts.flatMap((text) => text.match(/(?<=\bfiles\[\s*["'])[^"']+/g) ?? []));
+}
+
+async function readEnvFile(file: string, revision: FileAccess) {
+  return parseEnvFile(await read(file, revision)).map(({ name, text, line }) => {
+    if (name !== undefined) return [name, text] as const;
+
+    throw new UserError("Cannot read this line as a variable", {
+      code: "settings_invalid",
+      hint: "Write NAME=value on one line, without backslashes.",
+      location: { file, line },
+    });
+  });
 }
 
 async function read(file: string, revision: FileAccess): Promise<string> {

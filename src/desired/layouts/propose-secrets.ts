@@ -4,16 +4,19 @@ export interface ProposedSecrets {
   commands?: object;
 }
 
+/** The command of 1Password's CLI. It also reads `ref+op://`, so the runner needs no vals for that. */
+export const opInject = ["op", "inject"];
+
 /** Only these backends of vals are proposed. With `exec` or `file`, a pull request could run or read anything. */
 const valsReference =
-  /\bref\+(op|vault|openbao|awsssm|awssecrets|gcpsecrets|azurekeyvault|doppler|bw|infisical)(?=:\/\/)/g;
+  /\bref\+(vault|openbao|awsssm|awssecrets|gcpsecrets|azurekeyvault|doppler|bw|infisical)(?=:\/\/)/g;
 
 /** Proposes stores for the references in the templates. Rendering reports any other reference. */
 export function proposeSecrets(text: string): ProposedSecrets {
   const uses = (scheme: string) => new RegExp(`(?<![\\w+])${scheme}://`).test(text);
 
   const commands = new Map<string, readonly string[]>();
-  if (uses("op")) commands.set("op", ["op", "inject"]);
+  if (uses("op") || text.includes("ref+op://")) commands.set("op", opInject);
   for (const scheme of text.match(valsReference) ?? []) commands.set(scheme, ["vals", "eval", "-f", "-"]);
 
   const secrets: ProposedSecrets = {};

@@ -6,7 +6,7 @@ import type { Texts } from "../recipes/trace.ts";
 /** Checks whether a file may be a config or a recipe. */
 export function isCandidate(path: string): boolean {
   const isText =
-    /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|ts|nu|tf|tofu|hcl|nix)$|(^|\/)(go\.mod|requirements\.txt)$|(^|\/)[^./]+$/i;
+    /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|ts|nu|tf|tofu|hcl|nix)$|(^|\/)(go\.mod|requirements\.txt|\.env\.[\w.]+)$|(^|\/)[^./]+$/i;
   const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
   // Dashboards and lock files are large enough to cost API calls of their own.
   const isBulk = /dashboards?\/|grafana|-lock\.|\bcrds?\b/i;

@@ -1,7 +1,6 @@
 import { UserError } from "../../shared/errors.ts";
 import { sopsValue } from "../../talos/references/check-references.ts";
-import type { SecretReference } from "../../talos/references/find-references.ts";
-import { isReference } from "../../talos/references/find-references.ts";
+import { isReference, type SecretReference } from "../../talos/references/find-references.ts";
 import type { SecretLookup, SecretStore } from "./secret-store.ts";
 
 export interface LookUpOptions {
@@ -18,7 +17,7 @@ export const settingFor: ReadonlyMap<string, string> = new Map([
   ["env", "secrets.environment"],
 ]);
 
-/** Calls each store once, in parallel. Returns a result for each reference. Throws `secret_store_failed`. */
+/** Calls each store once, in parallel. Returns a result for each reference. Throws as a store does. */
 export async function lookUpReferences(
   references: readonly SecretReference[],
   stores: readonly SecretStore[],
@@ -89,7 +88,7 @@ async function withDeadline<T>(
     if (signal.aborted) throw signal.reason;
     if (!deadline.aborted) throw error;
     throw new UserError(`Cannot read secrets: ${schemes.join(", ")} timed out after ${timeoutMs / 1000} s`, {
-      code: "secret_store_failed",
+      code: "secret_store_unreachable",
       hint: "Check that the secret stores can be reached from here.",
       cause: error,
     });

@@ -1,15 +1,20 @@
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import { firstFew } from "../../shared/plain-text.ts";
 import { checkReferences, formatField } from "../../talos/references/check-references.ts";
-import type { SecretReference } from "../../talos/references/find-references.ts";
 import {
   type FoundReference,
   findReferences,
   knownSchemes,
+  type SecretReference,
   wellKnownSchemes,
 } from "../../talos/references/find-references.ts";
-import type { ConfigNode, ConfigPath, ScalarNode } from "../../talos/tree/config-node.ts";
-import { childrenOf, mapChildren } from "../../talos/tree/config-node.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  mapChildren,
+  type ScalarNode,
+} from "../../talos/tree/config-node.ts";
 import type { ConfigDocument, MachineConfig } from "../../talos/tree/machine-config.ts";
 import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
 import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
@@ -35,7 +40,7 @@ export interface ResolveOptions {
  * A config fails if anything that looks like a reference would be left in it.
  *
  * @returns one result for each config, in order.
- * @throws UserError `secret_store_failed` when a store cannot be asked or does not answer in time.
+ * @throws UserError `secret_store_failed`, `secret_store_unreachable`
  */
 export async function resolveSecrets(
   configs: readonly MachineConfig[],
@@ -90,7 +95,11 @@ export function checkStores(config: MachineConfig, settings: SecretSettings): re
 
 type LookUp = (reference: string) => SecretLookup | undefined;
 
-function collectReferences(configs: readonly MachineConfig[], schemes: readonly string[]): readonly SecretReference[] {
+/** Lists the references of these schemes, and those of vals, each once. */
+export function collectReferences(
+  configs: readonly MachineConfig[],
+  schemes: readonly string[],
+): readonly SecretReference[] {
   const found = new Map<string, SecretReference>();
   const visited = new Set<ConfigNode>();
   const visit = (node: ConfigNode): void => {

@@ -6,7 +6,11 @@ export type SecretLookup =
   | { readonly kind: "found"; readonly value: string; readonly exact?: string }
   | { readonly kind: "missing"; readonly reason: string };
 
-/** Returns results in the order of the references. Throws `secret_store_failed` if the store is unreachable. */
+/**
+ * Returns results in the order of the references.
+ *
+ * @throws UserError `secret_store_unreachable` if the store can't be asked from here, or else `secret_store_failed`
+ */
 export interface SecretStore {
   readonly scheme: string;
   read(

@@ -14,6 +14,7 @@ import { formatSettings, type Proposal } from "../layouts/proposal.ts";
 import { layouts } from "../layouts/table.ts";
 import type { Texts } from "../recipes/trace.ts";
 import { createTimeLimit } from "../templates/jinja/index.ts";
+import { withOpFile } from "./propose-op-file.ts";
 import { readSettings } from "./read-settings.ts";
 
 /** A pull request can write recipes that take very long to follow. */
@@ -29,7 +30,7 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
   const byLayout = await pMap(layouts, (layout) => layout.detect?.(survey) ?? [], { concurrency: 1 });
   const judged = byLayout.flatMap((own) => {
     const others = byLayout.filter((found) => found !== own).flat();
-    return own.map((proposal) => askIfContested(proposal, others, context));
+    return own.map((proposal) => askIfContested(withOpFile(proposal, texts), others, context));
   });
   const proposals = (await Promise.all(judged)).filter((proposal) => proposal !== undefined);
 

@@ -4,16 +4,16 @@ import { isPair, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
-import type {
-  Cluster,
-  ConfigSources,
-  HealthCheck,
-  JobSetting,
-  NodeEntry,
-  PatchLayer,
-  Settings,
+import {
+  type Cluster,
+  type ConfigSources,
+  defaultSettingsPath,
+  type HealthCheck,
+  type JobSetting,
+  type NodeEntry,
+  type PatchLayer,
+  type Settings,
 } from "../cluster/cluster.ts";
-import { defaultSettingsPath } from "../cluster/cluster.ts";
 import { withNeighbors } from "../cluster/neighbors.ts";
 import { durationSeconds, toBot, toNotifications, toOperations, toPermissions } from "../cluster/operation-settings.ts";
 import { findWrongSelector } from "../cluster/optional-workers.ts";
@@ -272,13 +272,12 @@ function checkConfigKeys(
   });
 }
 
-const settingsWithNodeList = ["secretsBundle", "variables", "todo"];
+const settingsWithNodeList = ["secretsBundle", "envFiles", "variables", "todo"];
 const settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
 
 /** Checks whether a layout reads a key of `config`. */
 export function isUsedBy(layout: Layout["setting"], key: string): boolean {
   if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
-  if (key === "envFiles") return layout === "talhelper";
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
   return key !== "secretsBundle";

@@ -55,7 +55,7 @@ async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> 
     throw failed(source, "it isn't encrypted with SOPS and age", hint);
   }
 
-  const identities = keys.replace(/#.*/g, "").match(/AGE-SECRET-KEY-[A-Z\d-]+/g) ?? [];
+  const identities = listIdentities(keys);
   const hint = "Set $SOPS_AGE_KEY or $SOPS_AGE_KEY_FILE to the key of one of its recipients.";
   if (identities.length === 0) throw failed(source, "there is no age key", hint);
 
@@ -67,6 +67,11 @@ async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> 
     }
   }
   throw failed(source, "it is encrypted for other age keys", hint);
+}
+
+/** Lists the private keys in the text of an age key file, each once. */
+export function listIdentities(keys: string): readonly string[] {
+  return [...new Set(keys.replace(/#.*/g, "").match(/AGE-SECRET-KEY-[A-Z\d-]+/g))];
 }
 
 async function unseal(text: string, identity: string): Promise<Uint8Array> {

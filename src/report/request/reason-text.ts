@@ -80,6 +80,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   run_deleted: { text: "its workflow run was deleted", next: retryHint, again: true },
   secret_missing: { text: "a referenced secret is missing", next: plan },
   secret_store_failed: { text: "the secret store cannot be read", next: log },
+  secret_store_unreachable: { text: "the secret store cannot be reached", next: log },
   settings_invalid: { text: "the settings are invalid", next: settings },
   settings_missing: { text: "the default branch has no settings", next: settings },
   snapshot_invalid: { text: "the etcd snapshot is incomplete", next: log },

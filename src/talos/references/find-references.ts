@@ -95,9 +95,14 @@ const patternOf = memoize((schemes) => {
 });
 
 function parseReference(written: string, schemes: readonly string[]): SecretReference {
-  // vals passes these to 1Password unchanged, so every 1Password store can read them.
-  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written);
-  const text = isOnePassword || written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
+  const text = withoutVals(written, schemes);
   const scheme = text.slice(0, text.indexOf("://"));
   return { scheme, path: text.slice(scheme.length + 3), text };
+}
+
+/** Rewrites the references of vals that our own stores can read. They are URLs, so a space in a name is `%20`. */
+function withoutVals(written: string, schemes: readonly string[]): string {
+  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
+  if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
+  return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }

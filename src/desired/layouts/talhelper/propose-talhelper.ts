@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import { namePattern } from "../../cluster/settings-schema.ts";
+import { parseEnvFile } from "../../config/parse-env-file.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import { folderBefore } from "../file-names.ts";
@@ -7,7 +8,7 @@ import type { Survey } from "../layout.ts";
 import type { Proposal } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
 import { findTalconfigs } from "./find-talconfigs.ts";
-import { defaultPaths, parseTalenv } from "./talenv.ts";
+import { defaultPaths } from "./talenv.ts";
 
 /** Proposes a cluster for each talconfig. */
 export function proposeTalhelper({ texts }: Survey): readonly Proposal[] {
@@ -52,7 +53,7 @@ function proposeTalconfig(file: string, texts: Texts): Proposal {
 
 /** Lists the variables that a text uses and the env text doesn't set. */
 function unsetIn(text: string, env: string): readonly string[] {
-  const known = new Set(parseTalenv(env).map(({ name }) => name));
+  const known = new Set(parseEnvFile(env).map(({ name }) => name));
   return [...text.matchAll(/\$\$|\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\}|\benv "(\w+)"/g)]
     .flatMap(([, bare, braced, called]) => bare ?? braced ?? called ?? [])
     .filter((name) => !known.has(name));
@@ -74,7 +75,7 @@ function findOtherEnvFile(folder: string, unset: readonly string[], texts: Texts
     if (!isNear || !/env[^/]*\.ya?ml$/.test(path) || /sample|example/.test(path)) return false;
 
     const body = text.replace(/^sops:.*/ms, "");
-    const names = parseTalenv(body).map(({ name }) => name);
+    const names = parseEnvFile(body).map(({ name }) => name);
     const isFlat = !names.includes(undefined) && !/^ +[^\s#]/m.test(body);
     return isFlat && unset.some((name) => names.includes(name));
   });

@@ -57,7 +57,8 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
 /** Offers only the variables that the settings name, so that a pull request can't read any other. */
 async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<TalhelperEnvironment> {
   const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
-  const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
+  // talhelper reads its env files itself, because they can be encrypted.
+  const { environment } = await nodeVariables({ ...nodeSources(cluster, node.name), envFiles: [] }, scope, context);
 
   const variables = new Map<string, Variable>();
   for (const name of cluster.secrets.environment ?? [])

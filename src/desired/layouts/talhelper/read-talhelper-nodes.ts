@@ -2,9 +2,10 @@ import * as z from "zod/mini";
 import type { ConfigSources, NodeEntry } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { addressPattern, namePattern, usableName } from "../../cluster/settings-schema.ts";
+import { parseEnvFile } from "../../config/parse-env-file.ts";
 import type { DiscoveredNodes } from "../layout.ts";
 import { readNodeList } from "../read-node-list.ts";
-import { findBeside, parseTalenv } from "./talenv.ts";
+import { findBeside } from "./talenv.ts";
 
 /**
  * Reads the nodes in a talconfig.
@@ -28,7 +29,7 @@ async function readPlainVariables(file: string, config: ConfigSources, files: Re
   const variables = new Map(Object.entries(config.variables).filter(([, text]) => !text?.includes("{")));
   for (const path of config.envFiles ?? (await findBeside(file, "talenv", files))) {
     const source = (await files.read(path)) ?? "";
-    for (const { name, text } of parseTalenv(source.replace(/^sops:.*/ms, "")))
+    for (const { name, text } of parseEnvFile(source.replace(/^sops:.*/ms, "")))
       if (name !== undefined) variables.set(name, isEncrypted(text) ? null : text);
   }
   return variables;

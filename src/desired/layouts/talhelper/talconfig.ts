@@ -103,7 +103,7 @@ function markEncrypted(source: SopsFile, variables: Variables): ConfigNode {
     if (!node.text.startsWith("ref+sops://")) return node;
     const name = `/${path.join("/")}`;
     variables.known.set(name, {
-      kind: "encrypted",
+      kind: "secret",
       text: node.text,
       origin: node.origin,
       version: sopsVersionOf(node),

@@ -39,6 +39,6 @@ function definitionOf({ text, origin }: ScalarNode, { variables, written }: Talc
 
   // The images are built from the versions.
   const isVersion = ["talosVersion", "kubernetesVersion"].some((key) => isOnLine(scalarAt(written, key)?.origin));
-  const isSecret = variable.kind === "encrypted";
+  const isSecret = variable.kind === "secret";
   return isVersion || isSecret || text === variable.text ? variable.origin : undefined;
 }

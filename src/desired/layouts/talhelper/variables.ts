@@ -3,10 +3,10 @@
 import { posix } from "node:path";
 import type { ConfigNode, Origin, ScalarNode } from "../../../talos/tree/config-node.ts";
 import { placeholder } from "../../../talos/tree/placeholder.ts";
+import { parseEnvFile } from "../../config/parse-env-file.ts";
 import { type RemarkLocation, type Remarks, refusal } from "../../config/remarks.ts";
 import { type SopsFile, sopsVersionOf } from "../../sops/sops-file.ts";
 import { splitComments } from "./split-comments.ts";
-import { parseTalenv } from "./talenv.ts";
 
 /** Takes the place of the environment that talhelper runs in. The real one is never read while rendering. */
 export interface TalhelperEnvironment {
@@ -20,7 +20,7 @@ export interface TalhelperEnvironment {
 }
 
 export interface Variable {
-  readonly kind: "plain" | "encrypted" | "shell";
+  readonly kind: "plain" | "secret" | "shell";
   /** The value, or else a secret reference. */
   readonly text: string;
   readonly origin: Origin | undefined;
@@ -76,7 +76,7 @@ export class Variables {
 
   addEncrypted(name: string, file: string, path: string, node: ScalarNode): void {
     this.known.set(name, {
-      kind: "encrypted",
+      kind: "secret",
       text: `ref+sops://${posix.relative(this.folder, file)}#/${path}+`,
       origin: node.origin,
       version: sopsVersionOf(node),
@@ -84,10 +84,10 @@ export class Variables {
   }
 
   readPlain(file: string, source: string): void {
-    for (const { name, text, line } of parseTalenv(source)) {
+    for (const { name, text, isReference, line } of parseEnvFile(source)) {
       const origin = { file, line };
       if (name === undefined) throw notVariable({ origin });
-      this.known.set(name, { kind: "plain", text, origin });
+      this.known.set(name, { kind: isReference ? "secret" : "plain", text, origin });
     }
   }
 

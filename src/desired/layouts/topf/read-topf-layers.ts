@@ -114,7 +114,10 @@ async function readEnvironment(cluster: Cluster, node: Node, context: RenderCont
   const secrets = (cluster.secrets.environment ?? []).map(
     (name) => [name, new Placeholder(`secretref+env://${name}+`)] as const,
   );
-  return new Map<string, GoValue>([...secrets, ...Object.entries(environment)]);
+  const variables = Object.entries(environment).map(
+    ([name, text]) => [name, /^ref\+op:.*\+$/.test(text) ? new Placeholder(`secret${text}`) : text] as const,
+  );
+  return new Map<string, GoValue>([...secrets, ...variables]);
 }
 
 async function readSchematic(file: string, render: RenderPatch, context: RenderContext): Promise<DesiredSchematic> {

@@ -1,0 +1,31 @@
+/** What a job needs for a cluster, besides the talosconfig. */
+
+import type { Cluster } from "./cluster.ts";
+import { hasConfigs } from "./require-configs.ts";
+
+/** Returns the secret stores that a cluster uses. Only configs refer to one. */
+export function storesOf(cluster: Cluster): Cluster["secrets"] {
+  return hasConfigs(cluster) ? cluster.secrets : { commands: {} };
+}
+
+/** Names the secrets that the settings need. SOPS has no setting, so its key is never among them. */
+export function credentialsOf(cluster: Cluster): readonly string[] {
+  const { snapshots, permissions, notifications = [] } = cluster;
+  const { akeyless, onepassword, commands } = storesOf(cluster);
+  const needs = {
+    TEAM_TOKEN: permissions.some(({ teams = [] }) => teams.length > 0),
+    AKEYLESS_ACCESS_ID: akeyless && !akeyless.accessId,
+    AKEYLESS_ACCESS_KEY: akeyless && akeyless.accessType !== "github",
+    OP_CONNECT_TOKEN: onepassword,
+    OP_SERVICE_ACCOUNT_TOKEN: commands["op"] ?? commands["ref+op"],
+    S3_ACCESS_KEY_ID: snapshots.s3,
+    S3_SECRET_ACCESS_KEY: snapshots.s3,
+  };
+  const urls = notifications.flatMap(({ address }) => ("secret" in address ? [address.secret] : []));
+  return [...Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : [])), ...urls];
+}
+
+/** Names the programs that read the cluster's secrets. */
+export function programsOf(cluster: Cluster): readonly string[] {
+  return Object.values(storesOf(cluster).commands).flatMap(([program]) => program ?? []);
+}
