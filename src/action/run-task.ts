@@ -8,25 +8,22 @@ import { visibleText } from "../shared/plain-text.ts";
 import type { Task } from "./choose-task.ts";
 import type { CommandEvent, RequestTask } from "./command/command-event.ts";
 import type { RefusedRequest } from "./command/verify-request.ts";
-import type { Cancel } from "./job/listen-for-cancel.ts";
-import { listenForCancel } from "./job/listen-for-cancel.ts";
-import type { Job, Runner } from "./job/open-job.ts";
-import { openJob } from "./job/open-job.ts";
-import type { PhaseOutcome } from "./job/outputs.ts";
+import { type Cancel, listenForCancel } from "./job/listen-for-cancel.ts";
+import { type Job, openJob, type Runner } from "./job/open-job.ts";
 import {
   cancelledOutcome,
   describeError,
   expectRunNote,
   internalError,
   outcomeOfError,
+  type PhaseOutcome,
   writeFailureOutputs,
   writeOutputs,
   writeRunNote,
   writeSummary,
 } from "./job/outputs.ts";
 import { requireCurrentWorkflow } from "./job/require-current-workflow.ts";
-import type { RunLog } from "./job/run-log.ts";
-import { createRunLog } from "./job/run-log.ts";
+import { createRunLog, type RunLog } from "./job/run-log.ts";
 import type { DiffTask } from "./plan-phase/diff-event.ts";
 import { mayBeStranger, requireCallsToSpare } from "./strangers.ts";
 
@@ -166,6 +163,12 @@ async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> 
   if (job.inputs.phase === "operate") {
     const { syncMerges } = await import("./operate-phase/sync-merges.ts");
     return syncMerges(job, cancel);
+  }
+
+  if (task.kind === "commit" && task.trigger !== "schedule") {
+    const { verifyRunner } = await import("./first-run/verify-runner.ts");
+    // The sync reports an error in the settings or from GitHub itself, if it meets that error too.
+    await verifyRunner(job).catch(ignoreUserError);
   }
 
   const isPush = task.kind === "commit" && task.trigger === "push";

@@ -7,13 +7,17 @@ import { isPlanJob, listJobs, type RunJob } from "../adapters/github/workflow-ru
 import type { Clock } from "../operations/ports/clock.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
+import { findUnverifiedSetup } from "./first-run/find-setup.ts";
 import type { Job } from "./job/open-job.ts";
-import type { JobRepository } from "./job/repository.ts";
+import { branchOf, type JobRepository } from "./job/repository.ts";
 
 const pollEveryMs = 10_000;
 
 /** Posts a notice if a job of this run waits too long for a runner. Otherwise it removes an earlier notice. */
-export async function watchRunner(task: Task, { repository, publisher }: Job, clock: Clock): Promise<void> {
+export async function watchRunner(task: Task, job: Job, clock: Clock): Promise<void> {
+  if (task.kind === "commit") return watchFirstRun(job, clock);
+
+  const { repository, publisher } = job;
   const number = await findPullRequest(task, repository);
   if (number === undefined) return;
 
@@ -21,6 +25,16 @@ export async function watchRunner(task: Task, { repository, publisher }: Job, cl
   const stuck = await findStuckJob(repository, clock);
   if (stuck) await publisher.comment(place, [renderRunnerNotice(stuck.labels, publisher.links.runUrl)]);
   else await publisher.post((github, abortable) => removeStickyComment(github, place, abortable));
+}
+
+/** Once the plan job has a runner, it replaces the notice with its own result. */
+async function watchFirstRun(job: Job, clock: Clock): Promise<void> {
+  const { repository, publisher } = job;
+  const stuck = await findStuckJob(repository, clock);
+  if (stuck === undefined) return;
+
+  const place = await findUnverifiedSetup({ name: branchOf(repository.run), sha: repository.run.sha }, job);
+  await publisher.comment(place, [renderRunnerNotice(stuck.labels, publisher.links.runUrl)]);
 }
 
 /** Finds the pull request to notify. People without access get no reply. */

@@ -8,11 +8,15 @@ import { quietJob } from "../support/quiet-job.ts";
 
 const runner = { id: 1, name: "nas", labels: [], version: "2.331.0", isOnline: true, isBusy: false };
 
-async function start() {
+/** @param merged the pull request has this branch, and its merge starts the run */
+async function start(merged?: string) {
+  const branch = merged ?? "change";
   const { world, repository, connect } = await startTestGitHub();
-  world.push(repository, "change", { "a.yaml": "1" });
-  const issue = world.openPullRequest({ base: repository, branch: "change", author: "acme" });
-  const github = connect({ actions: "read", pull_requests: "write" });
+  world.push(repository, branch, { ".github/talos-chatops.yaml": "1" });
+  const issue = world.openPullRequest({ base: repository, branch, author: "acme" });
+  if (merged) world.mergePullRequest(issue, "acme");
+  const sha = repository.branches.get("main") ?? "";
+  const github = connect({ actions: "read", contents: "read", pull_requests: "write" });
   /** GitHub lists the plan job after ten seconds. */
   return async (login: string, takenAtMs?: number) => {
     const author = world.addUser(login);
@@ -35,10 +39,12 @@ async function start() {
       const plan = run.jobs[1] ?? queue("plan", "talos");
       if (now === takenAtMs) beginJob(site, plan, runner);
     };
-    const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
+    const job = quietJob({ GITHUB_RUN_ID: String(run.id), GITHUB_REF: "refs/heads/main", GITHUB_SHA: sha });
     const publisher = createPublisher(github, job.publisher.links, { ...job.publisher, ...calm });
     await watchRunner(
-      { kind: "command", event: { author, lines: ["status"], pullRequest: issue.number } },
+      merged
+        ? { kind: "commit", trigger: "push", sha, onDefaultBranch: true }
+        : { kind: "command", event: { author, lines: ["status"], pullRequest: issue.number } },
       { ...job, publisher, repository: { ...job.repository, github } },
       { now: () => now, sleep },
     );
@@ -56,4 +62,12 @@ test("watchRunner() names the label after two minutes, and removes the notice wh
 test("watchRunner() doesn't reply to a person without access", async () => {
   const watch = await start();
   expect(await watch("mallory")).toEqual({ waitedMs: 0, comments: [] });
+});
+
+test.each([
+  { branch: "talos-chatops/setup-3f9a1c2", notices: 1 },
+  { branch: "change", notices: 0 },
+])("watchRunner() posts $notices notices after the merge of $branch", async ({ branch, notices }) => {
+  const watch = await start(branch);
+  expect((await watch("acme")).comments).toHaveLength(notices);
 });

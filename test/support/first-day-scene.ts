@@ -113,6 +113,7 @@ export async function startFirstDay({
     ...clone,
     app,
     finished,
+    execute,
     trigger,
     startBotAlone,
     /** Runs what a push to the pull request starts. */

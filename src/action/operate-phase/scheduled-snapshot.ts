@@ -8,8 +8,7 @@ import { operate } from "../../operations/operate.ts";
 import { completeHint, inComment } from "../../report/complete-hint.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
-import type { Problem } from "../../shared/errors.ts";
-import { UserError } from "../../shared/errors.ts";
+import { type Problem, UserError } from "../../shared/errors.ts";
 import { noteSnapshot } from "../dashboard/note-news.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
@@ -59,11 +58,12 @@ export async function takeScheduledSnapshots(eventName: string | undefined, job:
  *
  * Anyone with write access can start runs. They must not be able to push out the older snapshots.
  */
-function keepingAll({ snapshots: { keep: _, ...snapshots }, ...cluster }: Cluster): Cluster {
+export function keepingAll({ snapshots: { keep: _, ...snapshots }, ...cluster }: Cluster): Cluster {
   return { ...cluster, snapshots };
 }
 
-async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, job: Job) {
+/** Saves a snapshot of one cluster, and says in a sentence where it is, or why it has failed. */
+export async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, job: Job) {
   const { connector, repository } = job;
   const { run, signal } = repository;
   const files = repository.filesAt(branch.sha);

@@ -28,6 +28,9 @@ export interface ProposedFiles {
 
 const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
 
+/** The name of each branch with the files of `setup` starts like this, also if you have committed them yourself. */
+export const setupBranch = "talos-chatops/setup";
+
 /** Finds the pull request into the branch `into` that this user has opened with the command. */
 export async function findOpenProposal(
   github: GitHub,

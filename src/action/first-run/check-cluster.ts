@@ -1,0 +1,159 @@
+import pMap from "p-map";
+import type { DefaultBranch } from "../../adapters/github/commits.ts";
+import { hasBackups } from "../../cli/doctor/check-settings.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
+import { credentialsOf } from "../../desired/cluster/runner-needs.ts";
+import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import type { Abortable } from "../../health/probes.ts";
+import type { ReadAccess } from "../../operations/engine/planning/operation-spec.ts";
+import { type ClusterReadiness, hasPassed, type ReadinessCheck } from "../../report/render-readiness.ts";
+import { UserError } from "../../shared/errors.ts";
+import { plural } from "../../shared/plain-text.ts";
+import { isHostedRunner } from "../job/inputs.ts";
+import type { Job } from "../job/open-job.ts";
+import { keepingAll, takeSnapshot } from "../operate-phase/scheduled-snapshot.ts";
+import { diffCluster } from "../plan-phase/diff-cluster.ts";
+
+type Result = Omit<ReadinessCheck, "subject">;
+
+/** Checks that this runner can render a cluster's configs, reach its nodes and API servers, and store its backup. */
+export async function checkCluster(cluster: Cluster, branch: DefaultBranch, job: Job): Promise<ClusterReadiness> {
+  const open = (ask: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>) =>
+    withNodes(cluster, branch, job, ask);
+  const checks = [
+    await attempt(hasConfigs(cluster) ? "Configs" : "Versions", () => renderNodes(cluster, branch, job)),
+    await attempt("Talos API", () => open((nodes, access) => reachNodes(cluster, nodes, access, job.repository))),
+    await attempt("Kubernetes API", () => open((nodes, access) => reachApiServers(nodes, access, job.repository))),
+  ];
+
+  const secrets = checkSecrets(cluster, { hasFailed: !checks.every(hasPassed) });
+  const backup = hasBackups(cluster) ? [await storeBackup(cluster, [...secrets, ...checks], branch, job)] : [];
+  return { name: cluster.name, checks: [...secrets, ...checks, ...backup], otherRunner: cluster.runner };
+}
+
+async function attempt(subject: string, check: () => Promise<Result>): Promise<ReadinessCheck> {
+  try {
+    return { subject, ...(await check()) };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { subject, summary: "failed", problems: [{ message: error.message, hint: error.hint }] };
+  }
+}
+
+async function renderNodes(
+  cluster: Cluster,
+  { sha }: DefaultBranch,
+  { connector, publisher, repository }: Job,
+): Promise<Result> {
+  const target = { sha, settingsSha: sha, trusted: true, readBase: async () => undefined };
+  const selection = await repository.select(target, ["all"]);
+  const request = { ...selection, cluster, changedPaths: [], seeksDrift: false, onStarted: () => undefined };
+  const { nodes } = (await diffCluster(request, repository, connector, publisher.log)).safe;
+
+  const problems = nodes.flatMap((node) =>
+    node.kind === "invalid" ? { node: node.name, message: node.message, hint: node.hint } : [],
+  );
+  return { summary: `${countOf(nodes, problems, "node")} rendered`, problems };
+}
+
+/** A node without a role or an address doesn't render, so that check reports it. */
+function withNodes(
+  cluster: Cluster,
+  { sha }: DefaultBranch,
+  { connector, repository }: Job,
+  ask: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>,
+): Promise<Result> {
+  const files = repository.filesAt(sha);
+  return connector.withCluster(cluster, files, async ({ access, factory }) => {
+    const identified = await identifyNodes(
+      cluster,
+      await openRenderContext(files, { signal: repository.signal, factory }),
+    );
+    return ask(
+      identified.flatMap((node) => ("error" in node ? [] : [node])),
+      access,
+    );
+  });
+}
+
+async function reachNodes(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  access: ReadAccess,
+  abortable: Abortable,
+): Promise<Result> {
+  const ask = async (node: Node) => {
+    const reading = await access.liveNodes.read(node, abortable);
+    if (reading.kind === "read") return [];
+
+    const { kind, message, hint } = reading.problem;
+    return { node: node.name, message, hint: kind === "unreachable" || kind === "timeout" ? networkHint(50000) : hint };
+  };
+  const silent = (await pMap(nodes, ask, { concurrency: 16 })).flat();
+
+  const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
+  const problems = silent.filter(({ node }) => !excluded.includes(node) && !mayBeOff.includes(node));
+  return { summary: `${countOf(nodes, silent, "node")} answered`, problems };
+}
+
+async function reachApiServers(
+  nodes: readonly Node[],
+  { kubernetes }: ReadAccess,
+  abortable: Abortable,
+): Promise<Result> {
+  const servers = nodes.filter(({ role }) => role === "controlplane");
+  const answers = await Promise.all(servers.map((node) => kubernetes.isServing(node, abortable)));
+
+  const problems = servers
+    .filter((_, index) => !answers[index])
+    .map(({ name }) => ({ node: name, message: "The API server doesn't answer", hint: networkHint(6443) }));
+  return { summary: `${countOf(servers, problems, "API server")} answered`, problems };
+}
+
+function networkHint(port: number): string {
+  const way = isHostedRunner() ? "the tunnel's step has passed, and the tunnel's rules allow" : "the runner can reach";
+  return `Check that each node is running, and that ${way} the port ${port}.`;
+}
+
+function countOf(all: readonly unknown[], failed: readonly unknown[], noun: string): string {
+  return `${all.length - failed.length} of ${plural(all.length, noun)}`;
+}
+
+/**
+ * Names the secrets that GitHub lacks. A workflow passes such a secret as an empty variable.
+ *
+ * A runner can have another way into a secret store, so a store's credential counts only if a check has failed.
+ */
+function checkSecrets(cluster: Cluster, { hasFailed }: { readonly hasFailed: boolean }): readonly ReadinessCheck[] {
+  const isNeeded = (name: string) => hasFailed || !/^(SOPS|OP|AKEYLESS)_/.test(name);
+  const names = ["SOPS_AGE_KEY", ...credentialsOf(cluster)].filter(
+    (name) => process.env[name] === "" && isNeeded(name),
+  );
+  if (names.length === 0) return [];
+
+  const problem = {
+    message: `GitHub has no secret ${names.join(", ")}`,
+    hint: "Run `talos-chatops setup` again, and paste what it asks for.",
+  };
+  return [{ subject: "Secrets", summary: `${names.length} missing`, problems: [problem] }];
+}
+
+/** The backup waits for the other checks, because each push repeats them until they pass, and would fill the store. */
+async function storeBackup(
+  cluster: Cluster,
+  others: readonly ReadinessCheck[],
+  branch: DefaultBranch,
+  job: Job,
+): Promise<ReadinessCheck> {
+  const subject = "Backup";
+  if (!others.every(hasPassed))
+    return { subject, summary: "not tried until the checks above pass", problems: undefined };
+
+  const { isSuccess, text } = await takeSnapshot(keepingAll(cluster), branch, job);
+  return isSuccess
+    ? { subject, summary: text, problems: [] }
+    : { subject, summary: "failed", problems: [{ message: text }] };
+}

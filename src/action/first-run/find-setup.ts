@@ -1,0 +1,29 @@
+import type { DefaultBranch } from "../../adapters/github/commits.ts";
+import { listPushes } from "../../adapters/github/merges.ts";
+import { listOwnComments } from "../../adapters/github/own-comments.ts";
+import { setupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { saysReady } from "../../report/render-readiness.ts";
+import type { Job } from "../job/open-job.ts";
+import type { CommentPlace } from "../job/publisher.ts";
+
+/**
+ * Finds the place for the comment about the runner: the pull request of the latest `setup`, among the last 50 pushes.
+ *
+ * @returns undefined if there is no such pull request, or if its comment already says "ready"
+ */
+export async function findUnverifiedSetup(
+  branch: Pick<DefaultBranch, "name" | "sha">,
+  { inputs, publisher, repository }: Job,
+): Promise<CommentPlace | undefined> {
+  const { github, run, settingsPath } = repository;
+  const paths = [settingsPath, `.github/workflows/${run.workflow}`];
+
+  for await (const { pull } of listPushes(github, { ...branch, paths, warn: publisher.log.info }, repository)) {
+    if (!pull?.headRef?.startsWith(setupBranch)) continue;
+
+    const place = { number: pull.number, key: `first-run ${inputs.cluster ?? ""}`.trim() };
+    const comments = await listOwnComments(github, place, repository);
+    return comments.some(({ body }) => saysReady(body)) ? undefined : place;
+  }
+  return undefined;
+}

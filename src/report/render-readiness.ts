@@ -1,0 +1,85 @@
+/** The comment on the pull request of `setup`, which says whether the runner has all that it needs. */
+
+import type { Safe } from "../diff/redaction/redact-data.ts";
+import type { Problem } from "../shared/errors.ts";
+import { shortLines, shortList } from "../shared/plain-text.ts";
+import { completeHint, inComment } from "./complete-hint.ts";
+import { bold, codeSpan, escapeMarkdown, hintText } from "./text/escape-markdown.ts";
+import { alertBlock, footerLine, link, type ReportContext, tableText } from "./text/markdown.ts";
+
+export interface ClusterReadiness {
+  readonly name: string;
+  readonly checks: readonly ReadinessCheck[];
+  /** The label of the runner for the cluster's operations, if the settings name one. */
+  readonly otherRunner?: string;
+}
+
+export interface ReadinessCheck {
+  readonly subject: string;
+  readonly summary: string;
+  /** Undefined if the check wasn't tried. */
+  readonly problems: readonly (Problem & { readonly node?: string })[] | undefined;
+}
+
+const readyHeading = "## talos-chatops: ✅ ready";
+
+/** Tells whether a check was tried, and has found nothing. */
+export function hasPassed({ problems }: ReadinessCheck): boolean {
+  return problems?.length === 0;
+}
+
+/** Tells whether a comment of `renderReadiness` says that all checks have passed. */
+export function saysReady(comment: string): boolean {
+  return comment.split(/\r?\n/).includes(readyHeading);
+}
+
+/** Renders the result of each check, and how to fix each problem. */
+export function renderReadiness(
+  clusters: readonly Safe<ClusterReadiness>[],
+  context: ReportContext & { readonly workflowUrl: string },
+): string {
+  const isReady = clusters.every(({ checks }) => checks.every(hasPassed));
+  const retry = `After the fix, open ${link("the workflow", context.workflowUrl)} and choose **Run workflow**. That updates this comment.`;
+
+  return [
+    isReady ? readyHeading : "## talos-chatops: ❌ not ready",
+    ...clusters.flatMap(composeCluster),
+    ...(isReady ? [] : [retry]),
+    footerLine(["These checks change no node"], context),
+  ].join("\n\n");
+}
+
+function composeCluster({ name, checks, otherRunner }: Safe<ClusterReadiness>): readonly string[] {
+  const rows = checks.map((check) => [
+    `${signOf(check)} ${escapeMarkdown(check.subject)}`,
+    escapeMarkdown(check.summary),
+  ]);
+  const unchecked = otherRunner
+    ? [`Operations use the runner ${codeSpan(otherRunner)}, which these checks don't cover.`]
+    : [];
+  return [tableText([`Cluster ${codeSpan(name)}`, "From the runner"], rows), ...composeProblems(checks), ...unchecked];
+}
+
+function signOf(check: ReadinessCheck): string {
+  if (check.problems === undefined) return "➖";
+  return hasPassed(check) ? "✅" : "❌";
+}
+
+/** Writes one alert for each fix, because one cause often fails several checks and nodes. */
+function composeProblems(checks: Safe<ClusterReadiness>["checks"]): readonly string[] {
+  const byHint = Map.groupBy(
+    checks.flatMap(({ problems = [] }) => problems),
+    ({ hint }) => hint ?? "",
+  );
+
+  return [...byHint].slice(0, maxAlerts).map(([hint, problems]) => {
+    const lines = [...Map.groupBy(problems, ({ message }) => message)].map(([message, alike]) => {
+      const nodes = alike.flatMap(({ node }) => node ?? []);
+      return nodes.length === 0 ? message : `${shortList(nodes, 5)}: ${message}`;
+    });
+    return alertBlock("CAUTION", ...shortLines(lines, 3).map(bold), hintText(completeHint(hint, {}, inComment)));
+  });
+}
+
+/** The table counts all failures, and the comment has to fit also for a fleet. */
+const maxAlerts = 6;
