@@ -12,7 +12,7 @@ on:
     types: [completed]
   push:
     branches: ["main"]
-    paths: ["talos/**", ".github/talos-chatops.yaml"]
+    paths: ["talos/**", ".github/talos-chatops.yaml", ".github/workflows/talos-chatops.yaml"]
   workflow_dispatch:
     inputs:
       command:
@@ -58,7 +58,7 @@ jobs:
         with:
           phase: admit
 
-  # Answers commands, and posts diffs and plans. It changes no node.
+  # Answers commands, and posts diffs and plans. After a setup, it also checks the runner. It changes no node.
   plan:
     needs: admit
     # Without a status function, GitHub skips every job that follows a skipped one.
@@ -102,11 +102,15 @@ jobs:
   # Tells the pull request if no runner takes the plan job within two minutes.
   watch:
     needs: admit
-    if: needs.admit.outputs.author == 'admitted'
+    if: |-
+      !cancelled() && (needs.admit.outputs.author == 'admitted' ||
+      contains(github.event.head_commit.message, 'Set up talos-chatops') ||
+      contains(github.event.head_commit.message, 'talos-chatops/setup'))
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     continue-on-error: true
     permissions:
+      contents: read
       actions: read
       pull-requests: write
       issues: write

@@ -27,6 +27,7 @@ export const exampleValues: WorkflowValues = {
   hasBackups: true,
   canRestore: true,
   usesOidc: true,
+  installsOp: false,
   syncs: [dailySync],
 };
 

@@ -24,7 +24,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     const plan = await planSetup(call, state, planTakeBack);
     const changes = plan.steps.filter(({ apply }) => apply);
 
-    call.output.say(await describeSetup(call, state, plan));
+    call.output.say(describeSetup(call, state, plan));
     call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
     if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
 
@@ -35,6 +35,10 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     throw withUserTokenHint(error);
   }
 }
+
+/** The findings of `doctor` that a question or a step has covered. */
+const saidAlready =
+  /^(runner_(privileged|missing)|other_upgrader|oidc_unknown|backup_deletable|secret_unset|notification_untested|deliveries_\w+)$/;
 
 /** Runs `doctor` as if the pull request were merged, and shows what it finds wrong. */
 async function checkSetup(
@@ -48,20 +52,28 @@ async function checkSetup(
   // Opened again, because there may now be an App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
-  // The summary has said who is an admin, and which runner there is or how to start it. New URLs are tested below.
-  const isSaid = ({ code }: Finding) =>
-    /^(runner_privileged|runner_missing|notification_untested|deliveries_\w+)$/.test(code);
+  const isSaid = ({ code }: Finding) => saidAlready.test(code);
   const verified = await Promise.all(steps.map(({ verify }) => verify?.() ?? []));
   const findings = [...verified.flat(), ...examined.filter((finding) => finding.severity !== "ok" && !isSaid(finding))];
 
-  const heading = proposed ? "doctor, after the merge" : "doctor";
-  if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);
+  const problems = findings.filter(({ severity }) => severity !== "ok");
+  if (!output.json) output.write(formatResult(findings, proposed ? "doctor, after the merge" : "doctor", call));
 
-  const merge = proposed ? [{ title: "Review and merge the pull request", manual: proposed.url }] : [];
-  report(call, [...steps, ...merge, ...afterMerge], { pullRequest: proposed?.url, findings, start });
-  // Not one of the steps, because those are wrapped, and a wrapped command can't be copied.
-  if (start && !output.json) output.write(`\n${start.title}:\n  ${logLine(start.command)}\n`);
-  return findings.some(({ severity }) => severity === "error") ? 1 : 0;
+  const fix = problems.length > 0 && { title: "Settle what doctor has found", manual: "See above." };
+  const merge = proposed && {
+    title: `Merge ${proposed.url}`,
+    manual: access ? "A comment there then says whether the runner is ready." : "",
+  };
+  const last = [fix, start && { ...start, manual: "" }, merge].filter((step) => !!step);
+  report(call, [...steps, ...last, ...afterMerge], { pullRequest: proposed?.url, findings, start });
+  return problems.some(({ severity }) => severity === "error") ? 1 : 0;
+}
+
+/** Without a problem, it doesn't say "no errors": only the first run can show that the runner works. */
+function formatResult(findings: readonly Finding[], heading: string, { output }: CommandCall): string {
+  if (findings.some(({ severity }) => severity !== "ok"))
+    return `\n${renderFindings(heading, findings, output.terminal)}\n`;
+  return `${findings.map(({ message }) => `${logLine(message)}\n`).join("")}\n`;
 }
 
 function report(call: CommandCall, steps: readonly SetupStep[], result: object): 0 {

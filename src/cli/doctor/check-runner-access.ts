@@ -23,8 +23,8 @@ export async function checkRunnerAccess(files: RepositoryFiles, signal: AbortSig
     const grants = [mountedTalosconfig.test(text) && "a talosconfig", binding && `cluster-admin (${binding[0]})`];
     if (!grants.some(Boolean)) return [];
 
-    const message = `The runner in ${path} has ${grants.filter(Boolean).join(" and ")}. A workflow on any branch can use that access without an approval`;
-    const hint = "Remove that access from the runner. talos-chatops gets its talosconfig from an environment.";
+    const message = `The runner in ${path} has ${grants.filter(Boolean).join(" and ")}, which any branch can use`;
+    const hint = "Remove that access: talos-chatops doesn't need it.";
     return [findingsOf("runners").warning("runner_privileged", message, hint)];
   });
 }

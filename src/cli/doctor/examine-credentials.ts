@@ -8,6 +8,7 @@ import type { Lookup } from "../../adapters/github/github-error.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "../../adapters/github/read-workflow.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { credentialsOf } from "../../desired/cluster/runner-needs.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { checkBotMerges } from "./check-bot-merges.ts";
 import { checkBranches } from "./check-environment.ts";
@@ -67,6 +68,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
     return [
       report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint),
       mergersAreAdmins,
+      ...checkUnset(await listSecretNames(github, options), "the repository", subject),
       ...checkOidc(subject, defaultBranch, []),
     ];
   }
@@ -84,7 +86,8 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
 
   const reviewed = clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []);
   for (const name of new Set([...unreviewed, ...reviewed])) {
-    findings.push(...checkTalosconfig(await listEnvironmentSecrets(github, name, options), name));
+    const listed = await listEnvironmentSecrets(github, name, options);
+    findings.push(...checkTalosconfig(listed, name), ...checkUnset(listed, name, subject));
   }
   return [...findings, ...checkOidc(subject, defaultBranch, [...unreviewed])];
 }
@@ -168,6 +171,17 @@ function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: strin
 
   const fix = `${runSetup} Don't keep a talosconfig on the runner: any branch can read it there.`;
   yield error("secret_missing", `The environment ${environment} has no secret TALOSCONFIG`, fix);
+}
+
+/** It is no error, because a runner can have another way into a secret store. */
+function* checkUnset(listed: Lookup<readonly string[]>, place: string, { clusters, workflows }: Subject): Findings {
+  if (listed.kind !== "found") return;
+
+  const passed = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap(({ secrets }) => secrets);
+  const needed = new Set(["SOPS_AGE_KEY", ...clusters.flatMap(credentialsOf)]);
+  const unset = [...needed].filter((name) => passed.includes(name) && !listed.value.includes(name));
+  if (unset.length > 0)
+    yield warning("secret_unset", `The workflows use secrets that ${place} lacks: ${unset.join(", ")}`, runSetup);
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The questions of `setup`. Each answer comes from its flag, else from a question, else from what the repository already has. */
+/** The questions of `setup`. Each answer comes from its flag, else from a question, else from an earlier run or the repository. */
 
 import { defaultRunner } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -7,6 +7,11 @@ import type { CommandCall } from "../terminal/command.ts";
 import { ask, canAsk } from "../terminal/confirm.ts";
 import { parseWindow } from "./parse-window.ts";
 import type { SetupState } from "./setup-state.ts";
+
+export interface Dialog {
+  readonly call: CommandCall;
+  readonly state: SetupState;
+}
 
 /** Who approves a cluster's changes. Reviewers are logins and `organization/team`. */
 export type Approvers =
@@ -31,33 +36,33 @@ interface KnownRunners {
 }
 
 /** Chooses the runner's label, the name of its scale set, or `tailscale`. Returns undefined for diffs only. */
-export async function chooseRunner(call: CommandCall, state: SetupState, known: KnownRunners) {
-  const answer = await choose(call, {
+export async function chooseRunner(dialog: Dialog, known: KnownRunners) {
+  const answer = await choose(dialog, {
     flag: "runner",
     question: "Which runner reaches your nodes?",
     menu: [
-      ...known.scaleSets.map((name) => [name, "The scale set in this repository."] as const),
-      [defaultRunner, "A runner that you start yourself. Any other label works too."],
-      ["tailscale", "GitHub's own runner, through your Tailscale network. You keep no machine for it."],
-      ["", "A cluster with a single node needs a Tailscale router outside Kubernetes."],
-      ["none", "No runner and no secret. Pull requests only get a diff."],
+      ...known.scaleSets.map((name) => [name, "Your scale set."] as const),
+      [defaultRunner, "Your own, with any label."],
+      ["tailscale", "GitHub's, through Tailscale."],
+      ["none", "Diffs only."],
     ],
     label: "Runner",
-    preset: presetRunner(call, state, known),
+    preset: presetRunner(dialog, known),
     parse: (text) => (/^(tailscale|none)$/i.test(text) ? text.toLowerCase() : /^\w[\w.-]*$/.exec(text)?.[0]),
     hint: "Use one label, such as talos. Or use tailscale or none.",
   });
   return answer === "none" ? undefined : answer;
 }
 
-function presetRunner({ options }: CommandCall, state: SetupState, { scaleSets, composeLabel }: KnownRunners): string {
+function presetRunner(dialog: Dialog, { scaleSets, composeLabel }: KnownRunners): string {
+  const { call, state } = dialog;
   if (state.workflows.some(({ usesTailscale }) => usesTailscale)) return "tailscale";
   if (hasRunner(state)) return currentLabel(state);
-  if (options.flag("compose")) return composeLabel ?? defaultRunner;
+  if (call.options.flag("compose")) return composeLabel ?? defaultRunner;
 
   // An update of a repository that only shows diffs must not put credentials there.
-  const needsRunner = ["reviewers", "onMerge", "window", "renovate", "phone", "backups", "bot"].some(
-    (name) => options.text(name) !== undefined,
+  const needsRunner = ["reviewers", "on-merge", "window", "renovate", "phone", "backups", "bot"].some((flag) =>
+    hasFlag(flag, dialog),
   );
   return state.workflows.length > 0 && !needsRunner ? "none" : (composeLabel ?? scaleSets[0] ?? defaultRunner);
 }
@@ -66,16 +71,16 @@ function presetRunner({ options }: CommandCall, state: SetupState, { scaleSets, 
 export const you = "me";
 
 /** Chooses who approves a cluster's changes. */
-export function chooseApprovers(call: CommandCall, cluster: string, preset: string): Promise<Approvers> {
-  return choose(call, {
+export function chooseApprovers(dialog: Dialog, cluster: string, preset: string): Promise<Approvers> {
+  return choose(dialog, {
     flag: "reviewers",
+    cluster,
     question: `Who approves changes to the cluster ${cluster}?`,
     menu: [
-      ["none", "Nobody: you work alone. Destructive commands run only from the CLI."],
-      [you, "You, with a click on GitHub after you have read the plan."],
-      ["", "A person or bot that can change your workflows can still skip your approval."],
-      ["ann,bob", "One of these people or teams. They also review changes to the cluster's files."],
-      ["comment", "A second person, by comment. It needs the bot, and works in private repositories."],
+      ["none", "You work alone."],
+      [you, "You, with a click."],
+      ["ann,bob", "These people or teams."],
+      ["comment", "A second person, also in private repositories."],
     ],
     label: "Reviewers",
     preset,
@@ -95,15 +100,14 @@ function parseApprovers(text: string): Approvers | undefined {
 const mergeAnswers = { sync: "yes", ask: "ask", plan: "no" } as const;
 
 /** Chooses whether the nodes follow the default branch. It takes the answers of the menu, and the values of `onMerge`. */
-export function chooseOnMerge(call: CommandCall, branch: string, preset: Cluster["onMerge"]) {
-  return choose(call, {
+export function chooseOnMerge(dialog: Dialog, branch: string, preset: Cluster["onMerge"]) {
+  return choose(dialog, {
     flag: "on-merge",
     question: `Should the nodes follow the branch ${branch}?`,
     menu: [
-      ["yes", "What reaches the branch changes the nodes, and reboots them if it has to."],
-      ["", "Without a reviewer, anyone who can write to the branch controls the nodes, bots included."],
-      ["ask", "A merge posts a plan, and waits for approval."],
-      ["no", "Only a command such as /talos sync changes the nodes."],
+      ["yes", "Pushes can change and reboot them."],
+      ["ask", "Pushes wait for approval."],
+      ["no", "Only commands change them."],
     ],
     label: "Follow",
     preset: mergeAnswers[preset],
@@ -114,16 +118,12 @@ export function chooseOnMerge(call: CommandCall, branch: string, preset: Cluster
 }
 
 /** Chooses the maintenance window. Returns an empty list for any time. */
-export function chooseWindows(call: CommandCall) {
+export function chooseWindows(dialog: Dialog) {
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-  return choose(call, {
+  return choose(dialog, {
     flag: "window",
-    question: "When may the nodes reboot by themselves?",
-    menu: [
-      ["any", "At any time, right after a merge."],
-      ["02:00-05:00", `Every night, in the time zone ${timeZone}. Add the name of another zone to change that.`],
-      ["sat,sun 02:00-05:00", "Only on these days."],
-    ],
+    question: "When may nodes reboot unattended?",
+    menu: [["Examples:", `02:00-05:00, or sat,sun 02:00-05:00 ${timeZone}`]],
     label: "Window",
     preset: "any",
     parse: (text) => (text === "any" ? [] : parseWindow(text, timeZone)),
@@ -132,9 +132,10 @@ export function chooseWindows(call: CommandCall) {
 }
 
 /** Chooses whether a sync may take down a cluster's only control plane node. */
-export async function chooseDowntime(call: CommandCall, cluster: string): Promise<boolean> {
-  return choose(call, {
+export async function chooseDowntime(dialog: Dialog, cluster: string): Promise<boolean> {
+  return choose(dialog, {
     flag: "downtime",
+    cluster,
     question: `The cluster ${cluster} has one control plane node. May that node reboot unattended?`,
     menu: [
       ["yes", "The Kubernetes API and the node's apps are down until the node is back."],
@@ -151,14 +152,14 @@ const renovateAnswers = ["merge", "propose", "none"] as const;
 export type RenovateAnswer = (typeof renovateAnswers)[number];
 
 /** Chooses what Renovate does with new versions. */
-export function chooseRenovate(call: CommandCall, preset: RenovateAnswer): Promise<RenovateAnswer> {
-  return choose(call, {
+export function chooseRenovate(dialog: Dialog, preset: RenovateAnswer): Promise<RenovateAnswer> {
+  return choose(dialog, {
     flag: "renovate",
-    question: "What should Renovate do with new versions of Talos and Kubernetes?",
+    question: "How should Renovate update Talos and Kubernetes?",
     menu: [
-      ["merge", "Merge patch releases. Minor releases, and talos-chatops itself, wait for you."],
-      ["propose", "Open pull requests, which you merge."],
-      ["none", "Add no rules to Renovate's configuration."],
+      ["merge", "It merges only patch releases."],
+      ["propose", "You merge."],
+      ["none", "No rules."],
     ],
     label: "Renovate",
     preset,
@@ -168,16 +169,10 @@ export function chooseRenovate(call: CommandCall, preset: RenovateAnswer): Promi
 }
 
 /** Chooses one more service for notifications, or `none`. */
-export function choosePhone(call: CommandCall): Promise<string> {
-  return choose(call, {
+export function choosePhone(dialog: Dialog): Promise<string> {
+  return choose(dialog, {
     flag: "phone",
-    question: "Where should a message go when you are needed?",
-    menu: [
-      ["ntfy", "To the ntfy app. You need the URL of a topic with a long, random name."],
-      ["discord", "To a Discord channel. You need the URL of its webhook."],
-      ["slack", "To a Slack channel. You need the URL of its webhook."],
-      ["none", "Only to GitHub, where a comment mentions you."],
-    ],
+    question: "Where should alerts go, besides GitHub: ntfy, discord, slack or none?",
     label: "Phone",
     preset: "none",
     parse: (text) => /^(ntfy|discord|slack|none)$/.exec(text)?.[0],
@@ -186,14 +181,14 @@ export function choosePhone(call: CommandCall): Promise<string> {
 }
 
 /** Chooses the backups for clusters without any: a bucket's URL, `artifact` or `none`. */
-export function chooseBackups(call: CommandCall, preset: "artifact" | "none"): Promise<string> {
-  return choose(call, {
+export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Promise<string> {
+  return choose(dialog, {
     flag: "backups",
-    question: "Where should the nightly, encrypted backup of etcd go?",
+    question: "Where should nightly etcd backups go?",
     menu: [
-      ["https://…", "Recommended: to the S3-compatible bucket at this URL."],
+      ["https://…", "An S3 bucket (recommended)."],
       ["artifact", "To a workflow artifact. Anyone with write access can delete all backups."],
-      ["none", "Nowhere. If you lose the control plane, there is nothing to restore."],
+      ["none", "Nothing to restore."],
     ],
     label: "Backups",
     preset,
@@ -203,8 +198,8 @@ export function chooseBackups(call: CommandCall, preset: "artifact" | "none"): P
 }
 
 /** Chooses the bot's App ID, `new` for an App that `setup` registers, or undefined for no bot. It asks no question. */
-export async function chooseBot(call: CommandCall, preset: number | "new" | undefined) {
-  const answer = await choose(call, {
+export async function chooseBot(dialog: Dialog, preset: number | "new" | undefined) {
+  const answer = await choose(dialog, {
     flag: "bot",
     preset: String(preset ?? "none"),
     parse: (text) => /^(new|none|[1-9]\d{0,14})$/.exec(text)?.[0],
@@ -216,6 +211,8 @@ export async function chooseBot(call: CommandCall, preset: number | "new" | unde
 
 interface Choice<Value> {
   readonly flag: string;
+  /** Set if each cluster has its own answer. */
+  readonly cluster?: string;
   /** Without it, only the flag chooses. */
   readonly question?: string;
   readonly menu?: readonly (readonly [answer: string, meaning: string])[];
@@ -226,10 +223,14 @@ interface Choice<Value> {
 }
 
 /** Takes the flag's value, or asks until the answer is valid. Takes the preset with `--yes` or without a terminal. */
-async function choose<Value>(call: CommandCall, choice: Choice<Value>): Promise<Value> {
-  const { flag, question, label, preset, hint, parse } = choice;
+async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choice<Value>): Promise<Value> {
+  const { flag, cluster = "", question, label, hint, parse } = choice;
   const { options, output } = call;
-  const given = options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
+  const key = `${flag} ${cluster}`.trim();
+  const preset = answers.get(key) ?? choice.preset;
+  const given = readFlag(flag, call);
+  if (given !== undefined) answers.set(`--${flag}`, given);
+
   const asks = question !== undefined && given === undefined && !options.flag("yes") && canAsk(call);
   if (asks) output.say(formatMenu(choice));
 
@@ -241,10 +242,22 @@ async function choose<Value>(call: CommandCall, choice: Choice<Value>): Promise<
     }
 
     const value = parse(text);
-    if (value !== undefined) return value;
+    if (value !== undefined) {
+      if (given !== undefined || text !== preset) answers.set(key, text);
+      return value;
+    }
     if (!asks) throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
     output.say(hint);
   }
+}
+
+/** Tells whether you have passed a flag, now or for the open pull request. A flag applies to every cluster. */
+export function hasFlag(flag: string, { call, state }: Dialog): boolean {
+  return readFlag(flag, call) !== undefined || state.answers.has(`--${flag}`);
+}
+
+function readFlag(flag: string, { options }: CommandCall): string | undefined {
+  return options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
 }
 
 function formatMenu({ question, menu = [] }: Choice<unknown>): string {

@@ -30,7 +30,8 @@ export function describeMerge({ clusters, branch, renovate = "none", warnings }:
     ];
     return `For the cluster \`${cluster.name}\`:\n\n${items.map((item) => `- ${item}`).join("\n")}`;
   });
-  return [...alerts, diffs, ...lists, ...updates[renovate]].join("\n\n");
+  const firstRun = clusters.length > 0 ? ["The first run checks the runner, and says here whether it is ready."] : [];
+  return [...alerts, diffs, ...firstRun, ...lists, ...updates[renovate]].join("\n\n");
 }
 
 const updates: Readonly<Record<RenovateAnswer, readonly string[]>> = {

@@ -1,12 +1,10 @@
 /** What the repository will be like after `setup`, and who can then change the cluster. */
 
-import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
-import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
-import { checkOidc, mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
+import { writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { needsApproval, needsSecondPerson } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { describeWindows } from "./describe-merge.ts";
@@ -18,14 +16,14 @@ type Row = readonly [label: string, text: string];
 const labelWidth = "Repository".length + 2;
 
 /** Formats the part of the summary that comes before the steps. */
-export async function describeSetup(call: CommandCall, state: SetupState, plan: SetupPlan): Promise<string> {
+export function describeSetup(call: CommandCall, state: SetupState, plan: SetupPlan): string {
   const { action, settings, access } = plan;
   const rows: readonly Row[] = [
     ["Repository", describeRepository(state)],
     ["Action", `${action.owner}/talos-chatops@${action.commit}`],
     ["Runner", describeRunner(access)],
     ...settings.clusters.map((cluster): Row => ["Cluster", describeCluster(cluster, state, access)]),
-    ...(access ? await listRisks(call, state, plan, access) : []),
+    ...(access ? listRisks(state, plan, access) : []),
   ];
 
   const lines = rows.map(([label, text]) => `${label.padEnd(labelWidth)}${logLine(text)}`);
@@ -48,7 +46,7 @@ function describeCluster(cluster: Cluster, { defaultBranch }: SetupState, access
   if (access === undefined) return name;
 
   const merges = {
-    sync: `The nodes follow the branch ${defaultBranch}, and can reboot ${describeWindows(cluster)}`,
+    sync: `They follow the branch ${defaultBranch}, and can reboot ${describeWindows(cluster)}`,
     ask: `A merge into the branch ${defaultBranch} asks for a sync`,
     plan: "Only commands change the nodes",
   };
@@ -59,30 +57,16 @@ function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
   const { approvals, environment = "" } = cluster;
   if (approvals.change === "comment") return "A second person approves by comment";
   if (approvals.change === "environment") return `Reviewers: ${reviews.get(environment)?.reviewers.join(", ")}`;
-
-  if (!isBranchApproval(cluster)) return "Changes need no approval";
-  return "Changes need no approval, so anyone who can write to that branch controls the nodes, bots included";
+  return "Changes need no approval";
 }
 
-const ownApproval = {
-  message:
-    "Your own approval guards against mistakes only: a bot such as Renovate can change a workflow there, and use the talosconfig without you",
-};
+/** Says who can take over the cluster. What you can do about a risk is in the last list instead. */
+function listRisks(state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess): readonly Row[] {
+  const isOpen = !needsSecondPerson(settings, reviews) || settings.clusters.some(isBranchApproval);
+  const pushers = isOpen ? `push to the branch ${state.defaultBranch} or ` : "";
+  const despite = needsApproval(settings) ? ", even without an approval" : "";
+  const admins: Row = ["Note", `Any person or bot that can ${pushers}merge an app is a cluster admin${despite}.`];
 
-async function listRisks({ signal }: CommandCall, state: SetupState, { settings }: SetupPlan, access: NodeAccess) {
-  const warnings = [
-    ...(hasEnvironments(state) ? [] : [writersAreAdmins]),
-    ...(await checkRunnerAccess(state.local.files, signal)),
-    ...checkOidc(settings, state.defaultBranch, hasEnvironments(state) ? [secretsEnvironment] : []),
-    ...access.warnings,
-  ];
-
-  const isOpen = hasEnvironments(state) && !needsSecondPerson(settings, access.reviews);
-  const notes = [
-    ...(isOpen ? [pushersAreAdmins(state.defaultBranch)] : []),
-    ...(isOpen && needsApproval(settings) ? [ownApproval] : []),
-    mergersAreAdmins,
-  ];
-  const note: Row = ["Note", notes.map(({ message }) => `${message}.`).join(" ")];
-  return [note, ...warnings.map(({ message, hint }): Row => ["Warning", `${message}. ${hint}`])];
+  const { message, hint } = writersAreAdmins;
+  return hasEnvironments(state) ? [admins] : [admins, ["Warning", `${message}. ${hint}`]];
 }

@@ -14,13 +14,16 @@ import {
   chooseOnMerge,
   choosePhone,
   chooseWindows,
+  type Dialog,
+  hasFlag,
   hasRunner,
   you,
 } from "./choose.ts";
+import { findContext } from "./find-context.ts";
 import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { readReceipt } from "./receipt.ts";
-import { readSavedApp, type SetupState } from "./setup-state.ts";
+import type { SetupState } from "./setup-state.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
 
 export interface EditedSettings {
@@ -32,9 +35,7 @@ export interface EditedSettings {
   readonly bot?: BotPlan;
 }
 
-interface Editing {
-  readonly call: CommandCall;
-  readonly state: SetupState;
+interface Editing extends Dialog {
   readonly clusters: readonly Cluster[];
   readonly document: Document;
 }
@@ -52,10 +53,11 @@ export async function editSettings(
 
   const reviewers = new Map<string, readonly string[]>();
   for (const cluster of clusters) {
-    const approvers = await chooseApprovers(call, cluster.name, await findApprovers(cluster, editing));
+    const approvers = await chooseApprovers(editing, cluster.name, await findApprovers(cluster, editing));
     editApprovals(cluster, approvers, document);
     if (approvers.kind === "reviewers") reviewers.set(cluster.name, approvers.names);
   }
+  await editContexts(editing);
   await editOnMerge(editing);
   await editWindows(editing);
   await editDowntime(editing, nodes);
@@ -96,18 +98,28 @@ function editApprovals({ name, approvals, environment }: Cluster, { kind }: Appr
 
 const environmentFor = (cluster: string) => `talos-${cluster}`;
 
+/** Several clusters share the secret TALOSCONFIG, so each needs a context. Workflows that exist may do without. */
+async function editContexts({ call, state, clusters, document }: Editing): Promise<void> {
+  if (clusters.length <= 1 || hasRunner(state)) return;
+
+  for (const cluster of clusters.filter(({ context }) => context === undefined)) {
+    const context = await findContext(cluster, clusters, call);
+    if (context !== undefined) setKey(document, [cluster.name, "context"], context);
+  }
+}
+
 /** Sets what a merge does. Clusters that differ keep their values, unless the flag is given. */
 async function editOnMerge({ call, state, clusters, document }: Editing): Promise<void> {
   const [current = "plan", other] = new Set(clusters.map(({ onMerge }) => onMerge));
-  if (other !== undefined && call.options.text("onMerge") === undefined) return;
+  if (other !== undefined && !hasFlag("on-merge", { call, state })) return;
 
-  const chosen = await chooseOnMerge(call, state.defaultBranch, current);
+  const chosen = await chooseOnMerge({ call, state }, state.defaultBranch, current);
   for (const { name, onMerge } of clusters) if (onMerge !== chosen) setKey(document, [name, "onMerge"], chosen);
 }
 
 /** Lists the clusters for a question. With its flag, these are all. Otherwise, those whose settings leave it open. */
-function clustersFor(flag: string, { call, clusters }: Editing, isOpen: (cluster: Cluster) => boolean) {
-  return call.options.text(flag) === undefined ? clusters.filter(isOpen) : clusters;
+function clustersFor(flag: string, editing: Editing, isOpen: (cluster: Cluster) => boolean) {
+  return hasFlag(flag, editing) ? editing.clusters : editing.clusters.filter(isOpen);
 }
 
 function syncsUnattended({ name }: Cluster, document: Document): boolean {
@@ -115,11 +127,11 @@ function syncsUnattended({ name }: Cluster, document: Document): boolean {
 }
 
 async function editWindows(editing: Editing): Promise<void> {
-  const { call, document } = editing;
+  const { document } = editing;
   const asked = clustersFor("window", editing, (one) => syncsUnattended(one, document) && one.windows.length === 0);
   if (asked.length === 0) return;
 
-  const chosen = await chooseWindows(call);
+  const chosen = await chooseWindows(editing);
   for (const { name } of asked) {
     if (chosen.length === 0) document.deleteIn(["clusters", name, "windows"]);
     else setKey(document, [name, "windows"], chosen);
@@ -127,22 +139,22 @@ async function editWindows(editing: Editing): Promise<void> {
 }
 
 async function editDowntime(editing: Editing, nodes: SetupLayout["nodes"]): Promise<void> {
-  const { call, document } = editing;
+  const { document } = editing;
   const asked = clustersFor("downtime", editing, (one) => syncsUnattended(one, document) && !one.acceptDowntime);
 
   for (const { name, acceptDowntime = false } of asked) {
     if (nodes.get(name)?.filter(({ node }) => node.role === "controlplane").length !== 1) continue;
 
-    const chosen = await chooseDowntime(call, name);
+    const chosen = await chooseDowntime(editing, name);
     if (chosen !== acceptDowntime) setKey(document, [name, "acceptDowntime"], chosen);
   }
 }
 
 /** Adds a target. Those that a cluster has already stay. */
 async function editNotifications(editing: Editing): Promise<void> {
-  const { call, document } = editing;
+  const { document } = editing;
   const asked = clustersFor("phone", editing, ({ notifications = [] }) => notifications.length === 0);
-  const type = asked.length > 0 ? await choosePhone(call) : "none";
+  const type = asked.length > 0 ? await choosePhone(editing) : "none";
   if (type === "none") return;
 
   for (const { name } of asked) {
@@ -159,7 +171,7 @@ async function editNotifications(editing: Editing): Promise<void> {
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const lacking = clusters.filter((cluster) => !hasBackups(cluster));
   const preset = hasRunner(state) ? "none" : "artifact";
-  const place = lacking.length > 0 ? await chooseBackups(call, preset) : "none";
+  const place = lacking.length > 0 ? await chooseBackups({ call, state }, preset) : "none";
   const added = place === "none" ? [] : lacking;
   for (const { name, snapshots } of added) {
     if (place === "artifact") setKey(document, [name, "snapshots", "artifact"], true);
@@ -185,21 +197,12 @@ function bucketAt(url: string) {
 /** Only the bot takes approvals by comment, so those get a new App if there is none. */
 async function editBot({ call, state, clusters, document }: Editing): Promise<BotPlan> {
   const needsBot = clusters.some(({ name }) => document.getIn(["clusters", name, "approvals", "change"]) === "comment");
-  const current = Number(document.getIn(["bot", "appId"])) || (await findUnmergedBot(call, state));
+  const current = Number(document.getIn(["bot", "appId"])) || undefined;
   const bot = await planBot(call, state, current ?? (needsBot ? "new" : undefined));
 
   if (bot.appId === undefined) document.delete("bot");
   else document.setIn(["bot", "appId"], bot.appId);
   return bot;
-}
-
-/** Until the first pull request is merged, only the App's key and the bot's labels show that you have chosen a bot. */
-async function findUnmergedBot(call: CommandCall, state: SetupState): Promise<number | undefined> {
-  const saved = await readSavedApp(call, state, "bot");
-  if (saved === undefined || state.remote === undefined || hasRunner(state)) return undefined;
-
-  const receipt = await readReceipt(call, state.remote);
-  return receipt?.includes("label talos/diff") ? Number(saved["APP_ID"]) : undefined;
 }
 
 function setKey(document: Document, path: readonly string[], value: unknown): void {

@@ -75,9 +75,8 @@ function planNewApp(setup: AppSetup): AppPlan {
     await waitForInstallation(setup, app, app.url);
   };
 
-  const title = `Register the ${kind.role}'s GitHub App in your browser, and install it on ${home.repository}`;
-  const details = [`Its key is saved in ${path}.`, ...setup.details];
-  return { steps: [{ title, details, manual, apply }], path, appId: () => app?.appId };
+  const title = `Register the ${kind.role}'s GitHub App, with its key in ${path}`;
+  return { steps: [{ title, details: setup.details, manual, apply }], path, appId: () => app?.appId };
 }
 
 /** An App's name must be unique on all of GitHub, and has at most 34 characters. */
@@ -122,7 +121,7 @@ async function planSavedApp(setup: AppSetup, saved: AppCredentials): Promise<rea
 
 async function waitForInstallation(setup: AppSetup, credentials: AppCredentials, appUrl: string): Promise<void> {
   const { call, home } = setup;
-  call.output.say(`Waiting until you install the App on ${home.repository}: ${installUrl(appUrl, home)}`);
+  call.output.say(`Now install the App: ${installUrl(appUrl, home)}`);
 
   const isInstalled = async () => (await readInstallation(await signIn(setup, credentials), call)).kind === "found";
   while (!(await isInstalled())) await setTimeout(checkEveryMs, undefined, { signal: call.signal });

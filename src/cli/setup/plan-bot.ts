@@ -23,7 +23,7 @@ export async function planBot(
   state: SetupState,
   preset: number | "new" | undefined,
 ): Promise<BotPlan> {
-  const chosen = await chooseBot(call, preset);
+  const chosen = await chooseBot({ call, state }, preset);
   const webhookUrl = readWebhookUrl(call);
   if (chosen !== "new" && !(await hasKey(call, state, chosen))) {
     if (webhookUrl === undefined) return { appId: chosen };
@@ -62,6 +62,6 @@ async function hasKey(call: CommandCall, state: SetupState, appId: number | unde
 }
 
 function describeEvents(webhookUrl: string | undefined): string {
-  if (webhookUrl === undefined) return "The bot needs no public address: it fetches its events from GitHub.";
+  if (webhookUrl === undefined) return "The bot needs no public address.";
   return `GitHub sends its events to ${new URL(webhookUrl).host}.`;
 }

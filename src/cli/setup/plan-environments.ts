@@ -54,7 +54,7 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
   const isReviewed = name !== secretsEnvironment;
   const manual = "Open Settings, Environments.";
   const create = {
-    title: `Create the environment ${name} ${isReviewed ? "with required reviewers" : "for the secrets"}`,
+    title: `Create the environment ${name}${isReviewed ? " with required reviewers" : ""}`,
     manual,
   };
   const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
@@ -117,7 +117,7 @@ async function planReviewers(call: CommandCall, remote: RemoteState, name: strin
     const dropped = names.filter((_, index) => !kept.some((id) => id === reviewers[index]?.id));
     if (dropped.length > 0) throw reviewersDropped(name, dropped.join(", "));
   };
-  return { details: [`Reviewers: ${names.join(", ")}. ${rule} Admins can't bypass the review.`], apply };
+  return { details: [`${rule} Admins can't bypass the review.`], apply };
 }
 
 async function findReviewer(call: CommandCall, { github }: RemoteState, name: string) {

@@ -11,6 +11,7 @@ import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import { saveAnswers } from "./answers.ts";
 import type { RemoteState, SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
@@ -69,7 +70,7 @@ export async function planFiles(
       { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
       {
         title: `Merge the files into the branch ${defaultBranch}`,
-        manual: "Commit all files that setup has written on a new branch, and open a pull request.",
+        manual: `Commit them on a branch named talos-chatops/${command}, and open a pull request.`,
       },
     ];
     return { steps };
@@ -87,9 +88,10 @@ export async function planFiles(
   const apply = async () => {
     const completed = files.map(({ path, text }) => ({ path, text: text && complete(text) }));
     proposal = await proposeFiles(github, branch, { command, replaces, title, body, files: completed }, call);
+    if (command === "setup") await saveAnswers(local.root, proposal, state.answers);
   };
   const stepTitle = replaces ? `Overwrite ${replaces.url} with only the changes of this run` : "Open a pull request";
-  if (replaces && command === "setup") details.push(answersAreLost);
+  if (state.losesAnswers) details.push(answersAreLost);
   const addsSettings = files.some(({ path, old }) => path === defaultSettingsPath && old === undefined);
   const creates = addsSettings ? [`file ${defaultSettingsPath}` as const] : [];
   return { steps: [{ title: stepTitle, details, files, manual, creates, apply }], proposal: () => proposal };

@@ -69,7 +69,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
 
   const step = {
     title: 'Turn on "Require approval for all external contributors"',
-    details: ["A fork can add a workflow that uses your runner, so read it before you approve it."],
+    details: ["Read a fork's workflows first: they can use your runner."],
     manual: "Open Settings, Actions, General.",
   };
   if (remote === undefined || policy?.kind !== "found") return [step];
@@ -90,6 +90,7 @@ async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Se
     .filter((_, index) => found[index]?.kind === "missing")
     .map((name) => ({
       title: `Create the label ${name}`,
+      brief: ["Create labels", name],
       manual: "Open Issues, Labels.",
       creates: [`label ${name}`],
       apply: () => createLabel(remote.github, name, call),

@@ -5,16 +5,18 @@ import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adap
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import { hasConfigs } from "../../desired/cluster/require-configs.ts";
+import { credentialsOf } from "../../desired/cluster/runner-needs.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { testUrl } from "../doctor/examine-notifications.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
+import { findingsOf } from "../doctor/finding.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { askSecret, canAsk } from "../terminal/confirm.ts";
 import { clusterOptions, openContext, type Repository } from "../terminal/open-repository.ts";
-import { secretCreation } from "./creation.ts";
+import { type Creation, secretCreation } from "./creation.ts";
+import { askCredential, type Credential } from "./credentials/ask-credential.ts";
+import type { CredentialContext } from "./credentials/try-credential.ts";
 import { environmentsOf } from "./plan-environments.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { type Runner, tailscaleSecrets } from "./runner.ts";
@@ -38,6 +40,11 @@ interface SecretTarget {
   readonly store: ((value: string) => Promise<void>) | undefined;
 }
 
+interface MissingSecret extends SecretTarget {
+  readonly name: string;
+  readonly creates: readonly Creation[];
+}
+
 /** The certificate of the workflows. No lesser role can read a machine config. */
 export const workflowAccess = { roles: ["os:admin"], hours: 365 * 24 } as const;
 
@@ -59,20 +66,21 @@ export async function planSecrets(
   if (exposure) return [planGuarding(exposure)];
 
   const places = await listPlaces(call, state, layout);
-  const steps: SetupStep[] = [];
-  for (const name of neededSecrets(layout, runner)) {
+  const missing = neededSecrets(layout, runner).flatMap((name): readonly MissingSecret[] => {
     const lacking = places.filter(({ existing }) => !existing?.includes(name));
-    if (lacking.length === 0) continue;
-
-    const secret = describeSecret(call, state, name, lacking);
     const creates = lacking.map(({ environment }) => secretCreation(name, environment));
-    const step =
-      name === "TALOSCONFIG"
-        ? await planTalosconfig(call, state.local, layout.clusters, secret)
-        : await planCredential(call, name, layout.clusters, secret);
-    steps.push({ ...step, creates });
-  }
-  return [...steps, ...planRunnerNeeds(layout.clusters)];
+    return lacking.length === 0 ? [] : [{ ...describeSecret(call, state, name, lacking), name, creates }];
+  });
+
+  const steps: SetupStep[] = [];
+  for (const parts of Map.groupBy(missing, credentialOf).values())
+    steps.push(...(await planCredential(parts, { call, state, layout })));
+  return steps;
+}
+
+/** Akeyless' access ID and key can only be tried together. */
+function credentialOf({ name }: MissingSecret): string {
+  return name.startsWith("AKEYLESS_") ? "AKEYLESS" : name;
 }
 
 /** Returns the step that is left to you, in place of one that would store a secret where a writer can read it. */
@@ -123,79 +131,59 @@ export function describeSecret(
   return { where, page, store };
 }
 
-/** Only configs refer to a secret store. */
-function storesOf(cluster: Cluster): Cluster["secrets"] {
-  return hasConfigs(cluster) ? cluster.secrets : { commands: {} };
-}
-
-function credentialsOf(cluster: Cluster): readonly string[] {
-  const { snapshots, permissions, notifications = [] } = cluster;
-  const { akeyless, onepassword, commands } = storesOf(cluster);
-  const needs = {
-    TEAM_TOKEN: permissions.some(({ teams = [] }) => teams.length > 0),
-    AKEYLESS_ACCESS_ID: akeyless && !akeyless.accessId,
-    AKEYLESS_ACCESS_KEY: akeyless && akeyless.accessType !== "github",
-    OP_CONNECT_TOKEN: onepassword,
-    OP_SERVICE_ACCOUNT_TOKEN: commands["op"] ?? commands["ref+op"],
-    S3_ACCESS_KEY_ID: snapshots.s3,
-    S3_SECRET_ACCESS_KEY: snapshots.s3,
-  };
-  const urls = notifications.flatMap(({ address }) => ("secret" in address ? [address.secret] : []));
-  return [...Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : [])), ...urls];
-}
-
-/** Takes the value from the variable of the same name, or else asks for it. */
 async function planCredential(
-  call: CommandCall,
-  name: string,
-  clusters: readonly Cluster[],
-  { where, page, store }: SecretTarget,
-): Promise<SetupStep> {
-  const step = { title: `Create the secret ${name} in ${where}`, manual: `Open ${page}.` };
+  parts: readonly MissingSecret[],
+  context: CredentialContext,
+): Promise<readonly SetupStep[]> {
+  const { call, state, layout } = context;
+  const [first] = parts;
+  if (first?.name === "TALOSCONFIG") return [await planTalosconfig(call, state.local, layout.clusters, first)];
+
+  const credential = await askCredential(
+    parts.flatMap(({ name, store }) => (store ? name : [])),
+    context,
+  );
+  return parts.map((part) => planSecret(part, credential, context));
+}
+
+/** A credential that has failed isn't stored, because `setup` couldn't replace it. */
+function planSecret(
+  secret: MissingSecret,
+  { values, sources, result }: Credential,
+  { call, layout }: CredentialContext,
+): SetupStep {
+  const { name, where, page, store, creates } = secret;
+  const step = { title: `Create the secret ${name} in ${where}`, manual: `Open ${page}.`, creates };
   if (!store) return step;
 
-  const exported = call.environment[name];
-  const asks = canAsk(call) && !call.options.flag("yes") && !call.options.flag("dryRun");
-  const value = exported || (asks && (await askForValue(call, name)));
-  if (!value) return { ...step, manual: `Set $${name} and run setup again with the same answers, or open ${page}.` };
-
-  const verify = () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, clusters);
-  return { ...step, title: exported ? `${step.title} from $${name}` : step.title, apply: () => store(value), verify };
-}
-
-async function askForValue(call: CommandCall, name: string): Promise<string> {
-  for (;;) {
-    const value = await askSecret(call, `Paste ${name} (hidden), or press Enter to skip: `);
-    if (value === "" || !name.endsWith("_URL") || /^https?:\/\/./.test(value)) return value;
-    call.output.say("Paste the whole URL, with https:// in front.");
+  const value = values[name];
+  const left = { ...step, manual: `Set $${name} and run setup again, or open ${page}.` };
+  if (value === undefined) return left;
+  if (result?.kind === "fails") {
+    const finding = findingsOf("credentials").error("secret_store_failed", `${name} wasn't stored. ${result.reason}`);
+    return { ...left, verify: async () => [finding] };
   }
-}
 
-function planRunnerNeeds(clusters: readonly Cluster[]): readonly SetupStep[] {
-  const needs = clusters
-    .map(storesOf)
-    .flatMap(({ commands, environment = [] }) => [
-      ...Object.values(commands).map(([program]) => `the program ${program}`),
-      ...environment.map((name) => `$${name}`),
-    ]);
-  if (needs.length === 0) return [];
-
-  return [
-    {
-      title: `Check that the runner has ${[...new Set(needs)].join(", ")}`,
-      manual:
-        "If it doesn't, add a first step that provides them to the jobs plan, operate and drift. See docs/guides/secrets.md.",
-    },
-  ];
+  const facts = [sources[name] && `from ${sources[name]}`, result?.kind === "works" && `renders ${result.node}`].filter(
+    Boolean,
+  );
+  return {
+    ...step,
+    brief: [`Create secrets in ${where}`, facts.length > 0 ? `${name} (${facts.join(", ")})` : name],
+    details: result?.kind === "untried" ? [`${name} can be tried only after the merge: ${result.reason}.`] : [],
+    apply: () => store(value),
+    verify: () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, layout.clusters),
+  };
 }
 
 async function planTalosconfig(
   call: CommandCall,
   local: Repository,
   clusters: readonly Cluster[],
-  { where, page, store }: SecretTarget,
+  { where, page, store, creates }: MissingSecret,
 ): Promise<SetupStep> {
   const step = {
+    creates,
     title: `Create the secret TALOSCONFIG in ${where}`,
     manual: `Run talos-chatops talosconfig --role os:admin --hours ${workflowAccess.hours}, and paste that file into ${page}.`,
   };
@@ -206,11 +194,9 @@ async function planTalosconfig(
 
   try {
     const issuers = await Promise.all(clusters.map((cluster) => findIssuer(call, local, cluster)));
-    const details = [
-      "A new certificate, valid for one year. Its role is os:admin: no lesser role can read a machine config.",
-    ];
+    const brief = [`Create secrets in ${where}`, "TALOSCONFIG (os:admin, for one year)"] as const;
     const apply = async () => store(formatContexts(await Promise.all(issuers.map((issue) => issue()))));
-    return { ...step, details, apply };
+    return { ...step, brief, apply };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { ...step, details: [`${error.message}.`] };

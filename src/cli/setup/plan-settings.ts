@@ -1,13 +1,13 @@
 import { posix } from "node:path";
 import { readRepositoryName } from "../../adapters/workspace/git.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
-import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import type { DesiredState } from "../../desired/config/desired-node.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
+import { logLine } from "../../report/text/terminal.ts";
 import { UserError } from "../../shared/errors.ts";
 import { listVersionFiles } from "../init/find-versions.ts";
 import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
@@ -42,7 +42,11 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   const settings = existing === undefined ? await detectSettings(call, local) : { text: existing, newFiles: [] };
   const planned = withNewFiles(local.files, settings);
   const clusters = await readProposed(settings.text, planned);
-  if (existing === undefined && clusters.some(({ config }) => config.todo?.length)) throw incomplete();
+  const [question] = clusters.flatMap(({ config }) => config.todo ?? []);
+  if (existing === undefined && question !== undefined) {
+    output.say(logLine(question));
+    throw incomplete();
+  }
 
   const used = new Map<string, string | undefined>();
   const nodes = new Map<string, readonly DesiredState[]>();

@@ -1,9 +1,12 @@
 /** Your answers in, the steps out, in an order that is safe to interrupt. */
 
+import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
 import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
 import { withSettings } from "../../desired/settings/propose-clusters.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
-import type { Note } from "../../shared/errors.ts";
+import type { Note, Problem } from "../../shared/errors.ts";
+import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
+import { checkOidc } from "../doctor/examine-credentials.ts";
 import type { Reviews } from "../doctor/examine-owners.ts";
 import { findUpgraders, type UpgraderNote } from "../init/find-upgraders.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -15,13 +18,14 @@ import { planEnabling } from "./plan-enabling.ts";
 import { type FilesPlan, planFiles } from "./plan-files.ts";
 import type { ProtectionPlan } from "./plan-protection.ts";
 import { planRepository } from "./plan-repository.ts";
+import { planRunnerNeeds } from "./plan-runner-needs.ts";
 import { neededSecrets, planSecrets } from "./plan-secrets.ts";
 import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
 import { planStart, type StartPlan } from "./plan-start.ts";
 import { listCreated, readReceipt, withReceipt } from "./receipt.ts";
 import { planRenovate } from "./renovate/plan-renovate.ts";
 import { findRunner, noteHostNames, type Runner } from "./runner.ts";
-import type { SetupState } from "./setup-state.ts";
+import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { planWorkflows } from "./workflows/plan-workflows.ts";
 
@@ -146,15 +150,26 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
 
   const key = snapshotKey?.steps ?? [];
   const upgraders = await findUpgraders(state.local.files, call.signal);
-  const steps = [...repository.steps, ...secrets, ...key, ...apps.steps, ...upgraders.flatMap(planStopping)];
+  const needs = planRunnerNeeds(layout.clusters, state);
+  const steps = [...repository.steps, ...secrets, ...needs, ...key, ...apps.steps];
   const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call, state))];
-  return { ...repository, runner, start: apps.start, steps, warnings };
+  const risks = [
+    ...(await checkRunnerAccess(state.local.files, call.signal)),
+    ...checkOidc(settings, state.defaultBranch, hasEnvironments(state) ? [secretsEnvironment] : []),
+  ];
+  return {
+    ...repository,
+    runner,
+    start: apps.start,
+    steps: [...steps, ...[...warnings, ...risks].map(planRemedy)],
+    warnings,
+  };
 }
 
-function planStopping({ controller }: UpgraderNote): readonly SetupStep[] {
-  if (controller === undefined) return [];
+/** A warning is said once, as a step that is left to you. */
+function planRemedy({ message, hint = "", controller }: Problem & Pick<UpgraderNote, "controller">): SetupStep {
+  if (controller === undefined) return { title: message, manual: hint };
 
-  const manual =
-    controller === "tuppr" ? "See docs/guides/from-tuppr.md." : "Otherwise, two nodes can go down at once.";
-  return [{ title: `Turn off the upgrades of ${controller} before talos-chatops changes a node`, manual }];
+  const manual = controller === "tuppr" ? "See docs/guides/from-tuppr.md." : "Turn off its upgrades.";
+  return { title: `Stop ${controller}, or two nodes can go down at once`, manual };
 }

@@ -39,7 +39,7 @@ export async function planStart(
   const runner = await planApp(call, state, {
     kind: runnerApp,
     variables: { REPOSITORY: state.clients.repository ?? "", LABEL: label },
-    details: ["It may administer the repository, because GitHub has no lesser permission that registers runners."],
+    details: ["It may administer the repository, to register runners."],
   });
   const steps = [...(bot?.steps ?? []), ...runner.steps, ...(await planLabel(runner.path, label))];
 

@@ -53,7 +53,7 @@ export function withReceipt(
     apply: () => writeReceipt(call, remote, lines),
   });
   const all = [...known, ...created.filter((line) => !known.includes(line))];
-  const note = write(`List what setup creates in the variable ${receiptVariable}, for uninstall`, all);
+  const note = write(`Set the variable ${receiptVariable}, for uninstall`, all);
   const forget = write(
     `Update the variable ${receiptVariable}`,
     all.filter((line) => !removed.includes(line)),

@@ -51,8 +51,8 @@ export async function registerApp(app: NewApp, options: RegisterOptions): Promis
     const manifest = appManifest({ kind, name, webhookUrl, redirectUrl: `${origin}/created` });
 
     const form = { kind, action: createUrl(home, state), manifest, target: home.owner };
-    options.say(`Open ${origin}/ in a browser on this machine.`);
-    options.say(`From another machine, first run: ssh -L ${port}:127.0.0.1:${port} <this machine>`);
+    options.say(`Open ${origin}/ in a browser.`);
+    options.say(`From another machine: ssh -L ${port}:127.0.0.1:${port} <host>`);
     return await serve(server, { ...app, ...options, port, state, form });
   } finally {
     server.closeAllConnections();

@@ -36,16 +36,28 @@ export function formatSteps(
   if (steps.length === 0) return "";
 
   const indent = "     ";
-  const blocks = steps.flatMap(({ title, details = [], manual, command, apply }, index) => {
+  const blocks = joinAlike(steps).flatMap(({ title, details = [], manual, command, apply }, index) => {
     const lines = [
       `${String(index + 1).padStart(3)}. ${logLine(title)}`,
-      ...(apply ? details : [...details, manual]).map((line) => `${indent}${logLine(line)}`),
+      ...(apply ? details : [...details, manual]).filter(Boolean).map((line) => `${indent}${logLine(line)}`),
     ];
     const text = wrapText(lines.join("\n"), terminal.width, indent);
     return command && !apply ? [text, `${indent}  ${logLine(command)}`] : [text];
   });
 
   return `${paint(heading, "bold", terminal)}\n${blocks.join("\n")}\n`;
+}
+
+function joinAlike(steps: readonly SetupStep[]): readonly SetupStep[] {
+  const groups = Map.groupBy(steps, (step) => (step.apply && step.brief?.[0]) ?? step);
+  return [...groups].flatMap(([lead, group]) => {
+    if (typeof lead !== "string") return group;
+
+    const title = `${lead}: ${group.map(({ brief }) => brief?.[1]).join(", ")}`;
+    return group
+      .slice(0, 1)
+      .map((first) => ({ ...first, title, details: group.flatMap(({ details = [] }) => details) }));
+  });
 }
 
 /** Applies the steps in order. If one fails, it lists those that are left, and throws. */
@@ -59,7 +71,7 @@ export async function applySteps(call: CommandCall, command: string, steps: read
       throw error;
     }
   }
-  call.output.say(`done: ${plural(steps.length, "step")}`);
+  call.output.say(`done: ${plural(joinAlike(steps).length, "step")}`);
 }
 
 /** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */

@@ -42,7 +42,7 @@ export async function findRunner(
 ): Promise<Runner | undefined> {
   const scaleSets = await findScaleSets(state.local.files, state.clients.repository, call.signal);
   const composeLabel = (await readSavedApp(call, state, "runner"))?.["LABEL"];
-  const label = await chooseRunner(call, state, { scaleSets, composeLabel });
+  const label = await chooseRunner({ call, state }, { scaleSets, composeLabel });
   if (label === undefined) return undefined;
   if (label !== "tailscale" && isSelfHosted([label])) {
     const usesCompose = call.options.flag("compose") || label === composeLabel;

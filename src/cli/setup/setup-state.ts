@@ -17,6 +17,7 @@ import { UserError } from "../../shared/errors.ts";
 import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
+import { type Answers, readAnswers } from "./answers.ts";
 
 export interface SetupState {
   /** The command that is running. */
@@ -29,6 +30,12 @@ export interface SetupState {
   readonly files: RepositoryFiles;
   /** The workflows that use talos-chatops. */
   readonly workflows: readonly Workflow[];
+  /** The paths of the other workflows. */
+  readonly otherWorkflows: readonly string[];
+  /** Those behind the open pull request. Each question updates its own. */
+  readonly answers: Answers;
+  /** Another clone has written the open pull request, so its answers are unknown. */
+  readonly losesAnswers: boolean;
 }
 
 export interface RemoteState {
@@ -52,9 +59,23 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
   const remote = clients.github && (await readRemote(clients.github, command, call));
 
   const files = remote ? openRepositoryFiles(remote.github, remote.branch.sha) : local.files;
-  const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
+  const all = await readWorkflows(files, call);
+  const workflows = all.filter(({ uses }) => uses.some(isOurs));
+  const otherWorkflows = all.filter((workflow) => !workflows.includes(workflow)).map(({ path }) => path);
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
-  return { command, local, clients, remote, defaultBranch, files, workflows };
+  const saved = remote?.proposal && command === "setup" ? await readAnswers(local.root, remote.proposal) : new Map();
+  return {
+    command,
+    local,
+    clients,
+    remote,
+    defaultBranch,
+    files,
+    workflows,
+    otherWorkflows,
+    answers: saved ?? new Map(),
+    losesAnswers: !saved,
+  };
 }
 
 /** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */

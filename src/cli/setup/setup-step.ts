@@ -5,6 +5,8 @@ import type { Creation } from "./creation.ts";
 export interface SetupStep {
   /** An instruction, such as "Create the label talos-chatops". */
   readonly title: string;
+  /** Before the confirmation, steps with the same lead share one line: `Create labels: talos/diff, talos/sync`. */
+  readonly brief?: readonly [lead: string, item: string];
   /** What you should know before you confirm. */
   readonly details?: readonly string[];
   readonly files?: readonly FileChange[];

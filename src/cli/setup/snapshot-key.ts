@@ -29,7 +29,7 @@ export async function prepareSnapshotKey(call: CommandCall, { local, remote }: S
   const recipient = await identityToRecipient(identity);
   const path = join(folder, `${prefix}${recipient.slice(0, 16)}.txt`);
   const step = {
-    title: `Save a new key for etcd snapshots in ${path}`,
+    title: `Save a backup key in ${folder}`,
     manual: "See docs/guides/snapshots.md.",
     apply: () => writeFileAtomically(path, `${identity}\n`, { replace: false, mode: 0o600 }),
   };
@@ -38,8 +38,8 @@ export async function prepareSnapshotKey(call: CommandCall, { local, remote }: S
 
 function planCopy(path: string): SetupStep {
   return {
-    title: `Copy the key in ${path} to your password manager`,
-    manual: "You can't restore a backup without this key, and GitHub doesn't have it.",
+    title: `Copy ${path} to your password manager`,
+    manual: "Only this key opens your backups.",
   };
 }
 

@@ -11,7 +11,7 @@ const environmentsOf = ({ environments }: Repository) => [...environments.keys()
 
 test.each([
   { line: "--on-merge sync", pulls: 1 },
-  { line: "--reviewers bob", pulls: 0 },
+  { line: "--on-merge plan", pulls: 0 },
 ])("setup $line neither reads nor keeps what a writer has pushed to its pull request", async ({ line, pulls }) => {
   const { world, repository, setup, merge } = await setUp();
   await setup("--on-merge sync --yes");
@@ -51,6 +51,29 @@ test("a second run before the first merge keeps the approval by comment, and its
   await setup("--yes", key);
   expect(repository.rulesets).toHaveLength(1);
   expect(merge()).toEqual(first);
+});
+
+describe("a second run", () => {
+  const flags = "--runner tailscale --on-merge sync --window 02:00-05:00 --backups none --phone ntfy --renovate merge";
+
+  test("remembers each answer, and changes only the one that you give again", async () => {
+    const { repository, setup, merge } = await cloneExample();
+    await setup(`${flags} --yes`);
+    const first = textsOf(repository, openPulls(repository)[0]?.pull?.headRef);
+
+    await setup("--phone slack --yes");
+    await setup("--no-secrets", {}, [...Array(7).fill(""), "yes"]);
+    expect(JSON.stringify(merge())).toBe(JSON.stringify(first).replaceAll("ntfy", "slack").replaceAll("NTFY", "SLACK"));
+  });
+
+  test("forgets the answers of a pull request that you have closed", async () => {
+    const { repository, setup, merge } = await cloneExample();
+    await setup(`${flags} --yes`);
+    Object.assign(openPulls(repository)[0] ?? {}, { state: "closed" });
+
+    await setup("--yes");
+    expect(merge()[settings]).not.toContain("onMerge: sync");
+  });
 });
 
 describe("setup takes back", () => {

@@ -53,14 +53,14 @@ describe("talos-chatops setup --bot new", () => {
     const createOnly = async (text: string) => {
       const page = findSetupPage(text);
       if (page) await createInBrowser(world, page, "acme");
-      if (text.startsWith("Waiting until")) interrupt.abort();
+      if (text.startsWith("Now install")) interrupt.abort();
     };
     const watch = { onOutput: createOnly, signal: interrupt.signal };
     await expect(setup("--bot new --yes", {}, undefined, watch)).rejects.toThrow();
     const key = readFileSync(path, "utf8");
 
     const installOnly = (text: string) => {
-      const page = /^Waiting until .* (\S+)$/m.exec(text)?.[1];
+      const page = /^Now install .* (\S+)$/m.exec(text)?.[1];
       if (page) installInBrowser(world, page);
     };
     await setup("--bot new --yes", {}, undefined, { onOutput: installOnly });

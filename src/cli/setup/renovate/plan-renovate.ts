@@ -40,15 +40,12 @@ const enableManagers: SetupStep = {
  *
  * @throws UserError `input_invalid` if that file has to change, and isn't valid
  */
-export async function planRenovate(
-  call: CommandCall,
-  { files, local }: SetupState,
-  layout: SetupLayout,
-): Promise<RenovatePlan> {
+export async function planRenovate(call: CommandCall, state: SetupState, layout: SetupLayout): Promise<RenovatePlan> {
+  const { files, local } = state;
   const path = await findRenovateConfig(files, call);
   const config = path === undefined ? firstConfig : { path, text: (await files.read(path, call)) ?? "" };
   const current = readAnswer(config);
-  const answer = await chooseRenovate(call, current);
+  const answer = await chooseRenovate({ call, state }, current);
   if (answer === "none" && current === "none") return { answer, files: [], steps: [] };
 
   const versions = findVersionPatterns({ nodes: layout.nodes, used: await readPublished(layout, local) });

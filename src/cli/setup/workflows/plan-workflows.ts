@@ -2,6 +2,7 @@
 
 import { readWorkflow, type Workflow } from "../../../adapters/github/read-workflow.ts";
 import { type Settings, usesSyncWorkflow } from "../../../desired/cluster/cluster.ts";
+import { programsOf } from "../../../desired/cluster/runner-needs.ts";
 import { syncSchedule } from "../../../desired/cluster/sync-schedule.ts";
 import { logLine } from "../../../report/text/terminal.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -107,7 +108,10 @@ function purposeOf({ tasks, triggers }: Workflow): Purpose {
 
 function choosePath(state: SetupState, purpose: Purpose, { bot }: Settings): string {
   if (bot && purpose === "commands") return workflowPath(bot);
-  return findWorkflow(state, purpose)?.path ?? defaultPaths[purpose];
+
+  const isTaken = state.otherWorkflows.includes(defaultPaths[purpose]);
+  const newPath = isTaken ? `.github/workflows/talos-chatops-${purpose}.yaml` : defaultPaths[purpose];
+  return findWorkflow(state, purpose)?.path ?? newPath;
 }
 
 async function requireFreeName({ files }: SetupState, path: string): Promise<void> {
@@ -165,6 +169,7 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
     hasBackups: clusters.some(hasBackups),
     canRestore: clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli"),
     usesOidc: clusters.some(({ secrets: { akeyless } }) => akeyless?.accessType === "github"),
+    installsOp: clusters.flatMap(programsOf).includes("op"),
     syncs: syncSchedule(clusters),
   };
 }

@@ -36,9 +36,14 @@ export interface WorkflowValues {
   /** The job then gets the snapshot key, so that you only have to add that secret on the day of a restore. */
   readonly canRestore: boolean;
   readonly usesOidc: boolean;
+  /** The settings use 1Password's CLI. */
+  readonly installsOp: boolean;
   /** When to look for merges that had to wait. */
   readonly syncs: readonly ScheduleEntry[];
 }
+
+/** The id of the step that installs 1Password's CLI. */
+export const opStep = "talos-1password";
 
 export const defaultDiffName = "Talos config diff";
 
@@ -61,6 +66,7 @@ export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string
     isSelfHosted: isSelfHosted([values.runner]),
     called: purpose === "sync" && describeCall(values),
     tunnelStep,
+    opStep,
     crons: taskCrons,
     environment: secretsEnvironment,
     version: workflowVersion,

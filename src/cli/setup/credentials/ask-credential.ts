@@ -1,0 +1,65 @@
+import { logLine } from "../../../report/text/terminal.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { askSecret, canAsk } from "../../terminal/confirm.ts";
+import { findAgeKey } from "./find-age-key.ts";
+import { type CredentialContext, type CredentialResult, type SecretValues, tryCredential } from "./try-credential.ts";
+
+export interface Credential {
+  /** A part that you have skipped is missing. */
+  readonly values: SecretValues;
+  /** Where a part comes from, unless you have pasted it. */
+  readonly sources: Readonly<Record<string, string>>;
+  readonly result: CredentialResult | undefined;
+}
+
+const sopsKey = "the key that sops uses";
+
+/**
+ * Gets the parts of a credential from the variables of the same names, or else asks for them. Then it tries the credential.
+ *
+ * If the credential fails, it asks again, until you skip it.
+ */
+export async function askCredential(names: readonly string[], context: CredentialContext): Promise<Credential> {
+  const { call } = context;
+  let credential = await collect(names, call.environment, context);
+  while (credential.result?.kind === "fails" && asks(call)) {
+    call.output.say(`${logLine(credential.result.reason)}.`);
+    credential = await collect(names, {}, context);
+  }
+  return credential;
+}
+
+async function collect(
+  names: readonly string[],
+  exported: CommandCall["environment"],
+  context: CredentialContext,
+): Promise<Credential> {
+  const values: Record<string, string> = {};
+  const sources: Record<string, string> = {};
+
+  for (const name of names) {
+    const offered = name === "SOPS_AGE_KEY" && !exported[name] ? await findAgeKey(context) : undefined;
+    const value = exported[name] || (asks(context.call) ? await askForValue(context.call, name, offered) : offered);
+    if (!value) continue;
+
+    values[name] = value;
+    if (value === offered) sources[name] = sopsKey;
+    if (value === exported[name]) sources[name] = `$${name}`;
+  }
+  return { values, sources, result: await tryCredential(values, context) };
+}
+
+function asks(call: CommandCall): boolean {
+  return canAsk(call) && !call.options.flag("yes") && !call.options.flag("dryRun");
+}
+
+async function askForValue(call: CommandCall, name: string, offered: string | undefined): Promise<string | undefined> {
+  const choices = offered ? `Enter takes ${sopsKey}; "none" skips` : "Enter skips";
+  for (;;) {
+    const value = await askSecret(call, `Paste ${name} (hidden; ${choices}): `);
+    if (value === "") return offered;
+    if (value === "none") return undefined;
+    if (!name.endsWith("_URL") || /^https?:\/\/./.test(value)) return value;
+    call.output.say("Paste the whole URL, with https:// in front.");
+  }
+}

@@ -1,0 +1,137 @@
+/** Reads a node's secrets with a credential, and with nothing else that this machine has and the runner lacks. */
+
+import { createSecretStores } from "../../../adapters/secret-stores/create-secret-stores.ts";
+import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
+import { type Cluster, defaultSettingsPath, type SecretSettings } from "../../../desired/cluster/cluster.ts";
+import { credentialsOf } from "../../../desired/cluster/runner-needs.ts";
+import { opInject } from "../../../desired/layouts/propose-secrets.ts";
+import { lookUpReferences } from "../../../desired/secrets/look-up-references.ts";
+import { collectReferences } from "../../../desired/secrets/resolve-secrets.ts";
+import type { SecretStore } from "../../../desired/secrets/secret-store.ts";
+import { openSopsStore } from "../../../open-cluster.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import type { SetupLayout } from "../plan-settings.ts";
+import type { SetupState } from "../setup-state.ts";
+
+/** The values of GitHub secrets, by name. */
+export type SecretValues = Readonly<Record<string, string>>;
+
+export type CredentialResult =
+  | { readonly kind: "works"; readonly node: string }
+  | { readonly kind: "fails"; readonly reason: string }
+  /** This machine can't ask the store, but the runner may. */
+  | { readonly kind: "untried"; readonly reason: string };
+
+export interface CredentialContext {
+  readonly call: CommandCall;
+  readonly state: SetupState;
+  readonly layout: SetupLayout;
+}
+
+const schemes = new Map([
+  ["SOPS_AGE_KEY", "ref+sops"],
+  ["OP_SERVICE_ACCOUNT_TOKEN", "op"],
+  ["OP_CONNECT_TOKEN", "op"],
+  ["AKEYLESS_ACCESS_ID", "ak"],
+  ["AKEYLESS_ACCESS_KEY", "ak"],
+]);
+
+/**
+ * Tries one store's credential. It works if, in each cluster that uses it, it gives one node all its secrets from that store.
+ *
+ * @param values the parts of the credential, such as an access ID and its key
+ * @returns undefined if no config needs it, as for the URL of a webhook
+ */
+export async function tryCredential(
+  values: SecretValues,
+  context: CredentialContext,
+): Promise<CredentialResult | undefined> {
+  const [name = ""] = Object.keys(values);
+  const scheme = schemes.get(name);
+  if (scheme === undefined) return undefined;
+
+  const clusters = context.layout.clusters.filter((one) => scheme === "ref+sops" || credentialsOf(one).includes(name));
+  const tried = await Promise.all(
+    clusters.map((cluster) => tryInCluster(cluster, scheme, values, context).catch(toResult)),
+  );
+  const results = tried.filter((result) => result !== undefined);
+  return results.find(({ kind }) => kind === "fails") ?? results.find(({ kind }) => kind === "untried") ?? results[0];
+}
+
+async function tryInCluster(
+  cluster: Cluster,
+  scheme: string,
+  values: SecretValues,
+  context: CredentialContext,
+): Promise<CredentialResult | undefined> {
+  const nodes = listReferences(cluster, scheme, context.layout);
+  if (nodes.length === 0) return undefined;
+
+  const reason = await whyUntried(cluster, scheme, values, context);
+  if (reason !== undefined) return { kind: "untried", reason };
+
+  const all = new Map(nodes.flatMap(({ references }) => references.map((one) => [one.text, one] as const)));
+  const stores = openWith(values, cluster, context);
+  const lookups = await lookUpReferences([...all.values()], stores, { signal: context.call.signal, timeoutMs: 30_000 });
+
+  const whole = nodes.find(({ references }) => references.every(({ text }) => lookups.get(text)?.kind === "found"));
+  if (whole) return { kind: "works", node: whole.name };
+
+  const [missing] = [...lookups].flatMap(([text, lookup]) =>
+    lookup.kind === "missing" ? `${text}: ${lookup.reason}` : [],
+  );
+  return { kind: "fails", reason: `Cannot read ${missing}` };
+}
+
+/** Lists the nodes that use a store, each with its references. */
+function listReferences(cluster: Cluster, scheme: string, { nodes }: SetupLayout) {
+  return (nodes.get(cluster.name) ?? []).flatMap(({ node, config }) => {
+    const references = collectReferences(config ? [config] : [], [scheme]).filter((one) => one.scheme === scheme);
+    return references.length > 0 ? { name: node.name, references } : [];
+  });
+}
+
+async function whyUntried(cluster: Cluster, scheme: string, values: SecretValues, { state }: CredentialContext) {
+  const lacking = credentialsOf(cluster).find((name) => schemes.get(name) === scheme && !(name in values));
+  if (lacking !== undefined) return `$${lacking} isn't set`;
+  if (scheme === "ak" && cluster.secrets.akeyless?.accessType === "github") return "only a job can log in with OIDC";
+
+  const goesToHost = scheme === "ak" || "OP_CONNECT_TOKEN" in values;
+  return goesToHost && (await areOnlyOnBranch(state))
+    ? "the store's address isn't on the default branch yet"
+    : undefined;
+}
+
+/** The settings of a checked-out branch can be a stranger's, with a host that collects credentials. */
+async function areOnlyOnBranch({ files, local }: SetupState): Promise<boolean> {
+  if ((await files.read(defaultSettingsPath)) !== undefined) return false;
+
+  const tracked = await onlyTracked(local.root, local.files);
+  return (await tracked.read(defaultSettingsPath)) !== undefined;
+}
+
+/** Opens the built-in stores and 1Password's CLI. No other program runs, because you haven't confirmed the settings yet. */
+function openWith(
+  values: SecretValues,
+  { secrets }: Cluster,
+  { call, state }: CredentialContext,
+): readonly SecretStore[] {
+  const { akeyless, onepassword } = secrets;
+  const commands: SecretSettings["commands"] = onepassword ? {} : { op: opInject };
+  const withoutLogins = Object.entries(call.environment).filter(([name]) => !/^(OP|AKEYLESS)_/.test(name));
+  const environment = { ...Object.fromEntries(withoutLogins), ...values };
+
+  return [
+    openSopsStore(state.local.files, values),
+    ...createSecretStores(
+      { akeyless, onepassword, commands },
+      { environment, root: state.local.root, trustedFiles: [] },
+    ),
+  ];
+}
+
+function toResult(error: unknown): CredentialResult {
+  if (!(error instanceof UserError)) throw error;
+  return { kind: error.code === "secret_store_unreachable" ? "untried" : "fails", reason: error.message };
+}
