@@ -104,6 +104,40 @@ describe("init on existing settings", () => {
     expect(text.match(/#.*/g)).toEqual(settings.match(/#.*/g));
   });
 
+  test.each([
+    ["ak", {}, { akeyless: expect.anything() }],
+    ["ref+vault", { commands: { pass: ["pass"] } }, { commands: { pass: ["pass"], "ref+vault": expect.anything() } }],
+    ["ak", { akeyless: { accessId: "p-1" } }, {}],
+    ["ak", { commands: { ak: ["mine"] } }, {}],
+    ["op", { commands: { op: ["mine"] } }, {}],
+    ["op", { onepassword: { host: "https://connect.lan" } }, {}],
+  ])("after a change of tool, %s:// has one store, if the secrets were %j", async (scheme, secrets, added) => {
+    const old = JSON.stringify({ clusters: { home: { config: { talhelper: "talos/talconfig.yaml" }, secrets } } });
+    const withToken = `machine: { type: controlplane, token: "${scheme}://home/talos/token" }\n`;
+    const { home } = await run({ ...filesIn("talos"), "talos/nodes/m1.yaml.j2": withToken, [path]: old });
+
+    expect(home.secrets).toEqual({ ...secrets, ...added });
+  });
+
+  test.each([
+    ["controlplane/schematic.yaml", "controlplane/schematic.yaml", "{role}/schematic.yaml"],
+    ["{role}/schematic.yaml", "schematic.yaml", "schematic.yaml"],
+    ["mine.yaml", "controlplane/schematic.yaml", "mine.yaml"],
+  ])("with a worker's own schematic, the setting %s and the file %s give %s", async (own, other, expected) => {
+    const schematics = ["mine.yaml", "worker/schematic.yaml", other].map((file) => [
+      `talos/${file}`,
+      "customization: {}\n",
+    ]);
+    const { home } = await run({
+      ...filesIn("talos"),
+      ...Object.fromEntries(schematics),
+      "talos/nodes/gpu.yaml.j2": "machine: { type: worker }\n",
+      [path]: settings.replace("      variables:", `      schematic: talos/${own}\n$&`),
+    });
+
+    expect(home.config.schematic).toBe(`talos/${expected}`);
+  });
+
   test("adds a new node to a list, and keeps the addresses", async () => {
     const listed = `${settings}    nodes:\n      m1: { address: 192.0.2.1 }\n`;
     const { text } = await run({ ...filesIn("talos"), "talos/nodes/m2.yaml.j2": node, [path]: listed });

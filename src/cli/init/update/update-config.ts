@@ -12,6 +12,8 @@ export interface ConfigMerge {
   readonly detected: RawConfig;
   /** The patches that the owner gives to single nodes. */
   readonly nodePatches: readonly Layer[];
+  /** The schematics that were detected for single nodes. */
+  readonly nodeSchematics: readonly string[];
   /** No recipe stands behind `detected`, only the names of files. */
   readonly isGuess: boolean;
   /** All files of the repository. */
@@ -38,7 +40,7 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
     topf: detected.topf,
     talhelper: detected.talhelper,
     ...(layout === "base" && updateLayers(merge)),
-    schematic: choose("schematic"),
+    schematic: isSchematicSplit(merge) ? detected.schematic : choose("schematic"),
     secretsBundle: choose("secretsBundle"),
     envFiles: unite("envFiles"),
     definitionFiles: unite("definitionFiles"),
@@ -51,6 +53,14 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
 }
 
 const isEmpty = (value: unknown) => value instanceof Object && Object.keys(value).length === 0;
+
+/** Checks whether the owner's schematic is now only for some nodes, because the others have got another file. */
+function isSchematicSplit({ own, detected, nodeSchematics, paths }: ConfigMerge): boolean {
+  const filesOf = (config: RawConfig) => createFinder(paths, config)(config.schematic ?? "");
+  const [ownFiles, detectedFiles] = [filesOf(own), filesOf(detected)];
+  const isStillUsed = ownFiles.every((file) => detectedFiles.includes(file) || nodeSchematics.includes(file));
+  return isStillUsed && detectedFiles.some((file) => !ownFiles.includes(file));
+}
 
 /**
  * Takes the detected base and patches if a file is gone, or if the recipe has a new one.

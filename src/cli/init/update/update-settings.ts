@@ -19,6 +19,7 @@ import { type Detected, findMatch } from "./find-match.ts";
 import { createFinder, followMoves, listMissing, type ReadRemoval, sourceOf } from "./follow-moves.ts";
 import { updateConfig } from "./update-config.ts";
 import { hasVariable, listNewNodes, updateNodes } from "./update-nodes.ts";
+import { updateSecrets } from "./update-secrets.ts";
 import { updateVersions } from "./update-versions.ts";
 
 export interface UpdatedSettings extends ProposedSettings {
@@ -126,17 +127,13 @@ function mergeCluster(
     own: own.config ?? {},
     detected: detected.config ?? {},
     nodePatches,
+    nodeSchematics: proposal.nodes.flatMap(({ schematic }) => schematic ?? []),
     isGuess,
     paths,
     force,
   });
   const nodes = updateNodes({ ...own, config }, detected.nodes ?? {}, createFinder(paths, config));
-
-  // talhelper and topf take a new variable from the environment. One that has a value in the settings needs no entry.
-  const isRead = (name: string) =>
-    !hasVariable({ ...own, config }, name) || config.variables?.[name] === `env://${name}`;
-  const names = [...(own.secrets?.environment ?? []), ...(detected.secrets?.environment ?? []).filter(isRead)];
-  const secrets = names.length === 0 ? own.secrets : { ...own.secrets, environment: [...new Set(names)] };
+  const secrets = updateSecrets({ ...own, config }, detected.secrets);
   return { ...own, config, ...(nodes && { nodes }), ...(secrets && { secrets }) };
 }
 

@@ -1,0 +1,34 @@
+import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
+import { hasVariable } from "./update-nodes.ts";
+
+type RawSecrets = NonNullable<RawCluster["secrets"]>;
+
+const builtInSchemes: Readonly<Record<string, string>> = { akeyless: "ak", onepassword: "op" };
+const schemeOf = (key: string) => builtInSchemes[key] ?? key;
+
+/**
+ * Adds the detected entries that the owner's `secrets` lack. It removes none, because a notification may need them.
+ *
+ * @param cluster the owner's, with its updated `config`
+ */
+export function updateSecrets(cluster: RawCluster, detected: RawSecrets = {}): RawSecrets | undefined {
+  const own = cluster.secrets ?? {};
+  const { environment = [], commands = {}, ...others } = detected;
+
+  // A scheme can have only one store, which is either built in or a command.
+  const served = [...Object.keys(own).map(schemeOf), ...Object.keys(own.commands ?? {})];
+  const newOthers = Object.entries(others).filter(([key]) => !served.includes(schemeOf(key)));
+  const newCommands = Object.entries(commands).filter(([scheme]) => !served.includes(scheme));
+
+  // talhelper and topf take a new variable from the environment. One that has a value in the settings needs no entry.
+  const isRead = (name: string) => !hasVariable(cluster, name) || cluster.config?.variables?.[name] === `env://${name}`;
+  const names = new Set([...(own.environment ?? []), ...environment.filter(isRead)]);
+
+  const secrets = {
+    ...own,
+    ...Object.fromEntries(newOthers),
+    ...(names.size > 0 && { environment: [...names] }),
+    ...(newCommands.length > 0 && { commands: { ...own.commands, ...Object.fromEntries(newCommands) } }),
+  };
+  return Object.keys(secrets).length > 0 ? secrets : cluster.secrets;
+}
