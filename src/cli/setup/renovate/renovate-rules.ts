@@ -16,12 +16,22 @@ const packages: Readonly<Record<Product, string[]>> = {
   Kubernetes: ["ghcr.io/siderolabs/kubelet"],
 };
 
+const kubernetesPackages = ["registry.k8s.io/kube-*", "kubernetes/kubernetes"];
+
 const ownUpdates: Entry = {
   description: `${marker}never merge these actions unread, because they have admin access to the nodes`,
   matchManagers: ["github-actions"],
   matchPackageNames: ["*/talos-chatops", "tailscale/github-action"],
   groupName: "talos-chatops",
   automerge: false,
+  minimumGroupSize: 1,
+};
+
+/** Our groups take members from the owner's. What stays there, such as talosctl, could never reach the group's minimum. */
+const smallerGroups: Entry = {
+  description: `${marker}don't let your groups wait for the nodes' versions, which have their own pull requests`,
+  matchPackageNames: [...Object.values(packages).flat(), ...kubernetesPackages, "/(talosctl|kubectl)$/"],
+  minimumGroupSize: 1,
 };
 
 /** Returns the entries for an answer. They go last in their lists, because a later rule wins. */
@@ -33,6 +43,7 @@ export function renovateRules(answer: RenovateAnswer, versions: readonly Version
   return {
     customManagers: byProduct.flatMap(([product, found]) => findIn(product, found)),
     packageRules: [
+      ...(versions.length > 0 ? [smallerGroups] : []),
       ...byProduct.map(([product, found]) => propose(product, found)),
       ...awaitKubelet(versions),
       ...merges,
@@ -62,17 +73,18 @@ function findIn(product: Product, versions: readonly VersionPattern[]): readonly
 
 function propose(product: Product, versions: readonly VersionPattern[]): Entry {
   return {
-    description: `${marker}propose each minor and patch release of ${product} by itself, with a current plan`,
+    description: `${marker}propose each minor and patch release of ${product} by itself`,
     matchFileNames: filesOf(versions),
     matchPackageNames: packages[product],
-    groupName: product,
+    // The name makes the branch. If an owner's group "talos" shared it, their files would turn automerge off.
+    groupName: `${product} on the nodes`,
     automerge: false,
     pinDigests: false,
     separateMajorMinor: true,
     separateMinorPatch: true,
     separateMultipleMinor: true,
-    rebaseWhen: "behind-base-branch",
-    minimumGroupSize: 1,
+    // Each rebase starts our workflows. With "auto", only a branch that Renovate will merge follows every push.
+    rebaseWhen: "auto",
   };
 }
 
@@ -81,7 +93,7 @@ function awaitKubelet(versions: readonly VersionPattern[]): readonly Entry[] {
   const rule = {
     description: `${marker}let all Kubernetes images follow the kubelet, which is published last`,
     matchFileNames: filesOf(versions.filter(({ product }) => product === "Kubernetes")),
-    matchPackageNames: ["registry.k8s.io/kube-*", "kubernetes/kubernetes"],
+    matchPackageNames: kubernetesPackages,
     enabled: false,
   };
   return rule.matchFileNames.length > 0 ? [rule] : [];
