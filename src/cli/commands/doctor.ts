@@ -13,6 +13,7 @@ import { examineTalos } from "../doctor/examine-talos.ts";
 import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../doctor/finding.ts";
 import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
+import { checkRules } from "../setup/renovate/check-rules.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
 
@@ -70,10 +71,12 @@ export async function examine(
   const notified = needsNodes ? (local.settings ?? settings) : undefined;
   // Proposed settings have made no backup yet.
   const backedUp = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
+  // Renovate reads the default branch, and the working tree lacks the rules that setup has just proposed.
+  const published = remote?.files ?? repository.files;
 
   const found = await Promise.all([
     (remote?.findings ?? local.findings).filter(isRelevant),
-    needsNodes ? examineUpgraders(call, repository) : [],
+    needsNodes ? examineUpgraders(call, repository, published) : [],
     repositoryFindings,
     needsNodes ? tryCheck("runners", () => checkRunnerAccess(repository.files, signal)) : [],
     usesNoBot ? [] : app.findings(settings?.bot?.appId),
@@ -85,10 +88,11 @@ export async function examine(
   return found.flat().toSorted((left, right) => areas.indexOf(left.area) - areas.indexOf(right.area));
 }
 
-function examineUpgraders({ signal }: CommandCall, { files }: Repository) {
+function examineUpgraders({ signal }: CommandCall, { files }: Repository, published: Repository["files"]) {
   const { warning } = findingsOf("settings");
   return tryCheck("settings", async () => {
-    const notes = await findUpgraders(files, signal);
+    const rules = await checkRules(published, { signal });
+    const notes = [...(await findUpgraders(files, signal, rules)), ...rules.notes];
     return notes.map(({ code, message, hint }) => warning(code, message, hint));
   });
 }

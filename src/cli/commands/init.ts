@@ -5,13 +5,15 @@ import { readRepositoryName } from "../../adapters/workspace/git.ts";
 import { readRemoval } from "../../adapters/workspace/read-removal.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { recordReads } from "../../desired/cluster/repository-files.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
 import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
+import { noteUnreadFiles } from "../init/note-unread-files.ts";
 import {
   type ProposedSettings,
   proposeSettings,
@@ -20,14 +22,16 @@ import {
   withNewFiles,
 } from "../init/propose-settings.ts";
 import { type UpdatedSettings, updateSettings } from "../init/update/update-settings.ts";
-import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
+import { checkRules } from "../setup/renovate/check-rules.ts";
+import { updateRules } from "../setup/renovate/update-rules.ts";
+import { checkCluster, describeFinding, formatFinding, listBuilt } from "../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { formatDiff } from "../terminal/format-diff.ts";
 import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
 import { readLiveCluster } from "../terminal/read-live-cluster.ts";
 import { formatNote } from "../terminal/show-error.ts";
 
-/** Writes the settings file, or fits an existing one to the repository's layout. Then lists what is still missing. */
+/** Writes the settings file, or fits it and our Renovate rules to the layout. Then lists what is still missing. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;
   const repository = await openRepository(call);
@@ -39,25 +43,35 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { text, newFiles, alternative, notes = [] } = settings;
   const clusters = await readProposed(text, files);
 
+  const { findings, layout } = await checkClusters(call, clusters, repository, settings);
+  // A draft elsewhere isn't what the nodes follow.
+  const renovate = layout && path === defaultSettingsPath ? await updateRules(repository, layout, call) : undefined;
+
   // The settings go last, so that they never name a file that is missing.
-  const changed = text === old ? newFiles : [...newFiles, { path, text }];
+  const changed = [...newFiles, ...(renovate ? [renovate] : []), ...(text === old ? [] : [{ path, text }])];
+  const rules = await checkRules(withNewFiles(files, { newFiles: changed }), call);
   if (!options.flag("dryRun")) {
     for (const file of changed) await writeFileAtomically(join(root, file.path), file.text, { replace: true });
   }
 
-  const unwatched = noteUnwatchedFiles(await readWorkflows(files, call), clusters);
-  const warnings = [...notes, ...(await findUpgraders(context.files, signal)), ...unwatched];
-  const findings = await checkClusters(call, clusters, { root, files: withNewFiles(files, settings) });
+  const warnings = [
+    ...notes,
+    ...(layout ? await noteUnreadFiles(clusters, layout.used, context, path) : []),
+    ...(await findUpgraders(context.files, signal, rules)),
+    ...rules.notes,
+    ...noteUnwatchedFiles(await readWorkflows(files, call), clusters),
+  ];
   const questions = clusters.flatMap(({ config }) => config.todo ?? []);
   const results = findings.map(describeFinding);
   const complete = questions.length === 0 && results.every(({ nodes }) => nodes.every(({ ok }) => ok));
 
   if (output.json) {
-    output.writeJson({ path, text, newFiles, alternative, complete, questions, warnings, clusters: results });
+    output.writeJson({ path, text, newFiles, renovate, alternative, complete, questions, warnings, clusters: results });
     return 0;
   }
 
   showSettings(call, { path, old }, settings);
+  if (renovate) showUpdate(call, renovate);
   const passedLabel = questions.length > 0 ? "open" : "ok";
   for (const finding of findings) output.say(formatFinding(finding, output.color.stderr, passedLabel));
   for (const warning of warnings) output.say(formatNote(warning, output.color.stderr));
@@ -65,9 +79,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
   const renders = clusters.some(hasConfigs);
   if (old === undefined && !renders) output.say(describeStart(settings));
-  if (complete)
-    output.say(`${renders ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`);
-  else output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
+  output.say(describeEnd({ complete, renders }));
   return 0;
 }
 
@@ -97,12 +109,24 @@ async function findSettings(
   });
 }
 
-/** Open questions would hide what else is missing. */
-function checkClusters(call: CommandCall, clusters: readonly Cluster[], repository: Repository) {
+/** Renders the nodes. `layout` is undefined unless all of them render, because one that fails hasn't read all its files. */
+async function checkClusters(
+  call: CommandCall,
+  clusters: readonly Cluster[],
+  local: Repository,
+  { newFiles }: FoundSettings,
+) {
+  const used = new Map<string, string | undefined>();
+  const files = recordReads(withNewFiles(local.files, { newFiles }), used);
   const withNodes = clusters.filter(({ nodes }) => nodes.length > 0);
-  return pMap(withNodes, (cluster) =>
-    checkCluster(call, { ...cluster, config: { ...cluster.config, todo: [] } }, repository),
+  // Open questions would hide what else is missing.
+  const findings = await pMap(withNodes, (cluster) =>
+    checkCluster(call, { ...cluster, config: { ...cluster.config, todo: [] } }, { root: local.root, files }),
   );
+
+  const nodes = new Map(findings.map((finding) => [finding.cluster, listBuilt(finding)]));
+  const allRender = clusters.every((cluster) => nodes.get(cluster.name)?.length === cluster.nodes.length);
+  return { findings, layout: allRender ? { nodes, used, newFiles } : undefined };
 }
 
 function showSettings(call: CommandCall, { path, old }: SettingsFile, { text, newFiles }: FoundSettings): void {
@@ -113,16 +137,26 @@ function showSettings(call: CommandCall, { path, old }: SettingsFile, { text, ne
     if (!isDryRun) output.say(logText(text));
     output.write(isDryRun ? text : `wrote ${path}\n`);
   } else if (old === text) {
-    output.write(`${path} needs no update. init sees a new file only after git add.\n`);
+    output.write(`${path} is unchanged. init sees a new file only after git add.\n`);
   } else {
-    output.write(`${formatDiff(call, { path, old, text })}${isDryRun ? "" : `updated ${path}\n`}`);
+    showUpdate(call, { path, old, text });
   }
   for (const file of newFiles) output.say(describeNewFile(file, isDryRun));
+}
+
+function showUpdate(call: CommandCall, file: Readonly<Record<"path" | "old" | "text", string>>): void {
+  call.output.write(formatDiff(call, file));
+  if (!call.options.flag("dryRun")) call.output.write(`updated ${file.path}\n`);
 }
 
 function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: boolean): string {
   const lead = isDryRun ? `init would also write ${path}` : `wrote ${path}. Commit it too`;
   return `${lead}. setup asks whether Renovate should update it.\n${logText(text)}`;
+}
+
+function describeEnd({ complete, renders }: Readonly<Record<"complete" | "renders", boolean>>): string {
+  if (!complete) return "The setup isn't complete. Fix the problems above, then run: talos-chatops validate";
+  return `${renders ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`;
 }
 
 /** Says what works with versions only, and how to add the configs. */

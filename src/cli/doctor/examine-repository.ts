@@ -13,6 +13,7 @@ import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { checkEnvironment } from "./check-environment.ts";
 import { checkForkApproval, checkRunners } from "./check-runners.ts";
@@ -42,6 +43,7 @@ interface Options {
 }
 
 export interface RemoteSettings {
+  readonly files: RepositoryFiles | undefined;
   readonly settings: Settings | undefined;
   readonly findings: readonly Finding[];
   readonly branch: DefaultBranch | undefined;
@@ -54,12 +56,13 @@ export async function examineSettings(
   { signal }: Options,
 ): Promise<RemoteSettings> {
   let branch: DefaultBranch | undefined;
+  let files: RepositoryFiles | undefined;
   let settings: Settings | undefined;
   const findings = await tryCheck("settings", async () => {
     branch = await readDefaultBranch(github, { signal });
     if (proposed) branch = { ...branch, sha: proposed };
 
-    const files = openRepositoryFiles(github, branch.sha);
+    files = openRepositoryFiles(github, branch.sha);
     settings = await readSettings(files, { path, signal });
     const text = (await files.read(path, { signal })) ?? "";
     return [
@@ -68,7 +71,7 @@ export async function examineSettings(
       ...checkPeople(await findPeople(github, settings, { signal })),
     ];
   });
-  return { settings, findings, branch };
+  return { settings, findings, branch, files };
 }
 
 async function findPeople(github: GitHub, { clusters }: Settings, options: Options): Promise<readonly NamedPeople[]> {

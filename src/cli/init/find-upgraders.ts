@@ -31,11 +31,19 @@ export interface UpgraderNote extends Note {
   readonly controller?: string;
 }
 
-/** Warns of the other tools that take part in upgrades: controllers, and a Renovate that finds no new Talos. */
-export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly UpgraderNote[]> {
+/**
+ * Warns of the other tools that take part in upgrades: controllers, and a Renovate that finds no new Talos.
+ *
+ * @param followsTalos our own manager offers the Talos releases, whatever the owner's managers follow
+ */
+export async function findUpgraders(
+  files: RepositoryFiles,
+  signal: AbortSignal,
+  { followsTalos = false } = {},
+): Promise<readonly UpgraderNote[]> {
   const mayNameTool = (path: string) => isCandidate(path) || isRenovateConfig(path) || path.endsWith(".tfvars");
   const texts = await readTexts({ files, signal }, (await files.list("", { signal })).filter(mayNameTool));
-  return [...noteControllers(texts), ...noteRetiredInstaller(texts)];
+  return [...noteControllers(texts), ...(followsTalos ? [] : noteRetiredInstaller(texts))];
 }
 
 /** A controller counts if it has an object or a recipe in the repository. */

@@ -129,7 +129,10 @@ function renameMain(proposals: readonly Proposal[], others: readonly (string | u
 }
 
 /** Returns a view of the files that also has the new ones. */
-export function withNewFiles(files: RepositoryFiles, { newFiles }: ProposedSettings): RepositoryFiles {
+export function withNewFiles(
+  files: RepositoryFiles,
+  { newFiles }: Pick<ProposedSettings, "newFiles">,
+): RepositoryFiles {
   const read: RepositoryFiles["read"] = async (path, options) =>
     newFiles.find((file) => file.path === path)?.text ?? files.read(path, options);
   return { ...files, read };

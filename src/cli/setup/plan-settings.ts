@@ -11,7 +11,7 @@ import { logLine } from "../../report/text/terminal.ts";
 import { UserError } from "../../shared/errors.ts";
 import { listVersionFiles } from "../init/find-versions.ts";
 import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
-import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
+import { checkCluster, describeFinding, formatFinding, listBuilt } from "../terminal/check-cluster.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { Repository } from "../terminal/open-repository.ts";
 import { readLiveCluster } from "../terminal/read-live-cluster.ts";
@@ -52,10 +52,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   const nodes = new Map<string, readonly DesiredState[]>();
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(planned, used) });
-    nodes.set(
-      cluster.name,
-      finding.nodes.flatMap((node) => (node.kind === "built" ? node.desired : [])),
-    );
+    nodes.set(cluster.name, listBuilt(finding));
     if (describeFinding(finding).nodes.every(({ ok }) => ok)) continue;
 
     output.say(formatFinding(finding, output.color.stderr).trimEnd());

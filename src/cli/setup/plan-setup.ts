@@ -23,7 +23,7 @@ import { neededSecrets, planSecrets } from "./plan-secrets.ts";
 import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
 import { planStart, type StartPlan } from "./plan-start.ts";
 import { listCreated, readReceipt, withReceipt } from "./receipt.ts";
-import { planRenovate } from "./renovate/plan-renovate.ts";
+import { planRenovate, type RenovatePlan } from "./renovate/plan-renovate.ts";
 import { findRunner, noteHostNames, type Runner } from "./runner.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
@@ -89,7 +89,7 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
 
   const values = { settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout, runner) };
   const workflows = await planWorkflows(call, state, values);
-  const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout }));
+  const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout, renovate }));
   const known = state.remote && (await readReceipt(call, state.remote));
   const desired = access && { settings, reviews: access.reviews };
   const current = await readNeeds(state, found, desired);
@@ -140,16 +140,21 @@ interface DesiredAccess {
   readonly edited: EditedSettings;
   readonly settings: Settings;
   readonly layout: SetupLayout;
+  readonly renovate: RenovatePlan | undefined;
 }
 
-async function planAccess(call: CommandCall, state: SetupState, { runner, edited, settings, layout }: DesiredAccess) {
+async function planAccess(
+  call: CommandCall,
+  state: SetupState,
+  { runner, edited, settings, layout, renovate }: DesiredAccess,
+) {
   const { reviewers, snapshotKey, bot } = edited;
   const repository = await planRepository(call, state, { settings, reviewers, runner });
   const secrets = await planSecrets(call, state, layout, { runner, exposure: repository.exposure });
   const apps = await planStart(call, state, runner, bot?.app);
 
   const key = snapshotKey?.steps ?? [];
-  const upgraders = await findUpgraders(state.local.files, call.signal);
+  const upgraders = await findUpgraders(state.local.files, call.signal, renovate);
   const needs = planRunnerNeeds(layout.clusters, state);
   const steps = [...repository.steps, ...secrets, ...needs, ...key, ...apps.steps];
   const warnings = [...upgraders, ...(await noteHostNames(runner, settings.clusters, call, state))];

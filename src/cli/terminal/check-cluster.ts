@@ -94,6 +94,11 @@ export function hasFailed(node: DesiredResult): boolean {
   return node.kind === "failed" || node.desired.notes.some(({ severity }) => severity === "error");
 }
 
+/** Returns the desired states of the nodes that rendered. */
+export function listBuilt({ nodes }: ValidationFinding) {
+  return nodes.flatMap((node) => (node.kind === "built" ? node.desired : []));
+}
+
 /** Returns a node's notes. A node that didn't render has none. */
 export function notesOf(node: DesiredResult): readonly Note[] {
   return node.kind === "built" ? node.desired.notes : [];

@@ -30,6 +30,37 @@ test("Renovate finds every image of Talos and Kubernetes, also after an update",
   expect(await setup("--dry-run")).not.toContain("renovate");
 });
 
+test("Renovate finds the version after a variable in its line was renamed", async () => {
+  const { merge } = await setUp({}, flags);
+  const renamed = files[base].replace(/\{\{[^}]+\}\}(?=:v1\.11)/, "{{ ENV.IMAGE_ID }}");
+
+  expect(renovateTo({ ...merge(), [base]: renamed }, "siderolabs/talos", "1.11.6")[base]).toContain(
+    "IMAGE_ID }}:v1.11.6",
+  );
+});
+
+test.each([
+  ["merge", false],
+  ["none", true],
+])("with --renovate %s, setup and doctor warn of the retired installer: %s", async (answer, warns) => {
+  const annotated = `# renovate: datasource=docker depName=ghcr.io/siderolabs/installer\n${files[base]}`;
+  const { output, doctor } = await setUp({ [base]: annotated }, `--reviewers none --renovate ${answer}`);
+
+  expect([/won't\s+offer/.test(output), (await doctor()).includes("installer_retired")]).toEqual([warns, warns]);
+});
+
+test("the rules leave the owner's groups working, and force no rebase", () => {
+  const { packageRules } = renovateRules("merge", [{ product: "Talos", file: "a.yaml", pattern: "" }]);
+  const [everywhere, talos] = packageRules;
+
+  expect(everywhere).toMatchObject({
+    matchPackageNames: expect.arrayContaining(["siderolabs/talos"]),
+    minimumGroupSize: 1,
+  });
+  expect(everywhere).not.toHaveProperty("matchFileNames");
+  expect(talos).toMatchObject({ groupName: expect.not.stringMatching(/^talos$/i), rebaseWhen: "auto" });
+});
+
 test("in Terraform, Renovate changes only the key that the settings name", async () => {
   const variables = (version: string) =>
     `variable "talos_image_version" {\n  default = "v1.11.5"\n}\nvariable "talos_version" {\n  type    = string\n  default = "v${version}"\n}\n`;

@@ -203,5 +203,6 @@ function nextSteps(topf: string, talconfig: Talconfig): readonly string[] {
   return [
     `When talos-chatops diff shows no changes, delete ${talconfig.file} and its patches. Keep the secrets bundle and encrypted env files.`,
     `To upgrade, raise talosVersion in ${topf}. Leave versionContract as it is.`,
+    "If setup has written rules for Renovate, run git add and talos-chatops init to update them.",
   ];
 }

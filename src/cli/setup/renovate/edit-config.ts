@@ -1,14 +1,39 @@
 /** Edits Renovate's configuration. The owner's entries and comments stay. */
 import { isDeepStrictEqual } from "node:util";
 import { evaluate, type ObjectNode } from "@humanwhocodes/momoa";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { findRenovateConfig } from "../../doctor/find-renovate-config.ts";
+import { renovateSources } from "../../init/versions-file.ts";
 import type { RenovateAnswer } from "../choose.ts";
 import { insertItem, parseJson, removeItem } from "./edit-json.ts";
+import type { VersionPattern } from "./find-versions.ts";
 import { type Entry, marker, type RenovateRules } from "./renovate-rules.ts";
 
 export interface ConfigFile {
   readonly path: string;
   readonly text: string;
+}
+
+/** Reads the file that configures Renovate, if the repository has one. */
+export async function readConfig(files: RepositoryFiles, options: Abortable): Promise<ConfigFile | undefined> {
+  const path = await findRenovateConfig(files, options);
+  return path === undefined ? undefined : { path, text: (await files.read(path, options)) ?? "" };
+}
+
+/** Lists what our managers look for, with an item for each file and pattern. */
+export function readPatterns(config: ConfigFile): readonly VersionPattern[] {
+  if (!config.text.includes(marker)) return [];
+
+  const managers = readList(config, "customManagers").entries.filter(isOurs);
+  return managers.flatMap((manager) => {
+    const list = (key: string) => [manager[key] ?? []].flat().map(String);
+    const product = manager["depNameTemplate"] === renovateSources.Talos.name ? "Talos" : "Kubernetes";
+    return list("managerFilePatterns").flatMap((file) =>
+      list("matchStrings").map((pattern) => ({ product, file, pattern })),
+    );
+  });
 }
 
 /** Reads which answer the file has the rules for. */
@@ -84,9 +109,9 @@ function parseConfig(file: ConfigFile): ObjectNode {
 }
 
 function invalid({ path }: ConfigFile, line: number | undefined): UserError {
-  return new UserError(`Nothing was changed: ${path} isn't a valid configuration for Renovate`, {
+  return new UserError(`${path} isn't a valid configuration for Renovate`, {
     code: "input_invalid",
-    hint: "Fix the file, and run setup again.",
+    hint: "Fix the file, and run the command again.",
     location: { file: path, line },
   });
 }

@@ -20,7 +20,9 @@ export function insertItem(text: string, container: Container, index: number, it
   const previous = items[index - 1];
   const offset = previous?.loc.end.offset ?? container.loc.start.offset + 1;
   const added = previous ? `,${lines}` : `${lines}${items.length > 0 ? "," : newLine}`;
-  return text.slice(0, offset) + added + text.slice(offset);
+  // A list that was emptied still has the line break before its bracket.
+  const rest = items.length > 0 ? text.slice(offset) : text.slice(offset).replace(/^\s+(?=[\]}])/, "");
+  return text.slice(0, offset) + added + rest;
 }
 
 /** Removes an element or a member, with one of the commas beside it. */

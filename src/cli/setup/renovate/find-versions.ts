@@ -1,6 +1,9 @@
 /** Finds where Git has the nodes' versions, as patterns for Renovate. So the owner's files need no annotations. */
+import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
 import { listMentions, type Mention } from "../../../diff/files/find-version-changes.ts";
 import type { Product } from "../../../shared/errors.ts";
+import { withNewFiles } from "../../init/propose-settings.ts";
+import type { Repository } from "../../terminal/open-repository.ts";
 import type { SetupLayout } from "../plan-settings.ts";
 
 export interface VersionPattern {
@@ -10,15 +13,21 @@ export interface VersionPattern {
   readonly pattern: string;
 }
 
+export type RenderedLayout = Pick<SetupLayout, "nodes" | "used" | "newFiles">;
+
 type Place = Mention & { readonly file: string };
 
 const currentValue = String.raw`(?<currentValue>\d+\.\d+\.\d+(?:-\w+\.\d+)?)`;
 const maxLinesAbove = 30;
 
 /** Lists a pattern for each version that the nodes follow. It leaves out SOPS files, because an edit breaks their MAC. */
-export function findVersionPatterns(layout: Pick<SetupLayout, "nodes" | "used">): readonly VersionPattern[] {
-  return [...Map.groupBy(listPlaces(layout), ({ file }) => file)].flatMap(([file, places]) => {
-    const text = layout.used.get(file) ?? "";
+export async function findVersionPatterns(
+  layout: RenderedLayout,
+  local: Repository,
+): Promise<readonly VersionPattern[]> {
+  const used = await readPublished(layout, local);
+  return [...Map.groupBy(listPlaces({ ...layout, used }), ({ file }) => file)].flatMap(([file, places]) => {
+    const text = used.get(file) ?? "";
     if (text.includes("ENC[AES256_GCM,")) return [];
 
     return places.flatMap((place) => {
@@ -30,8 +39,16 @@ export function findVersionPatterns(layout: Pick<SetupLayout, "nodes" | "used">)
   });
 }
 
+/** Reads the files as Git has them, because a pattern quotes its file, and the working tree can have a decrypted copy. */
+async function readPublished(layout: RenderedLayout, local: Repository): Promise<SetupLayout["used"]> {
+  const published = withNewFiles(await onlyTracked(local.root, local.files), layout);
+  return new Map(
+    await Promise.all([...layout.used.keys()].sort().map(async (path) => [path, await published.read(path)] as const)),
+  );
+}
+
 /** In a file where the settings name a key, other versions don't count. Terraform may replace a machine for those. */
-function listPlaces({ nodes, used }: Pick<SetupLayout, "nodes" | "used">): readonly Place[] {
+function listPlaces({ nodes, used }: RenderedLayout): readonly Place[] {
   const named = [...nodes.values()].flatMap(([first]) =>
     (["Talos", "Kubernetes"] as const).flatMap((product) => {
       const found = first?.versions?.[product === "Talos" ? "talos" : "kubernetes"];
@@ -60,11 +77,12 @@ function listPatterns({ line, version }: Mention, text: string): readonly string
   });
 }
 
-/** Spaces, schematic ids and other versions in the text may change later. */
+/** Spaces, schematic ids, the names in `{{ }}` or `${ }`, and other versions in the text may change later. */
 function toPattern(text: string): string {
   return text
     .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
     .replace(/[0-9a-f]{64}|\d+\\\.\d+\\\.\d+/g, "[\\w.]+")
+    .replace(/(?<=\\[{$]\\\{)[^{}\n]+(?=\\\})/g, "[^}]+")
     .replace(/\s+/g, "\\s+");
 }
 

@@ -1,19 +1,18 @@
 /** Asks what Renovate should do with new versions, and plans its configuration. */
 
-import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
-import { findRenovateConfig } from "../../doctor/find-renovate-config.ts";
-import { withNewFiles } from "../../init/propose-settings.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { chooseRenovate, type RenovateAnswer } from "../choose.ts";
 import type { SetupLayout } from "../plan-settings.ts";
 import type { SetupState } from "../setup-state.ts";
 import type { SetupStep } from "../setup-step.ts";
-import { disablesOurManagers, readAnswer, withRules } from "./edit-config.ts";
+import { disablesOurManagers, readAnswer, readConfig, withRules } from "./edit-config.ts";
 import { findVersionPatterns, type VersionPattern } from "./find-versions.ts";
 import { renovateRules } from "./renovate-rules.ts";
 
 export interface RenovatePlan {
   readonly answer: RenovateAnswer;
+  /** After the merge, one of our managers finds the Talos version. */
+  readonly followsTalos: boolean;
   readonly files: readonly (readonly [path: string, text: string])[];
   /** What is left to you. */
   readonly steps: readonly SetupStep[];
@@ -42,32 +41,25 @@ const enableManagers: SetupStep = {
  */
 export async function planRenovate(call: CommandCall, state: SetupState, layout: SetupLayout): Promise<RenovatePlan> {
   const { files, local } = state;
-  const path = await findRenovateConfig(files, call);
-  const config = path === undefined ? firstConfig : { path, text: (await files.read(path, call)) ?? "" };
+  const existing = await readConfig(files, call);
+  const config = existing ?? firstConfig;
   const current = readAnswer(config);
   const answer = await chooseRenovate({ call, state }, current);
-  if (answer === "none" && current === "none") return { answer, files: [], steps: [] };
+  if (answer === "none" && current === "none") return { answer, followsTalos: false, files: [], steps: [] };
 
-  const versions = findVersionPatterns({ nodes: layout.nodes, used: await readPublished(layout, local) });
+  const versions = await findVersionPatterns(layout, local);
   const text = withRules(config, renovateRules(answer, versions));
   const steps = [
-    ...(path === undefined ? [installRenovate] : []),
+    ...(existing === undefined ? [installRenovate] : []),
     ...(disablesOurManagers(config) ? [enableManagers] : []),
     ...planUnfound(versions),
   ];
   return {
     answer: readAnswer({ ...config, text }),
+    followsTalos: answer !== "none" && versions.some(({ product }) => product === "Talos"),
     files: [[config.path, text]],
     steps: answer === "none" ? [] : steps,
   };
-}
-
-/** Reads the files as Git has them, because a pattern quotes its file, and the working tree can have a decrypted copy. */
-async function readPublished(layout: SetupLayout, local: SetupState["local"]): Promise<SetupLayout["used"]> {
-  const published = withNewFiles(await onlyTracked(local.root, local.files), layout);
-  return new Map(
-    await Promise.all([...layout.used.keys()].sort().map(async (path) => [path, await published.read(path)] as const)),
-  );
 }
 
 function planUnfound(versions: readonly VersionPattern[]): readonly SetupStep[] {
