@@ -56,16 +56,17 @@ export async function findRunner(
       hint: "Remove --compose. To move to your own runner, keep it and pass --runner talos.",
     });
   }
-  return label === "tailscale" ? throughTailscale(state, layout) : { kind: "hosted", label };
+  return label === "tailscale" ? throughTailscale(call, state, layout) : { kind: "hosted", label };
 }
 
-function throughTailscale(state: SetupState, layout: SetupLayout): Runner {
+async function throughTailscale(call: CommandCall, state: SetupState, layout: SetupLayout): Promise<Runner> {
+  const endpoints = await Promise.all(layout.clusters.map((cluster) => readEndpointHosts(cluster, call, state)));
   // Renovate may have moved the jobs to a newer Ubuntu.
   const current = currentLabel(state);
   return {
     kind: "tailscale",
     label: isSelfHosted([current]) ? "ubuntu-24.04" : current,
-    pingAddress: listAddresses(layout).find(isIpAddress),
+    pingAddress: [...listAddresses(layout), ...endpoints.flat()].find(isIpAddress),
   };
 }
 

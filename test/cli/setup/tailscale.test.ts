@@ -9,6 +9,11 @@ const chatops = ".github/workflows/talos-chatops.yaml";
 const workflowsIn = (texts: Record<string, string>) =>
   Object.entries(texts).flatMap(([path, text]) => (path.includes("/workflows/") ? [parse(text)] : []));
 
+function talosconfigWith(...endpoints: readonly string[]): string {
+  const pem = btoa("-----BEGIN CERTIFICATE-----\nYQ==\n-----END CERTIFICATE-----\n");
+  return JSON.stringify({ context: "main", contexts: { main: { endpoints, crt: pem, key: pem } } });
+}
+
 test("only the jobs with the talosconfig join the network, and its secrets are in the same environments", async () => {
   const { setup, merge, repository } = await cloneExample();
   const output = await setup("--runner tailscale --reviewers me --on-merge sync --yes", client);
@@ -20,6 +25,7 @@ test("only the jobs with the talosconfig join the network, and its secrets are i
   expect(jobsWith(/"environment".*ubuntu.*tailscale\/github-action@\w{40}.*192\.168\.5\.201.*TALOSCONFIG/)).toEqual(
     jobsWith(/TALOSCONFIG/),
   );
+  expect(jobsWith(/--accept-dns=false/)).toEqual(jobsWith(/TALOSCONFIG/));
   expect(jobsWith(/["']talos["']|"watch"|"env":.*TS_OAUTH/)).toEqual([]);
   expect([...repository.environments.values()].map(({ secrets }) => secrets)).toEqual([client, client]);
   expect(repository.secrets).toEqual({});
@@ -43,6 +49,29 @@ test("a repository can move to Tailscale and back, and strangers never reach its
 
   await setup("--runner talos --yes");
   expect(workflowsIn(merge())).toEqual(workflowsIn(before));
+});
+
+test("with named nodes, a job waits for an endpoint's IP address, and keeps the owner's edits for DNS", async () => {
+  const named = parse(files[settings]);
+  named.clusters.main.nodes = { "talos-m02": { address: "m02.lan" } };
+  const { setup, merge, write, world, repository } = await cloneExample({
+    [settings]: JSON.stringify(named),
+    ".talos/config": talosconfigWith("gateway.lan"),
+  });
+  await setup("--runner tailscale --reviewers none --on-merge sync --yes");
+  const edited = (merge()[chatops] ?? "")
+    .replaceAll("--accept-dns=false", "--accept-dns=true")
+    .replaceAll("- id: talos-tailscale", "- run: edit-hosts\n      $&");
+  expect(edited).not.toContain("ping:");
+  world.push(repository, "main", { [chatops]: edited });
+
+  await write(".talos/config", talosconfigWith("gateway.lan", "127.0.0.9:1"));
+  await setup("--yes");
+  expect(parse(merge()[chatops] ?? "").jobs.plan.steps).toMatchObject([
+    { run: "edit-hosts" },
+    { with: { args: "--accept-dns=true", ping: "127.0.0.9" } },
+    { id: "plan" },
+  ]);
 });
 
 test("a single node may reboot unattended only after a yes", async () => {
@@ -73,11 +102,9 @@ test("the pull request describes the latest run, with its checks and its warning
   const edited = parse(files[settings]);
   edited.clusters.main.nodes = { "talos-m02": { address: "m02.lan" } };
   edited.clusters.main.checks = [{ apiVersion: "ceph.rook.io/v1", kind: "CephCluster", expr: "true" }];
-  const pem = btoa("-----BEGIN CERTIFICATE-----\nYQ==\n-----END CERTIFICATE-----\n");
-  const context = { endpoints: ["gateway.lan"], crt: pem, key: pem };
   const { setup, repository } = await cloneExample({
     [settings]: JSON.stringify(edited),
-    ".talos/config": JSON.stringify({ context: "main", contexts: { main: context } }),
+    ".talos/config": talosconfigWith("gateway.lan"),
     "apps/os.yaml": "apiVersion: tuppr.home-operations.com/v1alpha1\n",
   });
   await setup("--reviewers none --on-merge sync --window 02:00-05:00 --yes");

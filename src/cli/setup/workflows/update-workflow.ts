@@ -193,12 +193,19 @@ function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Me
   if (step === undefined) existing.items.push(desiredStep);
   else if (isMap(step) && isMap(desiredStep)) mergeMap(step, desiredStep, `${path}.`, merge);
 
-  // A tunnel's step that is there already keeps its pin and its inputs.
   const isTunnel = (item: unknown) => Object(resolve(item, merge.document)).id === tunnelStep;
   const tunnel = desired.items.find(isTunnel);
+  const ownTunnel = existing.items.find(isTunnel);
   if (tunnel === undefined) existing.items = existing.items.filter((item) => !isTunnel(item));
-  else if (!existing.items.some(isTunnel))
-    existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, tunnel);
+  else if (ownTunnel === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, tunnel);
+  else if (isMap(ownTunnel) && isMap(tunnel)) addPing(ownTunnel, tunnel);
+}
+
+/** A tunnel's step keeps its pin and its inputs. But the first `setup` may not have known an IP address to wait for. */
+function addPing(existing: YAMLMap, desired: YAMLMap): void {
+  const inputs = existing.get("with");
+  const ping = desired.getIn(["with", "ping"], true);
+  if (ping && isMap(inputs) && !inputs.has("ping")) inputs.set("ping", ping);
 }
 
 function findOurStep(steps: unknown, document: Document): unknown {
