@@ -7,6 +7,7 @@ import { stripVTControlCharacters } from "node:util";
 import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
@@ -41,7 +42,17 @@ test("with Tailscale, one setup gets Renovate's patch onto the nodes in the wind
   await mergeAs(day, "renovate[bot]", issue);
   expect(day.cluster.writes()).toEqual([]);
   const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
-  expect(waits, "only a runner that costs nothing waits so long").toBe(false);
+  expect(waits, "only a self-hosted runner waits so long").toBe(false);
+
+  const far = startRun(day.world.state, day.repository, {
+    path: ".github/workflows/talos-sync.yaml",
+    event: "workflow_dispatch",
+    ref: "refs/heads/main",
+    actor: day.from.sender,
+    inputs: { until: new Date(Date.now() + 6 * hourMs).toISOString() },
+  });
+  await day.takeRun(far);
+  expect(far.conclusion, "GitHub's runner doesn't wait so long for another runner either").toBe("success");
 
   // A job asks GitHub when it has started, to know how much time is left. So both clocks move.
   const laterMs = 7 * hourMs;
@@ -66,7 +77,6 @@ test("after the page that adds a reviewer, a command runs in the reviewer's envi
 /** Follows the tutorial until the pull request of `setup` is merged. */
 async function followFirstSteps(runner: string) {
   const day = await startBeforeTutorial();
-  Object.assign(day.repository, { isPrivate: runner === "Tailscale" });
   const phone = await startHttpService(() => ({ status: 200 }));
   atEnd(phone.close);
   await writeSettings(day);

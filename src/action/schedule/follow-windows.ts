@@ -10,7 +10,7 @@ import { UserError } from "../../shared/errors.ts";
 import { isHostedRunner } from "../job/inputs.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
-import { maxPaidWaitMs, maxWaitMs, nextStart } from "./next-start.ts";
+import { maxHostedWaitMs, maxWaitMs, nextStart } from "./next-start.ts";
 import { tellMissedWindow } from "./tell-missed-window.ts";
 
 /** Looks for waiting syncs in the clusters that the job has opened, and has the job `wait` start their next run. */
@@ -20,7 +20,7 @@ export async function followWindows(job: Job): Promise<void> {
 
 async function follow(job: Job): Promise<void> {
   const { inputs, repository } = job;
-  const { name, sha, isPublic } = await readDefaultBranch(repository.github, repository);
+  const { name, sha } = await readDefaultBranch(repository.github, repository);
   if (repository.run.ref !== `refs/heads/${name}`) return;
 
   const { clusters } = await repository.settingsAt(sha);
@@ -35,12 +35,7 @@ async function follow(job: Job): Promise<void> {
 
   // A window may have opened since this job found it closed.
   const jobStartedAt = Date.now() - process.uptime() * 1000;
-  const startsAt = nextStart(
-    waiting,
-    clusters,
-    jobStartedAt,
-    isHostedRunner() && !isPublic ? maxPaidWaitMs : maxWaitMs,
-  );
+  const startsAt = nextStart(waiting, clusters, jobStartedAt, isHostedRunner() ? maxHostedWaitMs : maxWaitMs);
   if (startsAt === undefined) return;
 
   // The plan job has no permission to start a run.

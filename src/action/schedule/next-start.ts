@@ -10,8 +10,8 @@ type Windows = Pick<Cluster, "windows">;
 /** The schedule counts whole hours, but a window can open at any minute. */
 export const maxWaitMs = (leadHours + 1) * 3_600_000;
 
-/** On GitHub's runners, a private repository pays for each minute. When its minutes are used up, backups stop too. */
-export const maxPaidWaitMs = 4 * 3_600_000;
+/** A private repository pays for each minute on GitHub's runners, and a public one mustn't be a burden to GitHub. */
+export const maxHostedWaitMs = 4 * 3_600_000;
 
 const retryEveryMs = 30 * 60_000;
 

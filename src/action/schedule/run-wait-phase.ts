@@ -4,8 +4,9 @@ import { listActiveJobs } from "../../adapters/github/active-jobs.ts";
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { isHostedRunner } from "../job/inputs.ts";
 import type { Job } from "../job/open-job.ts";
-import { maxWaitMs } from "./next-start.ts";
+import { maxHostedWaitMs, maxWaitMs } from "./next-start.ts";
 import { type WaitEnd, waitPolitely } from "./wait-politely.ts";
 
 /** The rest of the job's time is for its other steps, and for starting the next run. */
@@ -25,6 +26,11 @@ const endings: Readonly<Record<WaitEnd, string>> = {
 export async function runWaitPhase({ inputs, publisher, repository }: Job, clock: Clock): Promise<void> {
   const { github, run, signal } = repository;
   const until = parseUntil(inputs.until, clock.now());
+  // The job that chose the time may have run on a self-hosted runner.
+  if (isHostedRunner() && until - clock.now() > maxHostedWaitMs) {
+    return publisher.log.info("The window is too far away for GitHub's runner. A scheduled run will wait for it.");
+  }
+
   const endsAt = clock.now() + inputs.timeLimitSeconds * 1000 * usableShare;
   const listJobs = () => listActiveJobs(github, { signal }).catch(ignoreUserError);
 

@@ -1,7 +1,7 @@
 /** A year of GitHub's late and dropped runs, with both changes of daylight saving time, on a virtual clock. */
 
 import { describe, expect, it } from "vitest";
-import { findMissedWindow, maxPaidWaitMs, nextStart } from "../../../src/action/schedule/next-start.ts";
+import { findMissedWindow, maxHostedWaitMs, nextStart } from "../../../src/action/schedule/next-start.ts";
 import { fitsSettings, type ScheduleEntry, syncSchedule } from "../../../src/desired/cluster/sync-schedule.ts";
 import { isWindowOpen, type MaintenanceWindow, nextWindow, weekdays } from "../../../src/desired/cluster/windows.ts";
 
@@ -94,21 +94,24 @@ describe.each(Object.entries(settings))("syncSchedule() for the window: %s", (_,
     expect(Math.max(...due.map((at, index) => at - (due[index - 1] ?? at)))).toBeLessThanOrEqual(24 * hourMs);
   });
 
-  it.for(Object.entries(models))("uses 19 of 20 windows: %s", async ([, deliver], { annotate }) => {
+  it.for(Object.entries(models))("uses 49 of 50 windows: %s", async ([, deliver], { annotate }) => {
     const runs = deliver(due, seededRandom());
     const used = openings.filter((opensAt) => runs.some((runAt) => usesWindow(runAt, opensAt, cluster)));
     const share = used.length / openings.length;
 
     await annotate(`${(share * 100).toFixed(1)} % used, ${Math.round(due.length / 53) + 14} runs a week`);
-    expect(share).toBeGreaterThanOrEqual(0.95);
+    expect(share).toBeGreaterThanOrEqual(0.98);
   });
 
-  it.for(Object.entries(models))("uses 17 of 20 windows on a paid runner: %s", async ([, deliver], { annotate }) => {
+  // docs/guides/runners.md states these shares.
+  it.for(Object.entries(models))("uses most windows on GitHub's runner: %s", async ([, deliver], { annotate }) => {
     const runs = deliver(due, seededRandom());
-    const used = openings.filter((opensAt) => runs.some((runAt) => usesWindow(runAt, opensAt, cluster, maxPaidWaitMs)));
+    const used = openings.filter((opensAt) =>
+      runs.some((runAt) => usesWindow(runAt, opensAt, cluster, maxHostedWaitMs)),
+    );
 
     await annotate(`${used.length} of ${openings.length} used`);
-    expect(used.length / openings.length).toBeGreaterThanOrEqual(0.85);
+    expect(used.length / openings.length).toBeGreaterThanOrEqual(cluster.windows.length === 1 ? 0.95 : 0.86);
   });
 
   it("fits its own settings, also beside the owner's entries, and no others", () => {
