@@ -3,13 +3,16 @@ name: talos-chatops
 
 services:
   # Any branch can start a job on this runner, so a job must leave nothing behind for the next one. The container ends
-  # after each job and starts again. It can write only to memory, which is empty after each start.
+  # after each job and starts again. A job can write only to memory, which is empty after each start.
   runner:
+    # The script keeps GitHub's runner up to date, so this version matters only until its first download.
     image: ghcr.io/actions/actions-runner:2.338.2
-    command: [bash, /start-runner.sh, /home/runner]
+    command: [bash, /start-runner.sh, /home/runner, /releases]
     env_file: ${TALOS_CHATOPS_KEYS:-.}/runner.env
     volumes:
       - ./start-runner.sh:/start-runner.sh:ro
+      # Keeps the downloaded runner. Only root can write here. The volume has no name, so no two runners share it.
+      - /releases
     # Only root sees the key in runner.env. The script drops the key, and runs the job as the user `runner`.
     user: root
     init: true

@@ -1,9 +1,12 @@
 #!/bin/bash
 # Registers a runner for one job, and runs it in the current folder without the key that registered it.
-# The argument is the folder of GitHub's runner. The variables come from runner.env, which `talos-chatops setup` writes.
+# The arguments are the image's folder with GitHub's runner, and a folder for newer releases that no job can write to.
+# The variables come from runner.env, which `talos-chatops setup` writes.
 set -euo pipefail
 shopt -s inherit_errexit
-: "${1:?}" "${APP_ID:?}" "${PRIVATE_KEY:?}" "${GITHUB_API_URL:?}" "${REPOSITORY:?}" "${LABEL:?}"
+umask 022
+in_image=${1:?} releases=${2:?}
+: "${APP_ID:?}" "${PRIVATE_KEY:?}" "${GITHUB_API_URL:?}" "${REPOSITORY:?}" "${LABEL:?}"
 
 base64url() {
   base64 -w0 | tr '+/' '-_' | tr -d =
@@ -24,6 +27,40 @@ call() {
   local token=$1 path=$2 field=$3
   shift 3
   printf 'Authorization: Bearer %s' "$token" | curl -fsS -m 60 -H @- "$@" "$GITHUB_API_URL$path" | jq -er ".$field"
+}
+
+# Gets the release of the runner that GitHub offers to this repository, because an outdated runner gets no jobs after 30 days.
+# The caller survives a failure, which turns `set -e` off in here.
+update_runner() {
+  local architecture offer checksum
+  architecture=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
+  offer=$(call "$1" "/repos/$REPOSITORY/actions/runners/downloads" \
+    "[] | select(.os == \"linux\" and .architecture == \"$architecture\")") || return
+  checksum=$(jq -er .sha256_checksum <<<"$offer") || return
+  if grep -qsxF "$checksum" "$releases/current/checksum"; then return; fi
+
+  # After a failed download, the jobs of the next hour don't wait for another one.
+  [[ -z $(find "$releases" -maxdepth 1 -name download -mmin -60) ]] || return
+  install_release "$(jq -r .download_url <<<"$offer")" "$checksum"
+}
+
+# Replaces the current release only with one that is verified, and complete on the disk.
+# The archive's owners and modes don't count, because its files may belong to the same user id as a job.
+install_release() {
+  local url=$1 checksum=$2 download=$releases/download
+  echo "Downloading $url" >&2
+  rm -rf "$download" &&
+    mkdir -m 700 "$download" &&
+    mkdir -p "$download/new" "$releases/current" &&
+    curl -fsSL -m 1800 --speed-time 60 -o "$download/archive" "$url" &&
+    sha256sum --check --quiet <<<"$checksum  $download/archive" >&2 &&
+    tar -xzf "$download/archive" -C "$download/new" --no-same-owner &&
+    echo "$checksum" >"$download/new/checksum" &&
+    chmod -R a=rX,u+w "$download/new" &&
+    sync -f "$download" &&
+    mv "$releases/current" "$download/old" &&
+    mv "$download/new" "$releases/current" &&
+    rm -rf "$download"
 }
 
 is_active() {
@@ -55,18 +92,22 @@ watch_runner() {
   echo "Restarting, because the runner hangs or has had no job for a day" >&2
 }
 
-# The runner writes next to its programs, so it needs a copy of them. Only the large `externals` is a link.
-as_runner=(setpriv --reuid=runner --regid=runner --clear-groups env -u APP_ID -u PRIVATE_KEY -u GITHUB_API_URL "HOME=$PWD")
-# shellcheck disable=SC2016
-"${as_runner[@]}" bash -ec 'cp -R "$0"/bin "$0"/*.sh "$0"/*.template .; ln -s "$0"/externals .' "$1"
-
 app_token=$(sign_in)
 installation=$(call "$app_token" "/repos/$REPOSITORY/installation" id)
 token=$(call "$app_token" "/app/installations/$installation/access_tokens" token -X POST)
 url=$(call "$token" "/repos/$REPOSITORY" html_url)
 registration=$(call "$token" "/repos/$REPOSITORY/actions/runners/registration-token" token -X POST)
 
-# Not a just-in-time config, because that turns off the runner's updates, and GitHub refuses an outdated runner after 30 days.
+update_runner "$token" || echo "Cannot update GitHub's runner, so the previous release starts" >&2
+programs=$releases/current
+[[ -f $programs/checksum ]] || programs=$in_image
+
+# The runner writes next to its programs, so it needs a copy of them. Only the large `externals` is a link.
+as_runner=(setpriv --reuid=runner --regid=runner --clear-groups env -u APP_ID -u PRIVATE_KEY -u GITHUB_API_URL "HOME=$PWD")
+# shellcheck disable=SC2016
+"${as_runner[@]}" bash -ec 'cp -R "$0"/bin "$0"/*.sh "$0"/*.template .; ln -s "$0"/externals .' "$programs"
+
+# Not a just-in-time config, because that turns off the runner's own update, which steps in if ours has failed.
 ACTIONS_RUNNER_INPUT_TOKEN=$registration timeout 600 "${as_runner[@]}" ./config.sh --unattended --ephemeral --replace \
   --url "$url" --name "talos-$HOSTNAME" --no-default-labels --labels "$LABEL"
 watch_runner &

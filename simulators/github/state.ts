@@ -33,6 +33,8 @@ export interface Repository {
   readonly deployments: Map<number, Deployment>;
   readonly runs: Map<number, WorkflowRun>;
   readonly runners: Runner[];
+  /** The release of the runner that GitHub offers. `url` is the folder of its archives. */
+  runnerRelease: { readonly url: string; readonly sha256?: string };
   readonly artifacts: Map<number, Artifact>;
   readonly secrets: Record<string, string>;
   readonly organizationSecrets: Record<string, string>;

@@ -121,7 +121,7 @@ test("with the bot, it names the Apps and Compose, and deletes each key after it
     ...disabled,
     ...keys,
   ]);
-  expect(text).toMatch(/^ +TALOS_CHATOPS_KEYS=\S+ docker compose -f \S+compose\.yaml down$/m);
+  expect(text).toMatch(/^ +TALOS_CHATOPS_KEYS=\S+ docker compose -f \S+compose\.yaml down -v$/m);
   for (const slug of slugs) expect(text).toContain(`/organizations/acme/settings/apps/${slug}/advanced`);
 
   for (const slug of slugs) world.state.apps.delete(slug);

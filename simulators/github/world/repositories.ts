@@ -84,6 +84,7 @@ function createRepository(
     deployments: new Map(),
     runs: new Map(),
     runners: [],
+    runnerRelease: { url: "https://releases.invalid", sha256: "0".repeat(64) },
     artifacts: new Map(),
     secrets: {},
     organizationSecrets: {},

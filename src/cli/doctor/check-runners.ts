@@ -21,7 +21,7 @@ export function* checkRunners(lookup: Lookup<Runners>, required: readonly (reado
   for (const runner of used) yield* checkLifetime(runner);
 
   for (const { name, version } of runners.filter(isOld)) {
-    const message = `The runner ${name} has version ${version}, but GitHub requires ${minimumVersion} or later`;
+    const message = `The runner ${name} has version ${version}, but GitHub registers only ${minimumVersion} or later`;
     yield error("runner_old", message, "Install the latest version and register the runner again.");
   }
 }

@@ -67,7 +67,7 @@ function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly 
   const runner = saved.find(({ role, slug }) => role === "runner" && slug);
   const hasBot = saved.some(({ role, slug }) => role === "bot" && slug);
   if (runner) {
-    const command = `${composeCommand(runner.path, { hasBot })} down`;
+    const command = `${composeCommand(runner.path, { hasBot })} down -v`;
     return [
       {
         title: hasBot ? "Stop the bot and the runner" : "Stop the runner",

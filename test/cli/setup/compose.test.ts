@@ -1,8 +1,9 @@
 /** deploy/compose, without Docker. test/journeys/readme.test.ts runs the bot's service. */
 import { execFile } from "node:child_process";
-import { randomUUID } from "node:crypto";
-import { chmod, readFile, symlink } from "node:fs/promises";
+import { createHash, randomUUID } from "node:crypto";
+import { chmod, readdir, readFile, rm, stat, symlink, utimes } from "node:fs/promises";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
 import { readService, services } from "../../support/compose-file.ts";
@@ -23,14 +24,18 @@ async function prepareRunner(files: Readonly<Record<string, string>> = {}) {
     "tools/setpriv": '#!/bin/sh\necho "$1 $2 $3" > user; shift 3; exec "$@"\n',
     // The script counts its pauses, so this makes time pass faster.
     "tools/sleep": "#!/bin/sh\necho >> pauses\n",
+    "tools/sync": "#!/bin/sh\n",
     ...files,
   });
-  for (const program of ["run.sh", "config.sh", "tools/setpriv", "tools/sleep"])
+  for (const program of ["run.sh", "config.sh", "tools/setpriv", "tools/sleep", "tools/sync"])
     await chmod(join(image, program), 0o755);
 
   const cwd = await temporaryFolder();
   const env = { ...environment, PATH: `${image}/tools:${process.env["PATH"]}` };
-  const [program = "", script = "", ...rest] = words.map((word) => (word === "/home/runner" ? image : word));
+  const releases = await temporaryFolder();
+  const mounts: Record<string, string> = { "/home/runner": image, "/releases": releases };
+  const [program = "", script = "", ...rest] = words.map((word) => mounts[word] ?? word);
+  scene.repository.runnerRelease = await packRelease(image, "1");
 
   // Outside a container, the script would also see the jobs of other runners.
   const worker = `w${randomUUID().slice(0, 8)}`;
@@ -40,16 +45,36 @@ async function prepareRunner(files: Readonly<Record<string, string>> = {}) {
     ...scene,
     cwd,
     env,
+    image,
+    releases,
+    /** Starts the container again with empty memory, and returns the release that ran. */
+    restart: async () =>
+      (await promisify(execFile)(program, args, { cwd: await temporaryFolder(), env })).stdout.split("\n")[0],
     run: () => promisify(execFile)(program, args, { cwd, env: { ...env, WORKER: `./${worker}` } }),
   };
 }
 
+/** Packs the image's runner as a release whose files belong to a job's user, and are writable by everyone. */
+async function packRelease(image: string, version: string) {
+  const folder = await temporaryFolder({ "bin/listener": `${version}\n` });
+  const archive = join(folder, `actions-runner-linux-${process.arch}.tar.gz`);
+  const files = ["-C", image, ".", "-C", folder, "./bin/listener"];
+  await promisify(execFile)("tar", ["-czf", archive, "--owner=1001", "--mode=a+w", ...files]);
+
+  const sha256 = createHash("sha256")
+    .update(await readFile(archive))
+    .digest("hex");
+  return { url: pathToFileURL(folder).href, sha256, archive };
+}
+
 describe("compose.yaml", () => {
-  test.each(["bot", "runner"])("gives the %s no port, no writable volume, and only its own key", (name) => {
+  test.each(["bot", "runner"])("gives the %s no port, no writable folder of the host, and only its own key", (name) => {
     const service = services[name];
     expect(service).toMatchObject({ read_only: true, cap_drop: ["ALL"], security_opt: ["no-new-privileges:true"] });
     expect(service.env_file).toMatch(new RegExp(`/${name}\\.env$`));
-    expect(service.volumes).toEqual([expect.stringMatching(/^(\.\.\/\.\.\/dist\/bot|\.\/start-runner\.sh):.*:ro$/)]);
+    expect(service.volumes.filter((volume: string) => volume !== "/releases")).toEqual([
+      expect.stringMatching(/^(\.\.\/\.\.\/dist\/bot|\.\/start-runner\.sh):.*:ro$/),
+    ]);
     expect(["ports", "build", "privileged", "network_mode", "pid"].filter((key) => key in service)).toEqual([]);
     expect(service).toMatchObject({ mem_limit: expect.any(String), pids_limit: expect.any(Number) });
   });
@@ -78,6 +103,39 @@ describe("start-runner.sh", () => {
     expect(await readFile(join(cwd, "user"), "utf8")).toBe("--reuid=runner --regid=runner --clear-groups\n");
     const secrets = [Object(env).PRIVATE_KEY, ...world.state.tokens.keys(), "eyJhbGci", "REGISTER"];
     expect(secrets.filter((secret) => stdout.includes(secret))).toEqual([]);
+  });
+
+  test("downloads each release once, and keeps only the newest, where no job can write", async () => {
+    const { restart, repository, image, releases } = await prepareRunner();
+    await restart();
+    const release = await packRelease(image, "new");
+    repository.runnerRelease = release;
+    expect(await restart()).toBe("new");
+
+    await rm(release.archive);
+    expect(await restart()).toBe("new");
+    expect(await readdir(releases)).toEqual(["current"]);
+
+    const paths = await readdir(releases, { recursive: true });
+    const files = await Promise.all(paths.map((path) => stat(join(releases, path))));
+    expect(files.filter(({ uid, mode }) => uid !== process.getuid?.() || mode & 0o022)).toEqual([]);
+  });
+
+  test("starts the last good release until it can verify a new one, and tries that once an hour", async () => {
+    const { restart, repository, image, releases } = await prepareRunner();
+    const [good, next] = await Promise.all([packRelease(image, "good"), packRelease(image, "next")]);
+    const restartWith = (release: typeof repository.runnerRelease) => {
+      repository.runnerRelease = release;
+      return restart();
+    };
+
+    expect(await restartWith({ url: good.url })).toBe("1");
+    expect(await restartWith(good)).toBe("good");
+    expect(await restartWith({ ...next, sha256: "0".repeat(64) })).toBe("good");
+    expect(await restartWith(next)).toBe("good");
+
+    await utimes(join(releases, "download"), 0, 0);
+    expect(await restartWith(next)).toBe("next");
   });
 
   const waitFor = (pauses: number) =>
