@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { readShippedAction } from "../../playground/start-playground.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import type { Repository } from "../../simulators/github/state.ts";
-import { spawnNode } from "../../simulators/process/spawn-node.ts";
+import { clockAheadVariables, spawnNode } from "../../simulators/process/spawn-node.ts";
 import { runnerVersion } from "../../simulators/runner/runner-pool.ts";
 import { startWorkflows } from "../../simulators/runner/start-workflows.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
@@ -69,6 +69,16 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   const artifacts = await startArtifactService(repository);
   const environment = { ...artifacts.environment, HOME: home };
 
+  // As soon as a run waits for the window, the clocks of GitHub and the jobs jump into that window.
+  const aheadMs = 4 * 60_000;
+  world.state.listeners.add(() => {
+    const hasWaitingRun = [...repository.runs.values()].some(({ inputs }) => inputs["until"]);
+    if (!hasWaitingRun) return;
+
+    Object.assign(environment, clockAheadVariables(aheadMs));
+    Object.assign(world.state, { now: () => new Date(Date.now() + aheadMs) });
+  });
+
   const action = await readShippedAction(bundles);
   const stop = startWorkflows({ world, repository, action, environment, apiUrl: server.url });
   atEnd(async () => void (await stop().finally(() => Promise.all([lab.stop(), artifacts.close()]))));
@@ -100,7 +110,7 @@ test("goes through the main path, and deletes its repository", { timeout: 1_200_
 
   const nodes = await cluster;
   const versions = ["talos-m01", "talos-m02", "talos-m03"].map((name) => nodes?.node(name).machine.booted.version);
-  expect(versions).toEqual(["v1.11.6", "v1.11.7", "v1.11.7"]);
+  expect(versions).toEqual(["v1.11.7", "v1.11.8", "v1.11.8"]);
   const configs = nodes?.nodes.map(({ machine }) => String(Buffer.from(machine.activeConfig ?? [])));
   expect(configs?.filter((config) => config.includes("vm.dirty_ratio"))).toHaveLength(3);
   expect(JSON.stringify([repository?.secrets, server.requests.map(({ body }) => body)])).not.toContain(token);

@@ -13,7 +13,7 @@ import { startAkeyless } from "../../simulators/services/start-akeyless.ts";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
 
 /** The nodes start with the first one. */
-export const versions = ["v1.11.5", "v1.11.6", "v1.11.7"] as const;
+export const versions = ["v1.11.5", "v1.11.6", "v1.11.7", "v1.11.8"] as const;
 
 const secrets = join(import.meta.dirname, "../../examples/secrets");
 

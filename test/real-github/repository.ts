@@ -34,6 +34,14 @@ export async function push(trial: Trial, files: Files): Promise<void> {
   trial.main = { ...main, sha };
 }
 
+/** Reads a file of the default branch. The clone lacks what `setup` has changed there. */
+export async function readFromMain({ api, repo, main }: Trial, path: string): Promise<string> {
+  const { tree } = (await api.git.getTree({ ...repo, tree_sha: main.sha, recursive: "1" })).data;
+  const file_sha = tree.find((entry) => entry.path === path)?.sha ?? "";
+  const { content } = (await api.git.getBlob({ ...repo, file_sha })).data;
+  return Buffer.from(content, "base64").toString();
+}
+
 /** Waits until the dashboard's text matches. The next steps comment on that issue. */
 export async function openDashboard(trial: Trial, pattern: RegExp): Promise<void> {
   const { api, repo, main } = trial;

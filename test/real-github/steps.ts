@@ -2,18 +2,29 @@
 
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { parseDocument } from "yaml";
 import { readFiles } from "../../playground/playground-repository.ts";
 import { sealSecret } from "../../src/adapters/github/seal-secret.ts";
 import { livePlanFooter } from "../support/comment-facts.ts";
 import { labWorkflow, versions } from "./lab.ts";
 import { cloneOf, createClone, runSetup, startBot } from "./programs.ts";
-import { comment, createRepository, merge, openDashboard, propose, push, waitForReply } from "./repository.ts";
+import {
+  comment,
+  createRepository,
+  merge,
+  openDashboard,
+  propose,
+  push,
+  readFromMain,
+  waitForReply,
+} from "./repository.ts";
 import { type Trial, waitUntil } from "./trial.ts";
-import { dispatch, findWaitingRun, review, waitForEvent, waitForRun } from "./workflow-runs.ts";
+import { dispatch, findWaitingRun, review, waitForJob, waitForRun, waitForWorkflow } from "./workflow-runs.ts";
 
 const upgrade = "/talos upgrade talos-m02";
 const template = "talos/machineconfig.yaml.j2";
-const [firstVersion, secondVersion, thirdVersion] = versions;
+const settings = ".github/talos-chatops.yaml";
+const [initialVersion, windowVersion, reviewedVersion, botVersion] = versions;
 
 export const steps: readonly { readonly name: string; run(trial: Trial): Promise<void> }[] = [
   { name: "create the repository", run: create },
@@ -21,6 +32,7 @@ export const steps: readonly { readonly name: string; run(trial: Trial): Promise
   { name: "run setup, and merge its pull request", run: setUp },
   { name: "run the sync workflow, which finds the nodes equal to Git", run: runSyncWorkflow },
   { name: "push a sysctl, and sync the nodes without a reviewer", run: pushAndSync },
+  { name: "push an upgrade, and wait for a window that opens in three minutes", run: upgradeInWindow },
   { name: "comment /talos status on the dashboard", run: askDashboard },
   { name: "add a reviewer with setup", run: addReviewer },
   { name: "get the offline diff", run: getOfflineDiff },
@@ -33,6 +45,7 @@ export const steps: readonly { readonly name: string; run(trial: Trial): Promise
   { name: "set up the bot, and start it", run: setUpBot },
   { name: "add the label talos/upgrade/talos-m02, and approve it", run: upgradeByLabel },
   { name: "comment /talos upgrade talos-m03 to the bot, and approve it", run: upgradeByBot },
+  { name: "find the checksum that the Compose runner needs to update itself", run: findRunnerChecksum },
 ];
 
 async function create(trial: Trial): Promise<void> {
@@ -62,24 +75,48 @@ function setUp(trial: Trial): Promise<void> {
 
 async function mergeSetup(trial: Trial, flags: readonly string[]): Promise<void> {
   await merge(trial, await runSetup(trial, flags));
-  await waitForEvent(trial, "push", trial.main.sha);
+  await waitForWorkflow(trial, "talos-chatops.yaml", "push");
 }
 
 /** A sync starts by itself only on nodes that we have a record of. This run leaves that record. */
 async function runSyncWorkflow(trial: Trial): Promise<void> {
   await dispatch(trial, "talos-sync.yaml", {});
-  await waitForEvent(trial, "workflow_dispatch", trial.main.sha);
+  await waitForWorkflow(trial, "talos-sync.yaml", "workflow_dispatch");
 }
 
 async function pushAndSync(trial: Trial): Promise<void> {
-  const file = join(cloneOf(trial), template);
-  const text = (await readFile(file, "utf8")).replace("  sysctls:\n", '$&    vm.dirty_ratio: "11"\n');
-  // The later pull requests start from the clone, and must keep the sysctl.
-  await writeFile(file, text);
-
+  const text = await editTemplate(trial, "  sysctls:\n", '$&    vm.dirty_ratio: "11"\n');
   await push(trial, { [template]: text });
-  await waitForEvent(trial, "push", trial.main.sha);
+  await waitForWorkflow(trial, "talos-chatops.yaml", "push");
   await waitForSyncCheck(trial);
+}
+
+/** The window comes with the upgrade, because a run of `setup` could use up the three minutes. */
+async function upgradeInWindow(trial: Trial): Promise<void> {
+  const text = await editTemplate(trial, `:${initialVersion}`, `:${windowVersion}`);
+  await push(trial, { [template]: text, [settings]: await addWindow(trial) });
+  await waitForWorkflow(trial, "talos-chatops.yaml", "push");
+
+  await waitForJob(trial, "talos-sync.yaml", "wait");
+  await waitForSyncCheck(trial);
+  await waitForWorkflow(trial, "talos-sync.yaml", "workflow_dispatch");
+}
+
+/** Returns the settings with a window that opens in three to four minutes, and stays open for all later steps. */
+async function addWindow(trial: Trial): Promise<string> {
+  const document = parseDocument(await readFromMain(trial, settings));
+
+  const clockIn = (minutes: number) => new Date(Date.now() + minutes * 60_000).toISOString().slice(11, 16);
+  document.setIn(["clusters", "main", "windows"], [{ from: clockIn(4), to: clockIn(180), timezone: "UTC" }]);
+  return document.toString();
+}
+
+/** Returns the edited template. It is saved in the clone too, because the later pull requests start from there. */
+async function editTemplate(trial: Trial, from: string, to: string): Promise<string> {
+  const file = join(cloneOf(trial), template);
+  const text = (await readFile(file, "utf8")).replaceAll(from, to);
+  await writeFile(file, text);
+  return text;
 }
 
 async function waitForSyncCheck({ api, repo, main, signal }: Trial): Promise<void> {
@@ -94,7 +131,7 @@ async function waitForSyncCheck({ api, repo, main, signal }: Trial): Promise<voi
 async function askDashboard(trial: Trial): Promise<void> {
   await openDashboard(trial, /✅ `sync`/);
   await comment(trial, "/talos status");
-  await waitForReply(trial, new RegExp(`talos-m03.*${firstVersion}`));
+  await waitForReply(trial, new RegExp(`talos-m03.*${windowVersion}`));
 }
 
 function addReviewer(trial: Trial): Promise<void> {
@@ -102,14 +139,14 @@ function addReviewer(trial: Trial): Promise<void> {
 }
 
 async function getOfflineDiff(trial: Trial): Promise<void> {
-  await proposeUpdate(trial, secondVersion);
-  await waitForEvent(trial, "pull_request", trial.pull.sha);
-  await waitForReply(trial, new RegExp(secondVersion));
+  await proposeUpdate(trial, reviewedVersion);
+  await waitForWorkflow(trial, "talos-diff.yaml", "pull_request", trial.pull.sha);
+  await waitForReply(trial, new RegExp(reviewedVersion));
 }
 
 /** It replaces the offline diff, in the same comment. */
 function getLiveDiff(trial: Trial): Promise<void> {
-  return waitForReply(trial, new RegExp(`${secondVersion}.*${livePlanFooter.source}`, "s"));
+  return waitForReply(trial, new RegExp(`${reviewedVersion}.*${livePlanFooter.source}`, "s"));
 }
 
 async function reject(trial: Trial): Promise<void> {
@@ -132,7 +169,7 @@ async function approve(trial: Trial): Promise<void> {
 
 async function mergeAndSync(trial: Trial): Promise<void> {
   await merge(trial, trial.pull.number);
-  await waitForEvent(trial, "push", trial.main.sha);
+  await waitForWorkflow(trial, "talos-chatops.yaml", "push");
   await waitForReply(trial, /\/talos sync.*: ✅ .*\d/);
 }
 
@@ -155,7 +192,7 @@ async function setUpBot(trial: Trial): Promise<void> {
 }
 
 async function upgradeByLabel(trial: Trial): Promise<void> {
-  await proposeUpdate(trial, thirdVersion);
+  await proposeUpdate(trial, botVersion);
   const label = { issue_number: trial.pull.number, labels: ["talos/upgrade/talos-m02"] };
   await trial.api.issues.addLabels({ ...trial.repo, ...label });
 
@@ -167,6 +204,13 @@ async function upgradeByBot(trial: Trial): Promise<void> {
   await comment(trial, "/talos upgrade talos-m03");
   await approveUpgrade(trial, "talos-m03");
   await waitForRequest(trial, "talos-m03");
+}
+
+/** GitHub's API calls the checksum optional, but deploy/compose/start-runner.sh installs no release without it. */
+async function findRunnerChecksum({ api, repo }: Trial): Promise<void> {
+  const { data } = await api.actions.listRunnerApplicationsForRepo(repo);
+  const offer = data.find(({ os, architecture }) => os === "linux" && architecture === "x64");
+  if (!offer?.sha256_checksum) throw new Error("GitHub offers no runner for Linux with a checksum");
 }
 
 async function approveUpgrade(trial: Trial, node: string): Promise<void> {
@@ -186,5 +230,5 @@ async function waitForRequest({ api, repo, pull, signal }: Trial, node: string):
 /** Opens a pull request that updates Talos on all nodes. */
 async function proposeUpdate(trial: Trial, to: string): Promise<void> {
   const text = await readFile(join(cloneOf(trial), template), "utf8");
-  await propose(trial, `talos-${to}`, { [template]: text.replaceAll(`:${firstVersion}`, `:${to}`) });
+  await propose(trial, `talos-${to}`, { [template]: text.replaceAll(`:${windowVersion}`, `:${to}`) });
 }

@@ -32,14 +32,31 @@ export function findWaitingRun(trial: Trial): Promise<number> {
   return waitUntil("a run waits for a review", find, trial);
 }
 
-/** Waits until an event has started a run for the commit, and that run has succeeded. */
-export async function waitForEvent(trial: Trial, event: string, head_sha: string): Promise<void> {
+/** Waits until an event has started the workflow for the commit, and the newest such run has succeeded. */
+export async function waitForWorkflow(
+  trial: Trial,
+  workflow_id: string,
+  event: string,
+  head_sha = trial.main.sha,
+): Promise<void> {
   const { api, repo } = trial;
   const find = async () =>
-    (await api.actions.listWorkflowRunsForRepo({ ...repo, event, head_sha })).data.workflow_runs[0];
+    (await api.actions.listWorkflowRuns({ ...repo, workflow_id, event, head_sha })).data.workflow_runs[0];
 
-  const { id } = await waitUntil(`the ${event} event has started a run`, find, trial);
+  const { id } = await waitUntil(`the ${event} event has started ${workflow_id}`, find, trial);
   await waitForRun(trial, id, "success");
+}
+
+/** Waits until a job has succeeded in any run of the workflow for the head of the default branch. */
+export async function waitForJob(trial: Trial, workflow_id: string, job: string): Promise<void> {
+  const { api, repo, main } = trial;
+  const listJobs = async (run_id: number) => (await api.actions.listJobsForWorkflowRun({ ...repo, run_id })).data.jobs;
+  const hasSucceeded = async () => {
+    const { data } = await api.actions.listWorkflowRuns({ ...repo, workflow_id, head_sha: main.sha });
+    const jobs = await Promise.all(data.workflow_runs.map(({ id }) => listJobs(id)));
+    return jobs.flat().some(({ name, conclusion }) => name === job && conclusion === "success");
+  };
+  await waitUntil(`the job ${job} of ${workflow_id} has succeeded`, hasSucceeded, trial);
 }
 
 /** @throws if the run ends with another conclusion */
