@@ -162,6 +162,13 @@ export class UnreadableFileError extends UserError {
   }
 }
 
+/** A store has no room for another snapshot. */
+export class StoreFullError extends UserError {
+  constructor(message: string, hint = "Make room there, or lower `snapshots.keep` in the settings. Then try again.") {
+    super(message, { code: "snapshot_store_failed", hint });
+  }
+}
+
 /** Turns a `UserError` into undefined, as the handler of a `catch`. Any other error is thrown again. */
 export function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;

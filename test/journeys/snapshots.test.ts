@@ -16,7 +16,7 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
     settings: (text) => text.replace("snapshots: {", "snapshots: { artifact: true, keep: { last: 1 },"),
   });
   const { artifacts, id: headRepositoryId } = scene.repository;
-  const name = "main-20200101T000000Z.db.age";
+  const name = "main-20200101T000000Z.db.gz.age";
   artifacts.set(1, { id: 1, name, bytes: 1, contentUrl: "", runId: 1, branch: "main", headRepositoryId });
   const { environment, close } = await startArtifactService(scene.repository);
   atEnd(close);
@@ -40,7 +40,7 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
   ).toEqual([1, 8]);
 
   const { comments } = await scene.answer(scene.say("/talos etcd snapshots"));
-  expect(comments[0]).toContain(artifacts.get(8)?.name.replace(".db.age", ""));
+  expect(comments[0]).toContain(artifacts.get(8)?.name.replace(".db.gz.age", ""));
   expect(comments[0]).toContain(`/actions/runs/${run.id}/artifacts/8)`);
 });
 

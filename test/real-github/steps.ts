@@ -176,7 +176,7 @@ async function mergeAndSync(trial: Trial): Promise<void> {
 async function saveSnapshot(trial: Trial): Promise<void> {
   const listSnapshots = async () => {
     const { data } = await trial.api.actions.listArtifactsForRepo(trial.repo);
-    return data.artifacts.filter(({ name }) => name.endsWith(".db.age")).map(({ id }) => id);
+    return data.artifacts.filter(({ name }) => name.endsWith(".db.gz.age")).map(({ id }) => id);
   };
   // The upgrade of a control plane node has saved one too.
   const known = await listSnapshots();

@@ -1,4 +1,5 @@
-/** After a disaster, people may have only age and their key. And a snapshot from age must be restorable. */
+/** After a disaster, people may have only age, gunzip and their key. And a snapshot from age must be restorable. */
+import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -13,18 +14,23 @@ describe.each([
   { kind: "post-quantum", flags: ["-pq"] },
 ])("with $kind keys", ({ flags }) => {
   // age encrypts chunks of 64 KiB, which are 128 pages.
-  test.for([1, 128, 1000])("age opens our snapshot of %d pages with the key of each recipient", async (pages) => {
-    const keys = [await generateAgeKey(flags), await generateAgeKey(flags)];
-    const directory = await temporaryFolder();
-    const { save } = await openByDay({ directory, recipients: keys.map(({ recipient }) => recipient) });
+  test.for([1, 128, 1000])(
+    "age and gunzip open our snapshot of %d pages with the key of each recipient",
+    async (pages) => {
+      const keys = [await generateAgeKey(flags), await generateAgeKey(flags)];
+      const directory = await temporaryFolder();
+      const { save } = await openByDay({ directory, recipients: keys.map(({ recipient }) => recipient) });
 
-    const { location } = await save(20, makeSnapshot(pages));
+      const snapshot = makeSnapshot(pages, randomBytes(65_536));
+      const { location } = await save(20, snapshot);
 
-    for (const { file } of keys) {
-      await outputOf("age", ["--decrypt", "-i", file, "-o", "etcd.db", location], { directory });
-      expect(makeSnapshot(pages).equals(await readFile(join(directory, "etcd.db")))).toBe(true);
-    }
-  });
+      for (const { file } of keys) {
+        await outputOf("age", ["--decrypt", "-i", file, "-o", "etcd.db.gz", location], { directory });
+        await outputOf("gunzip", ["--force", "etcd.db.gz"], { directory });
+        expect(snapshot.equals(await readFile(join(directory, "etcd.db")))).toBe(true);
+      }
+    },
+  );
 
   test.for([1, 128, 1000])("fetch() opens a snapshot of %d pages from age", async (pages) => {
     const [other, own] = [await generateAgeKey(flags), await generateAgeKey(flags)];

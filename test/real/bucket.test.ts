@@ -1,5 +1,5 @@
 /** Snapshots, their signatures and their retention in a bucket of a real MinIO. */
-import { randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { findFreePorts, runServer } from "./support/run-server.ts";
 
 const [port] = await findFreePorts("127.0.0.1", 1);
 const address = `127.0.0.1:${port}`;
-const fileOf = (day: number) => `${nameOf(day)}.db.age`;
+const fileOf = (day: number) => `${nameOf(day)}.db.gz.age`;
 const filesOf = (...days: number[]) => days.flatMap((day) => [fileOf(day), `${fileOf(day)}.sig`]);
 // The client's type allows only the headers of Amazon, but it sends any.
 const invalidEncoding: Record<string, string> = { "content-encoding": "gzip" };
@@ -49,7 +49,7 @@ async function bucketWith(...days: number[]) {
 test("keep() uploads a snapshot in several parts, and fetch() reads it back", async () => {
   const { url } = await bucketWith();
   const { save, days, readLatest, root } = await openByDay({ s3: { url, prefix: "talos/etcd" } });
-  const inTwoParts = makeSnapshot(17_000);
+  const inTwoParts = makeSnapshot(17_000, randomBytes(65_536));
   expect(await days()).toEqual([]);
 
   expect(await save(20, inTwoParts)).toMatchObject({ location: `${url}/talos/etcd/${fileOf(20)}` });

@@ -141,7 +141,7 @@ describe("under act, the workflows that setup writes", () => {
   it("report drift and save a snapshot, by the schedule's minute or by a dispatch", async () => {
     const day = await startFirstDay({ runner: runWithAct });
     const { repository, from } = day;
-    const snapshots = () => [...repository.artifacts.values()].filter(({ name }) => name.endsWith(".db.age"));
+    const snapshots = () => [...repository.artifacts.values()].filter(({ name }) => name.endsWith(".db.gz.age"));
     await setUp(day, "--reviewers none");
 
     expect(await day.trigger(scheduleEvent(from, "17 5 * * *")), logOf(day)).toEqual(["drift done talos-chatops"]);

@@ -4,8 +4,8 @@ import { signSnapshot } from "../../src/adapters/snapshots/snapshot-signature.ts
 import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
 import { signer } from "./signer.ts";
 
-/** A fake etcd snapshot: pages, followed by their hash. */
-export function makeSnapshot(pages: number, fill = 7): Buffer {
+/** A fake etcd snapshot: pages, followed by their hash. A `fill` of over 32 KiB of random bytes defeats compression. */
+export function makeSnapshot(pages: number, fill: number | Buffer = 7): Buffer {
   const content = Buffer.alloc(pages * 512, fill);
   return Buffer.concat([content, createHash("sha256").update(content).digest()]);
 }

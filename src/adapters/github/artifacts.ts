@@ -3,7 +3,7 @@ import { addAbortListener } from "node:events";
 import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { UnreadableFileError, UserError } from "../../shared/errors.ts";
+import { StoreFullError, UnreadableFileError, UserError } from "../../shared/errors.ts";
 import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../shared/network.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
@@ -76,7 +76,7 @@ async function upload(path: string, { signal }: Abortable): Promise<number> {
   const uploading = client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
   const { id } = await untilAborted(uploading, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw failed("upload", explainUploadError(error));
+    throw isOverQuota(error) ? full() : failed("upload", explainUploadError(error));
   });
 
   if (!id) throw failed("upload", "GitHub didn't accept it");
@@ -94,12 +94,25 @@ function untilAborted<Value>(work: Promise<Value>, signal: AbortSignal): Promise
   });
 }
 
+/** The package wraps its `UsageError` in a plain error, so only the message is left. */
+function isOverQuota(error: unknown): boolean {
+  return error instanceof Error && error.message.includes("storage quota");
+}
+
+/** Deleting doesn't take back the usage so far: https://docs.github.com/billing/concepts/product-billing/github-actions */
+function full(): StoreFullError {
+  return new StoreFullError(
+    "Cannot upload the snapshot's artifact: the account's storage quota is used up",
+    "To go on now, replace `snapshots.artifact` with `s3`, or remove it and do without backups. " +
+      "Or raise the budget for GitHub Actions. Freed space counts after 6 to 12 hours, or only in the next billing month.",
+  );
+}
+
 /** Says why an upload failed. Never uses the error's message, because it can quote a signed URL. */
 function explainUploadError(error: unknown): string {
   if (!(error instanceof Error)) return "the transfer failed";
   if (error.name === "GHESNotSupportedError") return "this runner has no artifact service";
   if (error.name === "InvalidResponseError") return "GitHub didn't accept it";
-  if (error.name === "UsageError") return "the storage quota is used up";
   if ("statusCode" in error && typeof error.statusCode === "number") return `GitHub responded with ${error.statusCode}`;
   return "the transfer failed";
 }
@@ -120,6 +133,6 @@ const gone = () => new UnreadableFileError(failed("download", "it has expired or
 function failed(action: string, reason: string): UserError {
   return new UserError(`Cannot ${action} the snapshot's artifact: ${reason}`, {
     code: "snapshot_store_failed",
-    hint: "Check the storage quota for GitHub Actions. On GitHub Enterprise Server, use `snapshots.s3`.",
+    hint: "Try again later. On GitHub Enterprise Server, use `snapshots.s3`.",
   });
 }

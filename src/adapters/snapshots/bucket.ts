@@ -5,7 +5,7 @@ import { S3mini, S3ServiceError } from "s3mini";
 import type { BucketSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
+import { StoreFullError, systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
 import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../shared/network.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 
@@ -118,8 +118,14 @@ async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Pro
     );
   } catch (error) {
     signal.throwIfAborted();
+    if (isFull(error)) throw new StoreFullError(`Cannot ${action} ${bucket.location}: the bucket is full`);
     throw error instanceof UserError ? error : failed(bucket, action, explain(error));
   }
+}
+
+/** S3 has no code for this. Ceph has `QuotaExceeded`, and MinIO `XMinioAdminBucketQuotaExceeded` and `XMinioStorageFull`. */
+function isFull(error: unknown): boolean {
+  return error instanceof S3ServiceError && /(QuotaExceeded|StorageFull)$/.test(systemErrorCode(error));
 }
 
 /** Reads the access key from the environment. @throws UserError `snapshot_store_failed` */

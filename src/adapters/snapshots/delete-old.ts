@@ -2,7 +2,7 @@
 import type { SnapshotSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import { listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
+import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 
 type Retention = NonNullable<SnapshotSettings["keep"]>;
 
@@ -20,6 +20,8 @@ export async function deleteOld(saved: string, keep: Retention, place: SnapshotP
       for (const stored of [file, ...signatures]) await stored.remove(abortable);
       deleted += 1;
     }
+    // The store has room again, so `freeSpace` may act the next time that it is full.
+    for (const signature of await listLoneSignatures(place, abortable)) await signature.remove(abortable);
     return { deleted };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -27,28 +29,18 @@ export async function deleteOld(saved: string, keep: Retention, place: SnapshotP
   }
 }
 
-/**
- * Lists the signed snapshots that have expired, oldest first.
- * Counts from the new snapshot, so that one from a wrong clock can't push it out.
- */
+/** Lists the signed snapshots that have expired, oldest first. */
 async function findExpired(
   saved: string,
   { last = defaultLast, days = 0 }: Retention,
   place: SnapshotPlace,
   abortable: Abortable,
 ) {
-  // By name, so that copies of an artifact count once.
-  const signedByName = new Map<string, SnapshotFile>();
-  for await (const stored of listSnapshots(place, abortable)) {
-    // If we can't read what we just wrote, we can't read the older signatures either.
-    if (stored.snapshot.name === saved && stored.unreadable) throw stored.unreadable;
-    if (stored.snapshot.signed && stored.snapshot.name <= saved) signedByName.set(stored.snapshot.name, stored);
-  }
-
-  const newest = signedByName.get(saved);
-  if (newest === undefined) return [];
+  const signed = await listSigned(saved, place, abortable);
+  const [newest] = signed;
+  if (newest?.snapshot.name !== saved) return [];
 
   const timeOf = ({ snapshot }: SnapshotFile) => Date.parse(snapshot.takenAt ?? "");
-  const older = [...signedByName.values()].slice(Math.max(last, minLast));
+  const older = signed.slice(Math.max(last, minLast));
   return older.filter((stored) => timeOf(newest) - timeOf(stored) > days * dayMs).toReversed();
 }

@@ -7,6 +7,7 @@ import type { KeptSnapshot, SnapshotRequest } from "../../operations/ports/snaps
 import { ignoreMissing, UserError } from "../../shared/errors.ts";
 import { type EncryptStream, encryptAge } from "./encrypt-age.ts";
 import { diskError } from "./folder.ts";
+import { gzip } from "./gzip.ts";
 import { type FileFacts, signatureSuffix } from "./snapshot-signature.ts";
 import { createBufferedWriter, createSnapshotCheck } from "./snapshot-stream.ts";
 
@@ -26,7 +27,10 @@ interface FolderStore {
 
 const defaultMaxBytes = 64 * 1024 ** 3;
 
-/** Creates a store that verifies a snapshot while it writes it to a folder. It encrypts if there are recipients. */
+/**
+ * Creates a store that verifies a snapshot while it writes it to a folder.
+ * With recipients, it compresses and encrypts the snapshot. Without any, the file stays as talosctl reads it.
+ */
 export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: FolderStoreOptions): FolderStore {
   const directory = resolve(options.directory);
   return {
@@ -34,7 +38,7 @@ export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: Fo
       if (!/^\w[\w.-]*$/.test(request.name)) throw new RangeError(`invalid file name: ${request.name}`);
 
       const encrypt = options.recipients.length === 0 ? undefined : await encryptAge(options.recipients);
-      const extension = encrypt === undefined ? ".db" : ".db.age";
+      const extension = encrypt === undefined ? ".db" : ".db.gz.age";
       const path = join(directory, request.name + extension);
 
       signal.throwIfAborted();
@@ -104,7 +108,7 @@ async function writeChecked(file: FileHandle, request: SnapshotRequest, writing:
     signal.throwIfAborted();
   }
 
-  const content = encrypt === undefined ? readPlaintext() : encrypt(readPlaintext());
+  const content = encrypt === undefined ? readPlaintext() : encrypt(gzip(readPlaintext()));
   const output = createBufferedWriter(file);
   for await (const chunk of content) {
     await output.write(chunk);

@@ -2,7 +2,7 @@ import { createReadStream, type Dirent } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
+import { StoreFullError, systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
 
 /** Opens a local folder as a destination for snapshots. A missing folder counts as empty. */
 export function openFolder(directory: string): Destination {
@@ -71,6 +71,8 @@ const diskProblems: Readonly<Record<string, string>> = {
 export function diskError(action: string, cause: unknown): unknown {
   const problem = diskProblems[systemErrorCode(cause)];
   if (problem === undefined) return cause;
+  if (["EDQUOT", "ENOSPC"].includes(systemErrorCode(cause))) return new StoreFullError(`Cannot ${action}: ${problem}`);
+
   const hint = "Check the path, and snapshots.directory in the settings.";
   return new UserError(`Cannot ${action}: ${problem}`, { code: "snapshot_store_failed", hint, cause });
 }

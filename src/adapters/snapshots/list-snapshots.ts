@@ -1,8 +1,9 @@
+import { basename } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { Destination, StoredFile, StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { parseFileName } from "./parse-file-name.ts";
-import { checkSignatures, type SignatureCheck, signatureSuffix } from "./snapshot-signature.ts";
+import { checkSignatures, isOwnSignature, type SignatureCheck, signatureSuffix } from "./snapshot-signature.ts";
 
 export interface SnapshotPlace {
   readonly cluster: string;
@@ -24,6 +25,35 @@ export async function* listSnapshots(place: SnapshotPlace, abortable: Abortable)
   for (const file of named.toSorted((a, b) => (a.name < b.name ? 1 : -1))) {
     yield await examineFile(file, files, place.signer, abortable);
   }
+}
+
+/**
+ * Lists the snapshots that this cluster has signed, newest first.
+ * It starts at the name `newest`, so that a snapshot from a wrong clock can't push out the others.
+ */
+export async function listSigned(newest: string, place: SnapshotPlace, abortable: Abortable) {
+  // By name, so that copies of an artifact count once.
+  const byName = new Map<string, SnapshotFile>();
+  for await (const stored of listSnapshots(place, abortable)) {
+    // If we can't read what we just wrote, we can't read the older signatures either.
+    if (stored.snapshot.name === newest && stored.unreadable) throw stored.unreadable;
+    if (stored.snapshot.signed && stored.snapshot.name <= newest) byName.set(stored.snapshot.name, stored);
+  }
+  return [...byName.values()];
+}
+
+/** Lists this cluster's signatures whose snapshots were deleted. */
+export async function listLoneSignatures({ cluster, destination, signer }: SnapshotPlace, abortable: Abortable) {
+  const files = await destination.list(abortable);
+  const names = new Set(files.map(({ name }) => name));
+
+  const lone: StoredFile[] = [];
+  for (const file of files) {
+    const snapshotName = basename(file.name, signatureSuffix);
+    if (names.has(snapshotName) || parseFileName(snapshotName)?.cluster !== cluster) continue;
+    if (await isOwnSignature(file, signer, abortable)) lone.push(file);
+  }
+  return lone;
 }
 
 /** Describes a file, and looks for its signature among its neighbors. */

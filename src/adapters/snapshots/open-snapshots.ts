@@ -8,16 +8,17 @@ import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type {
   Destination,
   SnapshotChecks,
+  SnapshotRequest,
   SnapshotSource,
   SnapshotStore,
 } from "../../operations/ports/snapshot-store.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, StoreFullError, UserError } from "../../shared/errors.ts";
 import { createSnapshotChecks, refuseUnencrypted, type SnapshotCheckOptions } from "./check-snapshots.ts";
 import { deleteOld } from "./delete-old.ts";
 import { openFolder } from "./folder.ts";
-import { createFolderStore, writeSignature } from "./folder-store.ts";
-import type { SnapshotPlace } from "./list-snapshots.ts";
-import { type FileFacts, signatureSuffix, signSnapshot } from "./snapshot-signature.ts";
+import { createFolderStore, type FolderStoreOptions, writeSignature } from "./folder-store.ts";
+import { freeSpace } from "./free-space.ts";
+import { signatureSuffix, signSnapshot } from "./snapshot-signature.ts";
 import { createSnapshotSource, type SnapshotSourceOptions } from "./snapshot-source.ts";
 
 export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFolder">, SnapshotCheckOptions {
@@ -54,32 +55,64 @@ export async function openSnapshots(
       await refuseUnencrypted(cluster, options);
       if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
 
-      const { file, ...local } = await createFolderStore({ directory, recipients }).keep(request, abortable);
-      const location = await signAndUpload(local.location, file, place, abortable);
+      const retention = request.keepsOld ? undefined : keep;
+      const onStoreError = async (error: unknown): Promise<never> => {
+        if (retention && error instanceof StoreFullError) throw await freeSpace(error, request.name, place, abortable);
+        throw error;
+      };
+
+      // If the runner's own disk is full, deleting backups wouldn't help.
+      const writing = writeSigned(request, { directory, recipients }, place.signer, abortable);
+      const local = await (isTemporary ? writing : writing.catch(onStoreError));
       if (isTemporary && !destination.upload) return { ...local, temporary: true };
 
-      const retention = keep && !request.keepsOld ? await deleteOld(request.name, keep, place, abortable) : {};
-      return { ...local, location, ...retention };
+      const location = await upload(local.location, destination, abortable).catch(onStoreError);
+      const deletion = retention && (await deleteOld(request.name, retention, place, abortable));
+      return { ...local, location, ...deletion };
     },
     discard: ({ location }) => removeLocal(location),
   };
 }
 
-/** Returns where the snapshot is now. The signature goes last, so that only a complete file has one. */
-async function signAndUpload(
-  path: string,
-  file: FileFacts,
-  { destination, signer }: SnapshotPlace,
+/** Writes the snapshot and its signature, or neither. */
+async function writeSigned(
+  request: SnapshotRequest,
+  folder: FolderStoreOptions,
+  signer: ClusterSigner,
   abortable: Abortable,
-): Promise<string> {
+) {
+  const { file, ...local } = await createFolderStore(folder).keep(request, abortable);
   try {
-    await writeSignature(path, signSnapshot(file, signer));
-    const url = await destination.upload?.(path, abortable);
-    await destination.upload?.(path + signatureSuffix, abortable);
-    return url ?? path;
-  } finally {
-    if (destination.upload) await removeLocal(path);
+    await writeSignature(local.location, signSnapshot(file, signer));
+    return local;
+  } catch (error) {
+    await removeLocal(local.location);
+    throw error;
   }
+}
+
+/** Returns where the snapshot is now. The signature goes last, so that only a complete file has one. */
+async function upload(path: string, destination: Destination, abortable: Abortable): Promise<string> {
+  if (!destination.upload) return path;
+
+  let url: string | undefined;
+  try {
+    url = await destination.upload(path, abortable);
+    await destination.upload(path + signatureSuffix, abortable);
+    return url;
+  } catch (error) {
+    // Without its signature, the file would take up the last space for good.
+    if (url && error instanceof StoreFullError)
+      await removeUploaded(url, destination, abortable).catch(ignoreUserError);
+    throw error;
+  } finally {
+    await removeLocal(path);
+  }
+}
+
+async function removeUploaded(url: string, destination: Destination, abortable: Abortable): Promise<void> {
+  const files = await destination.list(abortable);
+  await files.find(({ location }) => location === url)?.remove(abortable);
 }
 
 async function removeLocal(path: string): Promise<void> {

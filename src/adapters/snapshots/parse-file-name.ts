@@ -1,6 +1,6 @@
-const pattern = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z(?:-before-restore)?)\.db(?:\.age)?$/;
+const pattern = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z(?:-before-restore)?)\.db(?:\.gz)?(?:\.age)?$/;
 
-/** Reads a name such as `main-20261123T084026Z.db.age`. Returns undefined for any other form. */
+/** Reads a name such as `main-20261123T084026Z.db.gz.age`. Returns undefined for any other form. */
 export function parseFileName(fileName: string) {
   const [, name = "", cluster, year, month, day, hour, minute, second] = pattern.exec(fileName) ?? [];
   const takenAt = `${year}-${month}-${day}T${hour}:${minute}:${second}Z`;

@@ -1,5 +1,6 @@
 /** A signature covers a snapshot's name, size and content. It has its own file, so that talosctl can read the snapshot. */
 import { createHash } from "node:crypto";
+import { basename } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
 import type { StoredFile } from "../../operations/ports/snapshot-store.ts";
@@ -15,9 +16,9 @@ export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {
   readonly hash: string;
 }
 
-/** Returns the text of the signature file. */
+/** Returns the text of the signature file. It has the hash and the size, so it can be verified without the snapshot. */
 export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
-  return `${file.hash} ${signer.sign(statementOf(file))}\n`;
+  return `${file.hash} ${signer.sign(statementOf(file))} ${file.bytes}\n`;
 }
 
 export interface SignatureCheck {
@@ -49,6 +50,18 @@ export async function checkSignatures(
     }
   }
   return { unreadable };
+}
+
+/** Checks whether this cluster has made a signature, whose snapshot may be gone. */
+export async function isOwnSignature(stored: StoredFile, signer: ClusterSigner, abortable: Abortable) {
+  try {
+    const [hash = "", signature = "", bytes] = (await readSignature(stored, abortable)).split(" ");
+    const name = basename(stored.name, signatureSuffix);
+    return signer.verify(statementOf({ name, bytes: Number(bytes), hash }), signature);
+  } catch (error) {
+    if (!(error instanceof UnreadableFileError)) throw error;
+    return false;
+  }
 }
 
 /** Returns the SHA-256 of the file as it is stored. */

@@ -4,10 +4,11 @@ import { createHash, type Hash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { SnapshotSource, StoredSnapshot, VerifiedSnapshot } from "../../operations/ports/snapshot-store.ts";
-import { UserError } from "../../shared/errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 import { decryptAge, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
+import { gunzipIfCompressed } from "./gzip.ts";
 import { examineFile, listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 import { parseFileName } from "./parse-file-name.ts";
 import { hashFile, signatureSuffix } from "./snapshot-signature.ts";
@@ -78,7 +79,7 @@ function notAFile(path: string): UserError {
   });
 }
 
-/** Prefers the signed file, so that a foreign `x.db` can't stand in for `x.db.age`. */
+/** Prefers the signed file, so that a foreign `x.db` can't stand in for `x.db.gz.age`. */
 async function findNamed(name: string, { destination, signer }: SnapshotPlace, abortable: Abortable) {
   const files = await destination.list(abortable);
   const named = files.filter((file) => file.name === name || parseFileName(file.name)?.name === name);
@@ -108,12 +109,13 @@ async function verify(found: SnapshotFile, environment: Environment, abortable: 
     const check = createSnapshotCheck();
     const plaintext = encrypted ? decryptAge(name, stored, identities) : stored;
     try {
-      for await (const chunk of plaintext) {
+      for await (const chunk of gunzipIfCompressed(plaintext)) {
         check.update(chunk);
         yield chunk;
       }
     } catch (error) {
-      throw signal.aborted ? signal.reason : error;
+      signal.throwIfAborted();
+      throw systemErrorCode(error).startsWith("Z_") ? invalid(name, "it can't be decompressed") : error;
     }
 
     const checked = check.finish();

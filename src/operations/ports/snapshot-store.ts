@@ -15,7 +15,7 @@ export interface KeptSnapshot {
   readonly name: string;
   /** A path or a URL. */
   readonly location: string;
-  /** Size before encryption. */
+  /** Size before compression. */
   readonly bytes: number;
   /** Hexadecimal SHA-256 of the database, as etcd appends it to the snapshot. */
   readonly sha256: string;
@@ -90,7 +90,7 @@ export interface Destination {
   /** For messages. */
   readonly location: string;
   list(abortable: Abortable): Promise<readonly StoredFile[]>;
-  /** Stores a local file under its own name, and returns its URL. A folder doesn't need it. */
+  /** Stores a local file under its own name, and returns its URL. A folder doesn't need it. @throws StoreFullError */
   upload?(path: string, abortable: Abortable): Promise<string>;
 }
 

@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { Decrypter, generateHybridIdentity, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { describe, expect, test } from "vitest";
 import { createFolderStore } from "../../../src/adapters/snapshots/folder-store.ts";
@@ -21,7 +22,7 @@ const sizes = [
 async function decrypted(path: string, identity: string): Promise<Buffer> {
   const decrypter = new Decrypter();
   decrypter.addIdentity(identity);
-  return Buffer.from(await decrypter.decrypt(await readFile(path)));
+  return gunzipSync(await decrypter.decrypt(await readFile(path)));
 }
 
 describe("without encryption", () => {
@@ -69,12 +70,19 @@ describe("encrypted", () => {
     const kept = await store.keep({ name, chunks: inChunks(snapshot, 1024) }, { signal });
     expect(kept).toMatchObject({
       name,
-      location: join(directory, `${name}.db.age`),
+      location: join(directory, `${name}.db.gz.age`),
       bytes: snapshot.length,
       encrypted: true,
     });
     const read = await Promise.all(identities.map((identity) => decrypted(kept.location, identity)));
     expect(read.map((plain) => plain.equals(snapshot))).toEqual([true, true]);
+  });
+
+  test("keep() compresses before it encrypts", async () => {
+    const recipients = [await identityToRecipient(await generateX25519Identity())];
+    const store = createFolderStore({ directory: await temporaryFolder(), recipients });
+    const { file } = await store.keep({ name, chunks: inChunks(whole, 1024) }, { signal });
+    expect(file.bytes).toBeLessThan(whole.length / 10);
   });
 
   test("keep() encrypts to post-quantum recipients", async () => {

@@ -5,6 +5,7 @@ import { startArtifactService } from "../../../simulators/services/start-artifac
 import { startHttpService } from "../../../simulators/services/start-http-service.ts";
 import { openArtifacts } from "../../../src/adapters/github/artifacts.ts";
 import { connectGitHub } from "../../../src/adapters/github/connect-github.ts";
+import type { SnapshotSettings } from "../../../src/desired/cluster/cluster.ts";
 import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { startTestGitHub } from "../../support/github.ts";
@@ -100,6 +101,17 @@ describe("a bucket", () => {
     expect(await readdir(root)).toEqual([]);
   });
 
+  test("keep() says that the bucket is full", async () => {
+    const headers = { "content-type": "application/xml" };
+    const { url, close } = await startHttpService(() => ({
+      status: 403,
+      headers,
+      body: "<Error><Code>QuotaExceeded</Code></Error>",
+    }));
+    atEnd(close);
+    await expect((await openByDay({ s3: { url: `${url}/backups` } })).save(20)).rejects.toThrow(/is full/);
+  });
+
   /** Opens a bucket with two signed snapshots. The signatures that match `broken` get this answer. */
   async function openBroken(
     broken: RegExp,
@@ -146,8 +158,9 @@ describe("a bucket", () => {
 });
 
 describe("artifacts", () => {
-  async function openOnGitHub(actions: "read" | "write") {
+  async function openOnGitHub(actions: "read" | "write", settings: Partial<SnapshotSettings> = { keep: { last: 1 } }) {
     const { world, repository, server } = await startTestGitHub();
+    Object.assign(repository, { isPrivate: true });
     const service = await startArtifactService(repository);
     atEnd(service.close);
     const token = world.addWorkflowToken(repository, { actions, contents: "read" }).value;
@@ -158,14 +171,15 @@ describe("artifacts", () => {
       log: console,
       paced: false,
     });
-    const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
+    const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "/actions/runs/1" });
     for (const [name, value] of Object.entries(service.environment)) vi.stubEnv(name, value);
     atEnd(async () => void vi.unstubAllEnvs());
     // @actions/artifact logs each call.
     vi.spyOn(process.stdout, "write").mockReturnValue(true);
     return {
       repository,
-      ...(await openByDay({ artifact: true, keep: { last: 1 } }, { openArtifacts: async () => artifacts })),
+      service,
+      ...(await openByDay({ artifact: true, ...settings }, { openArtifacts: async () => artifacts })),
     };
   }
 
@@ -208,6 +222,46 @@ describe("artifacts", () => {
     for (const one of [...repository.artifacts.values()])
       repository.artifacts.set(one.id + 100, { ...one, id: one.id + 100 });
     expect(await save(20)).toMatchObject({ deleted: 0 });
+  });
+
+  async function openFull(...args: Parameters<typeof openOnGitHub>) {
+    const scene = await openOnGitHub(...args);
+    for (const day of [11, 12, 13, 14]) await scene.save(day);
+    scene.service.storage.quotaBytes = scene.service.storage.usedBytes;
+    return scene;
+  }
+  const week = { keep: { last: 7 } };
+
+  test("keep() frees space once each time that the quota is used up", async () => {
+    const { service, save, days } = await openFull("write", week);
+    await expect(save(15)).rejects.toThrow(/quota.*Deleted 2/);
+    await expect(save(16)).rejects.toThrow(/quota/);
+    expect(await days()).toEqual([14, 13]);
+
+    service.recalculate();
+    await save(17);
+    expect(await days()).toEqual([17, 14, 13]);
+
+    service.storage.quotaBytes = 0;
+    await expect(save(18)).rejects.toThrow(/quota/);
+    expect(await days()).toEqual([17]);
+  });
+
+  test.each([
+    { when: "without `keep`", actions: "write", settings: {}, keepsOld: false },
+    { when: "before a restore", actions: "write", settings: week, keepsOld: true },
+    { when: "without the permission", actions: "read", settings: week, keepsOld: false },
+  ] as const)("keep() names the quota, but frees nothing $when", async ({ actions, settings, keepsOld }) => {
+    const { save, days } = await openFull(actions, settings);
+    await expect(save(15, makeSnapshot(4), keepsOld)).rejects.toThrow(/quota/);
+    expect(await days()).toEqual([14, 13, 12, 11]);
+  });
+
+  test("keep() leaves no snapshot whose signature didn't fit", async () => {
+    const { service, save, days } = await openOnGitHub("write");
+    service.storage.quotaBytes = 1;
+    await expect(save(15)).rejects.toThrow(/quota/);
+    expect(await days()).toEqual([]);
   });
 
   test("keep() warns if it may not delete old snapshots", async () => {

@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { gzipSync } from "node:zlib";
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { createAuthority } from "../../../simulators/certificates/authority.ts";
@@ -49,6 +50,15 @@ test.each(["latest", name, `${name}.db.age`])("fetch() decrypts %s", async (give
   expect(whole.equals(await buffer(verified.chunks(waiting)))).toBe(true);
 });
 
+test.each([
+  { file: "from-talosctl.snapshot", content: whole },
+  { file: "decrypted.db.gz", content: gzipSync(whole) },
+  { file: "downloaded.db.gz (1).age", content: await encrypter.encrypt(gzipSync(whole)) },
+])("fetch() reads the database in $file", async ({ file, content }) => {
+  const { source } = await setUp({ [file]: content });
+  expect(whole.equals(await buffer((await source.fetch(file, waiting)).chunks(waiting)))).toBe(true);
+});
+
 test("fetch() reads the key from a file", async () => {
   const { options, folder } = await setUp({ [`${name}.db.age`]: encrypted, key: Buffer.from(identity) });
   const source = createSnapshotSource({ ...options, environment: { TALOS_SNAPSHOT_KEY_FILE: join(folder, "key") } });
@@ -60,6 +70,8 @@ test.each([
   { what: "a wrong hash", file: "db", content: whole.with(0, 1) },
   { what: "an encrypted wrong hash", file: "db.age", content: await encrypter.encrypt(whole.with(0, 1)) },
   { what: "truncated encryption", file: "db.age", content: encrypted.subarray(0, 100_000) },
+  { what: "truncated compression", file: "db.gz", content: gzipSync(whole).subarray(0, -4) },
+  { what: "damaged compression", file: "db.gz.age", content: await encrypter.encrypt(gzipSync(whole).fill(1, 20, 40)) },
   { what: "an empty file", file: "db.age", content: Buffer.of() },
 ])("fetch() refuses $what", async ({ file, content }) => {
   const { source } = await setUp({ [`${name}.${file}`]: content });

@@ -1,0 +1,50 @@
+/** Makes room in a full store. */
+import type { Abortable } from "../../health/probes.ts";
+import { ignoreUserError, type StoreFullError, UserError } from "../../shared/errors.ts";
+import { plural } from "../../shared/plain-text.ts";
+import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
+import { hashFile } from "./snapshot-signature.ts";
+
+/**
+ * Deletes the older half of this cluster's snapshots, and returns the store's error with what was done.
+ *
+ * A store can stay full for weeks, whatever we delete: others share it, and GitHub adds up the usage of a month.
+ * So this happens only once. The deleted snapshots' signatures stay as the record, until `deleteOld` follows a new snapshot.
+ *
+ * @param refused the name of the snapshot that didn't fit
+ */
+export async function freeSpace(full: StoreFullError, refused: string, place: SnapshotPlace, abortable: Abortable) {
+  const sentences = [full.message];
+  let deleted = 0;
+  try {
+    for (const { file } of await findExpendable(refused, place, abortable)) {
+      await file.remove(abortable);
+      deleted += 1;
+    }
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    sentences.push(error.message);
+  }
+
+  if (deleted > 0) sentences.push(`Deleted ${plural(deleted, "old snapshot")} to make room`);
+  return new UserError(sentences.join(". "), { code: full.code, hint: full.hint });
+}
+
+/** Lists the snapshots to delete, oldest first. Each is older than a snapshot that can be restored. */
+async function findExpendable(refused: string, place: SnapshotPlace, abortable: Abortable) {
+  const hasFreedSpace = (await listLoneSignatures(place, abortable)).length > 0;
+  if (hasFreedSpace) return [];
+
+  const signed = await listSigned(refused, place, abortable);
+  const half = Math.floor(signed.length / 2);
+  for (const [index, stored] of signed.slice(0, -1).entries()) {
+    if (await isGood(stored, abortable)) return signed.slice(Math.max(half, index + 1)).toReversed();
+  }
+  return [];
+}
+
+/** Checks that `restore latest` would take the snapshot. This reads the whole file, but needs no private key. */
+async function isGood({ snapshot, file, signedHash }: SnapshotFile, abortable: Abortable): Promise<boolean> {
+  if (snapshot.name.endsWith("-before-restore")) return false;
+  return (await hashFile(file, abortable).catch(ignoreUserError)) === signedHash;
+}
