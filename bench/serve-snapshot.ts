@@ -1,5 +1,5 @@
 /** A node that does nothing but send snapshots, in messages of one kilobyte as Talos does, and a way to it that takes 50 ms. */
-import { createHash } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { createAuthority } from "../simulators/certificates/authority.ts";
@@ -10,7 +10,8 @@ if (pages === undefined || process.send === undefined) throw new Error("started 
 
 const messageBytes = 1024;
 const oneWayMs = 25;
-const mebibyte = Buffer.alloc(1024 * 1024, "a page of a database, ");
+/** It compresses to 30%, like a real database with its encrypted Secrets. */
+const mebibyte = randomBytes(1024 * 1024).fill("a page of a database, ", 300 * 1024);
 
 /** A gRPC message of type common.Data. */
 function messageOf(bytes: Uint8Array): Buffer {

@@ -220,8 +220,8 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Set [a key and a destination](../guides/snapshots.md).",
   ],
   snapshot_store_failed: [
-    "The snapshots' destination can't be read or written.",
-    "Check its [settings and credentials](../guides/snapshots.md#2-choose-a-destination).",
+    "The snapshots' destination is full, or can't be read or written.",
+    "Check its [settings and credentials](../guides/snapshots.md#2-choose-a-destination), or [make room](../guides/snapshots.md#what-can-go-wrong).",
   ],
   snapshot_unknown: ["The snapshot doesn't exist.", "List the names with `etcd snapshots`."],
   stage_timeout: [

@@ -6,6 +6,7 @@ import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import { artifactQuotaMB, lastWithinQuota, minLast } from "./artifact-quota.ts";
 import {
   type Approvers,
   chooseApprovers,
@@ -170,13 +171,20 @@ async function editNotifications(editing: Editing): Promise<void> {
 /** Offers backups to clusters without any. Returns a key if snapshots need a recipient. */
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const lacking = clusters.filter((cluster) => !hasBackups(cluster));
-  const preset = hasRunner(state) ? "none" : "artifact";
+  const hasQuota = !state.remote?.branch.isPublic;
+  const fitting = lastWithinQuota(lacking.length + clusters.filter(({ snapshots }) => snapshots.artifact).length);
+  const preset = hasRunner(state) || (hasQuota && fitting === undefined) ? "none" : "artifact";
   const place = lacking.length > 0 ? await chooseBackups({ call, state }, preset) : "none";
+
+  const usesQuota = hasQuota && place === "artifact";
+  const last = usesQuota ? (fitting ?? minLast) : 7;
+  if (usesQuota) call.output.say(`Backups count toward your artifact quota: ${artifactQuotaMB} MB on GitHub Free.`);
+
   const added = place === "none" ? [] : lacking;
   for (const { name, snapshots } of added) {
     if (place === "artifact") setKey(document, [name, "snapshots", "artifact"], true);
     else setKey(document, [name, "snapshots", "s3"], bucketAt(place));
-    if (snapshots.keep === undefined) setKey(document, [name, "snapshots", "keep"], { last: 7 });
+    if (snapshots.keep === undefined) setKey(document, [name, "snapshots", "keep"], { last });
   }
 
   // In a public repository, even the temporary snapshot before a reboot must be encrypted.

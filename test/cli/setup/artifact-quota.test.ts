@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { lastWithinQuota } from "../../../src/cli/setup/artifact-quota.ts";
+import { cloneExample } from "../../support/setup-scene.ts";
+
+test("lastWithinQuota() shares the quota between the clusters", () => {
+  expect([1, 2, 3].map(lastWithinQuota)).toEqual([3, 2, undefined]);
+});
+
+test.each([
+  { isPrivate: true, last: 3 },
+  { isPrivate: false, last: 7 },
+])("setup keeps $last artifacts, and names the quota: $isPrivate", async ({ isPrivate, last }) => {
+  const { setup, merge } = await cloneExample({}, { isPrivate });
+  const text = await setup("--reviewers none --yes");
+
+  expect(/500\sMB/.test(text)).toBe(isPrivate);
+  const { snapshots } = parse(merge()[".github/talos-chatops.yaml"] ?? "").clusters.main;
+  expect(snapshots).toMatchObject({ artifact: true, keep: { last } });
+});
