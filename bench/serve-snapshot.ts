@@ -10,8 +10,8 @@ if (pages === undefined || process.send === undefined) throw new Error("started 
 
 const messageBytes = 1024;
 const oneWayMs = 25;
-/** It compresses to 30%, like a real database with its encrypted Secrets. */
-const mebibyte = randomBytes(1024 * 1024).fill("a page of a database, ", 300 * 1024);
+/** It compresses to a quarter, like a real database with its encrypted Secrets. */
+const mebibyte = randomBytes(1024 * 1024).fill("a page of a database, ", 256 * 1024);
 
 /** A gRPC message of type common.Data. */
 function messageOf(bytes: Uint8Array): Buffer {

@@ -102,7 +102,8 @@ test.for([
 test("fetch() refuses a snapshot that was replaced after it was signed", async () => {
   const { url, s3 } = await bucketWith(19);
   const other = await bucketWith();
-  await (await openByDay({ s3: { url: other.url } })).save(19, makeSnapshot(19, 1));
+  // Encrypted again, the same database is another file of the same size.
+  await (await openByDay({ s3: { url: other.url } })).save(19, makeSnapshot(19));
   await s3.putObject(fileOf(19), Buffer.from((await other.s3.getObjectArrayBuffer(fileOf(19))) ?? new ArrayBuffer()));
 
   await expect((await openByDay({ s3: { url } })).readLatest()).rejects.toMatchObject({ code: "snapshot_invalid" });

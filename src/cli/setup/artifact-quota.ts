@@ -1,7 +1,7 @@
 /** What GitHub Free stores for all private repositories of an account. Public repositories have no limit. */
 export const artifactQuotaMB = 500;
 
-/** A database of 300 MB, compressed. docs/guides/snapshots.md has the measurement. */
+/** A database of 300 MB, compressed, with a margin. docs/status.md has the measurement. */
 const snapshotMB = 100;
 
 /** `keep` never leaves fewer. */
