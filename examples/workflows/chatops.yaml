@@ -12,7 +12,7 @@ on:
     types: [completed]
   push:
     branches: ["main"]
-    paths: ["talos/**", ".github/talos-chatops.yaml", ".github/workflows/talos-chatops.yaml"]
+    paths: [".github/workflows/talos-chatops.yaml", "talos/**", ".github/talos-chatops.yaml"]
   workflow_dispatch:
     inputs:
       command:

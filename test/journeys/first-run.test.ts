@@ -40,5 +40,10 @@ test("one comment names each thing that is missing, until all works and a backup
   for (const _ of ["first", "second"]) await runAgain();
   console.log(comment());
   expect(signs(), comment()).toBe("✅✅✅✅✅");
-  expect([pull.comments.length, repository.artifacts.size, cluster.writes()]).toEqual([1, 1, []]);
+  // A snapshot and its signature.
+  expect([pull.comments.length, repository.artifacts.size, cluster.writes().map(({ method }) => method)]).toEqual([
+    1,
+    2,
+    ["EtcdSnapshot"],
+  ]);
 });

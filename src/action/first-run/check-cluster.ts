@@ -21,15 +21,20 @@ type Result = Omit<ReadinessCheck, "subject">;
 
 /** Checks that this runner can render a cluster's configs, reach its nodes and API servers, and store its backup. */
 export async function checkCluster(cluster: Cluster, branch: DefaultBranch, job: Job): Promise<ClusterReadiness> {
+  const unset = listUnset(cluster);
+  if (!job.connector.hasTalosconfig) return { name: cluster.name, checks: checkSecrets(["TALOSCONFIG", ...unset]) };
+
   const open = (ask: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>) =>
     withNodes(cluster, branch, job, ask);
+  const configs = await attempt(hasConfigs(cluster) ? "Configs" : "Versions", () => renderNodes(cluster, branch, job));
   const checks = [
-    await attempt(hasConfigs(cluster) ? "Configs" : "Versions", () => renderNodes(cluster, branch, job)),
+    configs,
     await attempt("Talos API", () => open((nodes, access) => reachNodes(cluster, nodes, access, job.repository))),
     await attempt("Kubernetes API", () => open((nodes, access) => reachApiServers(nodes, access, job.repository))),
   ];
 
-  const secrets = checkSecrets(cluster, { hasFailed: !checks.every(hasPassed) });
+  // A runner can have another way into a secret store, so a store's credential is missed only if a config fails.
+  const secrets = checkSecrets(hasPassed(configs) ? unset.filter((name) => !/^(SOPS|OP|AKEYLESS)_/.test(name)) : unset);
   const backup = hasBackups(cluster) ? [await storeBackup(cluster, [...secrets, ...checks], branch, job)] : [];
   return { name: cluster.name, checks: [...secrets, ...checks, ...backup], otherRunner: cluster.runner };
 }
@@ -122,21 +127,17 @@ function countOf(all: readonly unknown[], failed: readonly unknown[], noun: stri
   return `${all.length - failed.length} of ${plural(all.length, noun)}`;
 }
 
-/**
- * Names the secrets that GitHub lacks. A workflow passes such a secret as an empty variable.
- *
- * A runner can have another way into a secret store, so a store's credential counts only if a check has failed.
- */
-function checkSecrets(cluster: Cluster, { hasFailed }: { readonly hasFailed: boolean }): readonly ReadinessCheck[] {
-  const isNeeded = (name: string) => hasFailed || !/^(SOPS|OP|AKEYLESS)_/.test(name);
-  const names = ["SOPS_AGE_KEY", ...credentialsOf(cluster)].filter(
-    (name) => process.env[name] === "" && isNeeded(name),
-  );
+/** Names the secrets that GitHub lacks. A workflow passes such a secret as an empty variable. */
+function listUnset(cluster: Cluster): readonly string[] {
+  return ["SOPS_AGE_KEY", ...credentialsOf(cluster)].filter((name) => process.env[name] === "");
+}
+
+function checkSecrets(names: readonly string[]): readonly ReadinessCheck[] {
   if (names.length === 0) return [];
 
   const problem = {
     message: `GitHub has no secret ${names.join(", ")}`,
-    hint: "Run `talos-chatops setup` again, and paste what it asks for.",
+    hint: "Run `talos-chatops setup` again. It creates a missing secret, or says why it can't.",
   };
   return [{ subject: "Secrets", summary: `${names.length} missing`, problems: [problem] }];
 }

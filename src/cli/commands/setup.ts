@@ -38,7 +38,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
 /** The findings of `doctor` that a question or a step has covered. */
 const saidAlready =
-  /^(runner_(privileged|missing)|other_upgrader|oidc_unknown|backup_deletable|secret_unset|notification_untested|deliveries_\w+)$/;
+  /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|deliveries_\w+)$/;
 
 /** Runs `doctor` as if the pull request were merged, and shows what it finds wrong. */
 async function checkSetup(

@@ -1,5 +1,7 @@
+import type { SetupState } from "./setup-state.ts";
+
 /** What GitHub Free stores for all private repositories of an account. Public repositories have no limit. */
-export const artifactQuotaMB = 500;
+const artifactQuotaMB = 500;
 
 /** A database of 300 MB, compressed, with a margin. docs/status.md has the measurement. */
 const snapshotMB = 100;
@@ -17,4 +19,9 @@ export function lastWithinQuota(clusters: number): number | undefined {
   const besideNew = artifactQuotaMB / snapshotMB - 1;
   const each = Math.floor(besideNew / clusters);
   return each < minLast ? undefined : Math.max(minLast, each - 1);
+}
+
+/** Names the quota in brackets, to follow the word "artifacts". Empty for a public repository. */
+export function describeQuota({ remote }: SetupState): string {
+  return remote?.branch.isPublic ? "" : ` (quota: ${artifactQuotaMB} MB on GitHub Free)`;
 }

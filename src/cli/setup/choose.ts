@@ -5,6 +5,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { ask, canAsk } from "../terminal/confirm.ts";
+import { describeQuota } from "./artifact-quota.ts";
 import { parseWindow } from "./parse-window.ts";
 import type { SetupState } from "./setup-state.ts";
 
@@ -187,7 +188,7 @@ export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Prom
     question: "Where should nightly etcd backups go?",
     menu: [
       ["https://…", "An S3 bucket (recommended)."],
-      ["artifact", "To a workflow artifact. Anyone with write access can delete all backups."],
+      ["artifact", `Workflow artifacts${describeQuota(dialog.state)}.`],
       ["none", "Nothing to restore."],
     ],
     label: "Backups",

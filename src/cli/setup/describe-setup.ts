@@ -7,6 +7,7 @@ import { plural } from "../../shared/plain-text.ts";
 import { writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { needsApproval, needsSecondPerson } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import { describeQuota } from "./artifact-quota.ts";
 import { describeWindows } from "./describe-merge.ts";
 import type { NodeAccess, SetupPlan } from "./plan-setup.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
@@ -23,7 +24,7 @@ export function describeSetup(call: CommandCall, state: SetupState, plan: SetupP
     ["Action", `${action.owner}/talos-chatops@${action.commit}`],
     ["Runner", describeRunner(access)],
     ...settings.clusters.map((cluster): Row => ["Cluster", describeCluster(cluster, state, access)]),
-    ...(access ? listRisks(state, plan, access) : []),
+    ...(access ? [...describeBackups(settings.clusters, state), ...listRisks(state, plan, access)] : []),
   ];
 
   const lines = rows.map(([label, text]) => `${label.padEnd(labelWidth)}${logLine(text)}`);
@@ -58,6 +59,12 @@ function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
   if (approvals.change === "comment") return "A second person approves by comment";
   if (approvals.change === "environment") return `Reviewers: ${reviews.get(environment)?.reviewers.join(", ")}`;
   return "Changes need no approval";
+}
+
+/** A bucket or a folder needs no remark, and `doctor` warns of a cluster without backups. */
+function describeBackups(clusters: readonly Cluster[], state: SetupState): readonly Row[] {
+  if (!clusters.some(({ snapshots }) => snapshots.artifact)) return [];
+  return [["Backups", `artifacts${describeQuota(state)}, which any writer can delete`]];
 }
 
 /** Says who can take over the cluster. What you can do about a risk is in the last list instead. */

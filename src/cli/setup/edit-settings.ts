@@ -6,7 +6,7 @@ import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { artifactQuotaMB, lastWithinQuota, minLast } from "./artifact-quota.ts";
+import { lastWithinQuota, minLast } from "./artifact-quota.ts";
 import {
   type Approvers,
   chooseApprovers,
@@ -175,10 +175,7 @@ async function editSnapshots({ call, state, clusters, document }: Editing): Prom
   const fitting = lastWithinQuota(lacking.length + clusters.filter(({ snapshots }) => snapshots.artifact).length);
   const preset = hasRunner(state) || (hasQuota && fitting === undefined) ? "none" : "artifact";
   const place = lacking.length > 0 ? await chooseBackups({ call, state }, preset) : "none";
-
-  const usesQuota = hasQuota && place === "artifact";
-  const last = usesQuota ? (fitting ?? minLast) : 7;
-  if (usesQuota) call.output.say(`Backups count toward your artifact quota: ${artifactQuotaMB} MB on GitHub Free.`);
+  const last = hasQuota && place === "artifact" ? (fitting ?? minLast) : 7;
 
   const added = place === "none" ? [] : lacking;
   for (const { name, snapshots } of added) {

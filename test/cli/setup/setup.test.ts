@@ -22,7 +22,7 @@ describe("talos-chatops setup", () => {
     const { setup, repository, merge } = await start();
     const text = await setup("", {}, ["nas", "me!", "me", "yes", "", "", "", "", "", "", "diff", "yes"]);
     expect(text).toContain("ann,acme/platform");
-    expect(text).toMatch(/fork .* your runner/);
+    expect(text).toMatch(/fork.* your runner/);
     expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
     expect(repository.environments.get("talos-main")).toMatchObject({
       reviewers: [{ login: "alice" }],
@@ -77,8 +77,32 @@ describe("talos-chatops setup", () => {
 
   test("warns of another controller that upgrades nodes, unless it sets up only diffs", async () => {
     const { setup } = await start({ "apps/plan.yaml": "apiVersion: upgrade.cattle.io/v1\nkind: Plan\n" });
-    expect(await setup("--reviewers none --yes --dry-run")).toContain("system-upgrade-controller also upgrades nodes");
-    expect(await setup("--runner none --yes --dry-run")).not.toContain("also upgrades nodes");
+    expect(await setup("--reviewers none --yes --dry-run")).toContain("system-upgrade-controller");
+    expect(await setup("--runner none --yes --dry-run")).not.toContain("system-upgrade-controller");
+  });
+
+  test("leaves a workflow of yours that has the usual name, and takes another name", async () => {
+    const yours = "on: push\njobs: { diff: { runs-on: ubuntu-24.04, steps: [{ run: just diff }] } }\n";
+    const { setup, merge } = await start({ [diff]: yours });
+    await setup("--runner none --yes");
+
+    expect(merge()).toMatchObject({ [diff]: yours, ".github/workflows/talos-chatops-diff.yaml": expect.any(String) });
+    expect(await setup("")).toContain("nothing to change");
+  });
+
+  test("gives each of several clusters the context with its name or its folder's", async () => {
+    const clusterIn = (folder: string) => ({
+      config: { base: `talos/${folder}/base.yaml` },
+      nodes: { [folder]: { role: "worker", address: `${folder}.lan` } },
+    });
+    const clusters = { home: clusterIn("main"), lab: clusterIn("test"), edge: clusterIn("edge") };
+    const { setup, merge, write } = await start({ [settings]: JSON.stringify({ clusters }) });
+    const context = { endpoints: ["127.0.0.1:9"], crt: btoa("-----BEGIN "), key: btoa("-----BEGIN ") };
+    await write(".talos/config", JSON.stringify({ contexts: { talos: context, main: context, lab: context } }));
+    await setup("--yes");
+
+    const { home, lab, edge } = parse(merge()[settings] ?? "").clusters;
+    expect([home.context, lab.context, edge.context]).toEqual(["main", "lab", undefined]);
   });
 
   test("changes only what is out of date", async () => {
@@ -154,7 +178,7 @@ describe("talos-chatops setup", () => {
 
   test("warns that writers can delete the default backups", async () => {
     const { setup } = await start();
-    expect(await setup("--reviewers none --yes")).toContain("(backup_deletable)");
+    expect(await setup("--reviewers none --yes")).toMatch(/^Backups .*delete/m);
   });
 
   test("sets up backups in a bucket", async () => {
@@ -426,7 +450,7 @@ describe("talos-chatops setup", () => {
       hint: expect.stringContaining("-s workflow"),
     });
     expect(listsIn(await setup("--reviewers me --yes"))[0]).toEqual([
-      expect.stringContaining("new key"),
+      expect.stringContaining("backup key"),
       expect.stringMatching(/Open .*pull request/),
     ]);
   });

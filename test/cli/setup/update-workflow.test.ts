@@ -45,6 +45,11 @@ describe("updateWorkflow()", () => {
     expect(parse(update(previous.replace(/(?<=uses: ).*/g, exampleValues.action), desired))).toEqual(parse(desired));
   });
 
+  test.each(["commands", "schedule"] as const)("adds and removes the step for 1Password in %s", (purpose) => {
+    const [without, withOp] = [renderWorkflow(purpose, base), renderWorkflow(purpose, { ...base, installsOp: true })];
+    expect([update(without, withOp), update(withOp, without)]).toEqual([withOp, without]);
+  });
+
   test("adds a new secret and its permission", () => {
     const desired = renderWorkflow("commands", exampleValues);
     expect(update(renderWorkflow("commands", base), desired)).toBe(desired);
@@ -83,7 +88,7 @@ describe("updateWorkflow()", () => {
 
   test("keeps an edited condition until the version changes, and then names it", () => {
     const desired = renderWorkflow("commands", base);
-    const edited = desired.replace("if: needs.admit.outputs.author == 'admitted'", "if: vars.WATCH");
+    const edited = desired.replace(/(?<=watch:\n.*\n +if: )[^:]*\)/, "vars.WATCH");
 
     expect(update(edited, desired)).toBe(edited);
     expect(updateWorkflow(edited.replace(/(?<=VERSION: )\d+/, "0"), desired)).toEqual({

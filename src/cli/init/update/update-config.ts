@@ -42,7 +42,8 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
     ...(layout === "base" && updateLayers(merge)),
     schematic: isSchematicSplit(merge) ? detected.schematic : choose("schematic"),
     secretsBundle: choose("secretsBundle"),
-    envFiles: unite("envFiles"),
+    // Only talhelper reads its talenv files, even if they are still there.
+    envFiles: own.talhelper && layout !== "talhelper" ? detected.envFiles : unite("envFiles"),
     definitionFiles: unite("definitionFiles"),
     variables: updateValues(own.variables, detected.variables, { force, exists }),
     definitions: updateValues(own.definitions, detected.definitions, { force, exists }),

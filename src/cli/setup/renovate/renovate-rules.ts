@@ -21,7 +21,7 @@ const kubernetesPackages = ["registry.k8s.io/kube-*", "kubernetes/kubernetes"];
 const ownUpdates: Entry = {
   description: `${marker}never merge these actions unread, because they have admin access to the nodes`,
   matchManagers: ["github-actions"],
-  matchPackageNames: ["*/talos-chatops", "tailscale/github-action"],
+  matchPackageNames: ["*/talos-chatops", "tailscale/github-action", "1password/install-cli-action"],
   groupName: "talos-chatops",
   automerge: false,
   minimumGroupSize: 1,

@@ -23,7 +23,7 @@ import { isOurs, tunnelStep } from "../../../adapters/github/read-workflow.ts";
 import { dailySync, isDerived } from "../../../desired/cluster/sync-schedule.ts";
 import { versionVariable } from "../../../shared/workflow-version.ts";
 import { formatWorkflow } from "./format-workflow.ts";
-import { taskCrons } from "./render-workflow.ts";
+import { opStep, taskCrons } from "./render-workflow.ts";
 
 export interface UpdatedWorkflow {
   /** The existing text itself if it needs no change. */
@@ -193,15 +193,16 @@ function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Me
   if (step === undefined) existing.items.push(desiredStep);
   else if (isMap(step) && isMap(desiredStep)) mergeMap(step, desiredStep, `${path}.`, merge);
 
-  const isTunnel = (item: unknown) => Object(resolve(item, merge.document)).id === tunnelStep;
-  const tunnel = desired.items.find(isTunnel);
-  const ownTunnel = existing.items.find(isTunnel);
-  if (tunnel === undefined) existing.items = existing.items.filter((item) => !isTunnel(item));
-  else if (ownTunnel === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, tunnel);
-  else if (isMap(ownTunnel) && isMap(tunnel)) addPing(ownTunnel, tunnel);
+  for (const id of [opStep, tunnelStep]) {
+    const hasId = (item: unknown) => Object(resolve(item, merge.document)).id === id;
+    const [own, needed] = [existing.items.find(hasId), desired.items.find(hasId)];
+    if (needed === undefined) existing.items = existing.items.filter((item) => !hasId(item));
+    else if (own === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, needed);
+    else if (isMap(own) && isMap(needed)) addPing(own, needed);
+  }
 }
 
-/** A tunnel's step keeps its pin and its inputs. But the first `setup` may not have known an IP address to wait for. */
+/** A step keeps its pin and its inputs. But the first `setup` may not have known an IP address for the tunnel to wait for. */
 function addPing(existing: YAMLMap, desired: YAMLMap): void {
   const inputs = existing.get("with");
   const ping = desired.getIn(["with", "ping"], true);
