@@ -21,16 +21,17 @@ export interface ReadinessCheck {
   readonly problems: readonly (Problem & { readonly node?: string })[] | undefined;
 }
 
-const readyHeading = "## talos-chatops: ✅ ready";
+const headings = { ready: "## talos-chatops: ✅ ready", unready: "## talos-chatops: ❌ not ready" };
 
 /** Tells whether a check was tried, and has found nothing. */
 export function hasPassed({ problems }: ReadinessCheck): boolean {
   return problems?.length === 0;
 }
 
-/** Tells whether a comment of `renderReadiness` says that all checks have passed. */
-export function saysReady(comment: string): boolean {
-  return comment.split(/\r?\n/).includes(readyHeading);
+/** Reads the result from a comment of `renderReadiness`. Returns undefined for any other text. */
+export function readReadiness(comment: string): keyof typeof headings | undefined {
+  const lines = comment.split(/\r?\n/);
+  return (["ready", "unready"] as const).find((result) => lines.includes(headings[result]));
 }
 
 /** Renders the result of each check, and how to fix each problem. */
@@ -42,7 +43,7 @@ export function renderReadiness(
   const retry = `After the fix, open ${link("the workflow", context.workflowUrl)} and choose **Run workflow**. That updates this comment.`;
 
   return [
-    isReady ? readyHeading : "## talos-chatops: ❌ not ready",
+    isReady ? headings.ready : headings.unready,
     ...clusters.flatMap(composeCluster),
     ...(isReady ? [] : [retry]),
     footerLine(["These checks change no node"], context),
@@ -75,7 +76,7 @@ function composeProblems(checks: Safe<ClusterReadiness>["checks"]): readonly str
   return [...byHint].slice(0, maxAlerts).map(([hint, problems]) => {
     const lines = [...Map.groupBy(problems, ({ message }) => message)].map(([message, alike]) => {
       const nodes = alike.flatMap(({ node }) => node ?? []);
-      return nodes.length === 0 ? message : `${shortList(nodes, 5)}: ${message}`;
+      return nodes.every((node) => message.includes(node)) ? message : `${shortList(nodes, 5)}: ${message}`;
     });
     return alertBlock("CAUTION", ...shortLines(lines, 3).map(bold), hintText(completeHint(hint, {}, inComment)));
   });

@@ -8,7 +8,7 @@ test.each([
   { flags: "--compose", names: ["runner"] },
 ])("after setup $flags, each service gets its own App", async ({ flags, names }) => {
   const { setup, root } = await cloneExample();
-  const command = (await setup(`${flags} --yes`)).trim().split("\n").at(-1) ?? "";
+  const command = /TALOS_CHATOPS_KEYS=.*/.exec(await setup(`${flags} --yes`))?.[0] ?? "";
   const script = command.replace("docker compose", "docker-compose").replace("up -d", "config --format json");
 
   const { code, stdout, stderr } = await runScript(script, root);

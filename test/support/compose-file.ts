@@ -16,7 +16,7 @@ export const services = { ...servicesOf("compose.yaml"), ...servicesOf("runner.y
  */
 export async function readService(name: "bot" | "runner", output: string) {
   const { command, env_file, volumes } = services[name];
-  const keys = /^ {2}TALOS_CHATOPS_KEYS=(\S+) docker compose /m.exec(output)?.[1];
+  const keys = /^ +TALOS_CHATOPS_KEYS=(\S+) docker compose /m.exec(output)?.[1];
   const [source, target] = volumes[0].split(":");
   const onHost = (word: string) => word.replace(target, resolve(folder, source));
 

@@ -16,11 +16,17 @@ import { isHostedRunner } from "../job/inputs.ts";
 import type { Job } from "../job/open-job.ts";
 import { keepingAll, takeSnapshot } from "../operate-phase/scheduled-snapshot.ts";
 import { diffCluster } from "../plan-phase/diff-cluster.ts";
+import type { UnverifiedSetup } from "./find-setup.ts";
 
 type Result = Omit<ReadinessCheck, "subject">;
 
 /** Checks that this runner can render a cluster's configs, reach its nodes and API servers, and store its backup. */
-export async function checkCluster(cluster: Cluster, branch: DefaultBranch, job: Job): Promise<ClusterReadiness> {
+export async function checkCluster(
+  cluster: Cluster,
+  branch: DefaultBranch,
+  job: Job,
+  { isRepeat }: Pick<UnverifiedSetup, "isRepeat">,
+): Promise<ClusterReadiness> {
   const unset = listUnset(cluster);
   if (!job.connector.hasTalosconfig) return { name: cluster.name, checks: checkSecrets(["TALOSCONFIG", ...unset]) };
 
@@ -35,8 +41,13 @@ export async function checkCluster(cluster: Cluster, branch: DefaultBranch, job:
 
   // A runner can have another way into a secret store, so a store's credential is missed only if a config fails.
   const secrets = checkSecrets(hasPassed(configs) ? unset.filter((name) => !/^(SOPS|OP|AKEYLESS)_/.test(name)) : unset);
-  const backup = hasBackups(cluster) ? [await storeBackup(cluster, [...secrets, ...checks], branch, job)] : [];
-  return { name: cluster.name, checks: [...secrets, ...checks, ...backup], otherRunner: cluster.runner };
+  checks.unshift(...secrets);
+
+  // Each push repeats the checks until they pass, and a snapshot for each would fill the store.
+  const waits = isRepeat && !checks.every(hasPassed);
+  if (hasBackups(cluster))
+    checks.push(waits ? waitingBackup : await attempt("Backup", () => storeBackup(cluster, branch, job)));
+  return { name: cluster.name, checks, otherRunner: cluster.runner };
 }
 
 async function attempt(subject: string, check: () => Promise<Result>): Promise<ReadinessCheck> {
@@ -142,19 +153,9 @@ function checkSecrets(names: readonly string[]): readonly ReadinessCheck[] {
   return [{ subject: "Secrets", summary: `${names.length} missing`, problems: [problem] }];
 }
 
-/** The backup waits for the other checks, because each push repeats them until they pass, and would fill the store. */
-async function storeBackup(
-  cluster: Cluster,
-  others: readonly ReadinessCheck[],
-  branch: DefaultBranch,
-  job: Job,
-): Promise<ReadinessCheck> {
-  const subject = "Backup";
-  if (!others.every(hasPassed))
-    return { subject, summary: "not tried until the checks above pass", problems: undefined };
+const waitingBackup = { subject: "Backup", summary: "tried again when the checks above pass", problems: undefined };
 
+async function storeBackup(cluster: Cluster, branch: DefaultBranch, job: Job): Promise<Result> {
   const { isSuccess, text } = await takeSnapshot(keepingAll(cluster), branch, job);
-  return isSuccess
-    ? { subject, summary: text, problems: [] }
-    : { subject, summary: "failed", problems: [{ message: text }] };
+  return isSuccess ? { summary: text, problems: [] } : { summary: "failed", problems: [{ message: text }] };
 }

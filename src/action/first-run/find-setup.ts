@@ -2,9 +2,14 @@ import type { DefaultBranch } from "../../adapters/github/commits.ts";
 import { listPushes } from "../../adapters/github/merges.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { setupBranch } from "../../adapters/github/setup-pull-request.ts";
-import { saysReady } from "../../report/render-readiness.ts";
+import { readReadiness } from "../../report/render-readiness.ts";
 import type { Job } from "../job/open-job.ts";
 import type { CommentPlace } from "../job/publisher.ts";
+
+export interface UnverifiedSetup extends CommentPlace {
+  /** An earlier run has said "not ready". */
+  readonly isRepeat: boolean;
+}
 
 /**
  * Finds the place for the comment about the runner: the pull request of the latest `setup`, among the last 50 pushes.
@@ -14,7 +19,7 @@ import type { CommentPlace } from "../job/publisher.ts";
 export async function findUnverifiedSetup(
   branch: Pick<DefaultBranch, "name" | "sha">,
   { inputs, publisher, repository }: Job,
-): Promise<CommentPlace | undefined> {
+): Promise<UnverifiedSetup | undefined> {
   const { github, run, settingsPath } = repository;
   const paths = [settingsPath, `.github/workflows/${run.workflow}`];
 
@@ -22,8 +27,9 @@ export async function findUnverifiedSetup(
     if (!pull?.headRef?.startsWith(setupBranch)) continue;
 
     const place = { number: pull.number, key: `first-run ${inputs.cluster ?? ""}`.trim() };
-    const comments = await listOwnComments(github, place, repository);
-    return comments.some(({ body }) => saysReady(body)) ? undefined : place;
+    const [comment] = await listOwnComments(github, place, repository);
+    const earlier = readReadiness(comment?.body ?? "");
+    return earlier === "ready" ? undefined : { ...place, isRepeat: earlier !== undefined };
   }
   return undefined;
 }

@@ -17,7 +17,7 @@ export async function verifyRunner(job: Job): Promise<void> {
   const { checkCluster } = await import("./check-cluster.ts");
   const clusters: ClusterReadiness[] = [];
   for (const cluster of chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] }))
-    clusters.push(await checkCluster(cluster, branch, job));
+    clusters.push(await checkCluster(cluster, branch, job, place));
 
   const workflowUrl = `${publisher.links.repositoryUrl}/actions/workflows/${repository.run.workflow}`;
   const text = renderReadiness(publisher.redactor.data(clusters), { ...publisher.links, workflowUrl });

@@ -24,7 +24,7 @@ async function cloneWith(reference: string, secrets = "{}") {
     [sopsFile]: readFileSync(`examples/topf/${sopsFile}`, "utf8"),
   };
   const repository = github.world.addRepository("acme/lab", { files });
-  const stored = () => repository.environments.get("talos-chatops")?.secrets;
+  const stored = () => repository.environments.get("talos-chatops")?.secrets ?? {};
   return { ...github, ...(await cloneForSetup({ ...github, repository })), repository, stored };
 }
 
@@ -78,7 +78,7 @@ describe("with 1Password, setup", () => {
     await installOp(environment.PATH, { token: "right", secrets: { [`op://lab/${item}/token`]: "abc.def" } });
 
     await setup("--yes", { OP_SERVICE_ACCOUNT_TOKEN: token });
-    expect(Object.keys(stored() ?? {})).toEqual(names);
+    expect(Object.keys(stored())).toEqual(names);
   });
 
   test("stores a token that this machine can't try, and says why", async () => {

@@ -23,6 +23,6 @@ test("setup leaves the backup key and tuppr to you before the merge, and names e
   const { setup } = await cloneExample({ "apps/upgrade.yaml": tuppr });
   const text = await setup("--yes");
 
-  expect(listsIn(text).at(-1)?.join()).toMatch(/-snapshots-.*tuppr.*\/pull\/1$/);
-  expect(text.match(/label talos-chatops/g)).toHaveLength(1);
+  expect(listsIn(text).at(-1)?.join()).toMatch(/-snapshots-.*tuppr.*\/pull\/1 /);
+  expect(text.match(/labels: talos-chatops/g)).toHaveLength(1);
 });

@@ -29,7 +29,7 @@ describe("talos-chatops setup --bot new", () => {
     expect(saved).toMatchObject({ APP_ID: String(app?.id), WEBHOOK_SECRET: app?.webhookSecret });
     expect(settings().bot).toEqual({ appId: app?.id });
     expect(repository.environments.get("talos-main")?.adminsMayBypass).toBe(false);
-    expect(text).toMatch(new RegExp(`\n  node \\S+/dist/bot/index.mjs ${path}\n$`));
+    expect(text).toMatch(new RegExp(`\n +node \\S+/dist/bot/index.mjs ${path}\n`));
     expect(await doctor()).toContain("fetches its events");
 
     expect(statSync(path).mode & 0o777).toBe(0o600);
@@ -103,7 +103,7 @@ describe("talos-chatops setup --bot new", () => {
 describe("talos-chatops setup --compose", () => {
   test("is remembered with its label and the bot, before and after the merge, until you choose otherwise", async () => {
     const { setup, apps, settings } = await start();
-    const startsBoth = /compose\.yaml up -d\n$/;
+    const startsBoth = /compose\.yaml up -d\n/;
     await setup("--bot new --compose --runner nas --reviewers me --yes");
 
     expect(await setup("--yes")).toMatch(startsBoth);
@@ -126,7 +126,7 @@ describe("talos-chatops setup --compose", () => {
     expect(apps()[0]?.permissions).toEqual({ administration: "write", metadata: "read" });
     const saved = await readAppFile(appFileOf(environment, "acme/lab", "runner"));
     expect(saved).toMatchObject({ REPOSITORY: "acme/lab", LABEL: "nas" });
-    expect(text).toMatch(/ docker compose -f \S+\/runner.yaml up -d\n$/);
+    expect(text).toMatch(/ docker compose -f \S+\/runner.yaml up -d\n/);
     expect(text).not.toContain("Start a runner");
     expect(await setup("--compose --runner other --dry-run")).toMatch(/label other.*Set LABEL/s);
   });

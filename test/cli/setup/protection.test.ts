@@ -91,5 +91,5 @@ test.each<{ more: Record<string, string>; access?: string }>([
   { more: { [runnerRelease]: plain, [runnerRoles]: binding.replace("cluster-admin", "view") } },
 ])("doctor finds a runner's access to the cluster: $access", async ({ more, access }) => {
   const { doctor } = await setUp(more, "--reviewers none");
-  expect(/The runner in \S+ has (.*?)\. A workflow/.exec(await doctor())?.[1]).toBe(access);
+  expect(/The runner in \S+ has (.*?), which/.exec(await doctor())?.[1]).toBe(access);
 });

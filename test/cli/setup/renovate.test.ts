@@ -24,7 +24,10 @@ test("Renovate finds every image of Talos and Kubernetes, also after an update",
   expect(JSON.parse(merge()["renovate.json"] ?? "").packageRules.slice(-3)).toMatchObject([
     { matchPackageNames: expect.arrayContaining(["registry.k8s.io/kube-*"]), enabled: false },
     { matchUpdateTypes: ["patch"], automerge: true },
-    { matchPackageNames: ["*/talos-chatops", "tailscale/github-action"], automerge: false },
+    {
+      matchPackageNames: ["*/talos-chatops", "tailscale/github-action", "1password/install-cli-action"],
+      automerge: false,
+    },
   ]);
   expect(output).toContain("github.com/apps/renovate");
   expect(await setup("--dry-run")).not.toContain("renovate");

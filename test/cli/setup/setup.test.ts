@@ -59,7 +59,7 @@ describe("talos-chatops setup", () => {
     { line: "--yes --reviewers nobody", code: "input_invalid" },
     { line: "--yes --action tools/talos-chatops@unpushed", code: "input_invalid" },
     { line: "--yes --action OWNER/talos-chatops@main", code: "input_invalid" },
-    { line: "--yes", more: { [diff]: "jobs: { other: {} }" }, code: "input_invalid" },
+    { line: "--yes", more: { [diff]: "jobs: {" }, code: "input_invalid" },
   ])("changes nothing: $line $answers", async ({ line, answers, more, code }) => {
     const { setup, writes, world } = await start(more);
     world.addRepository("OWNER/talos-chatops");

@@ -112,7 +112,7 @@ test("the pull request describes the latest run, with its checks and its warning
   expect(readText()).toMatch(/tuppr.*02:00.*CephCluster/s);
   expect(readText()).not.toContain("m02");
 
-  await setup("--runner Tailscale --reviewers none --on-merge sync --yes");
+  await setup("--runner Tailscale --window any --yes");
   expect(readText()).toContain("gateway");
   expect(readText()).not.toContain("m02");
   expect(readText()).not.toContain("02:00");
