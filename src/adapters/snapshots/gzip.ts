@@ -4,12 +4,27 @@ import { createGunzip, createGzip } from "node:zlib";
 
 type Chunks = AsyncIterable<Uint8Array>;
 
-/** Each chunk is a trip to the thread pool, so the default of 16 KiB is slow. */
+/** Each chunk that goes in or comes out is a trip to zlib's thread, so small chunks nearly double the time. */
 const chunkSize = 64 * 1024;
+const batchBytes = 256 * 1024;
 
 /** Compresses a stream into the format of `gzip`. */
 export function gzip(chunks: Chunks): Chunks {
-  return transform(chunks, createGzip({ chunkSize }));
+  return transform(inBatches(chunks), createGzip({ chunkSize }));
+}
+
+async function* inBatches(chunks: Chunks): Chunks {
+  const batch: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    batch.push(chunk);
+    bytes += chunk.length;
+    if (bytes < batchBytes) continue;
+
+    yield Buffer.concat(batch.splice(0));
+    bytes = 0;
+  }
+  yield Buffer.concat(batch);
 }
 
 /**
