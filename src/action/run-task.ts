@@ -165,15 +165,15 @@ async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> 
     return syncMerges(job, cancel);
   }
 
-  if (task.kind === "commit" && task.trigger !== "schedule") {
-    const { verifyRunner } = await import("./first-run/verify-runner.ts");
-    // The sync reports an error in the settings or from GitHub itself, if it meets that error too.
-    await verifyRunner(job).catch(ignoreUserError);
-  }
-
   const isPush = task.kind === "commit" && task.trigger === "push";
   const { planMerges } = await import("./plan-phase/plan-merges.ts");
   const startsSync = await planMerges(job);
+  // By now, `planMerges` has waited until GitHub lists the push.
+  if (task.kind === "commit" && task.trigger !== "schedule") {
+    const { verifyRunner } = await import("./first-run/verify-runner.ts");
+    await verifyRunner(job);
+  }
+
   // A push with a workflow's token starts no run, so the run that syncs it shows its diff.
   if (isPush || startsSync) await runDiff(task, job);
 }

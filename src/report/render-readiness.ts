@@ -12,6 +12,8 @@ export interface ClusterReadiness {
   readonly checks: readonly ReadinessCheck[];
   /** The label of the runner for the cluster's operations, if the settings name one. */
   readonly otherRunner?: string;
+  /** The environment with the reviewers, which has its own copy of each secret. */
+  readonly otherEnvironment?: string;
 }
 
 export interface ReadinessCheck {
@@ -22,6 +24,8 @@ export interface ReadinessCheck {
 }
 
 const headings = { ready: "## talos-chatops: ✅ ready", unready: "## talos-chatops: ❌ not ready" };
+
+const replaceSecret = "To replace a wrong secret, delete it in each environment, and run `talos-chatops setup` again.";
 
 /** Tells whether a check was tried, and has found nothing. */
 export function hasPassed({ problems }: ReadinessCheck): boolean {
@@ -45,19 +49,22 @@ export function renderReadiness(
   return [
     isReady ? headings.ready : headings.unready,
     ...clusters.flatMap(composeCluster),
-    ...(isReady ? [] : [retry]),
+    ...(isReady ? [] : [replaceSecret, retry]),
     footerLine(["These checks change no node"], context),
   ].join("\n\n");
 }
 
-function composeCluster({ name, checks, otherRunner }: Safe<ClusterReadiness>): readonly string[] {
+function composeCluster({ name, checks, otherRunner, otherEnvironment }: Safe<ClusterReadiness>): readonly string[] {
   const rows = checks.map((check) => [
     `${signOf(check)} ${escapeMarkdown(check.subject)}`,
     escapeMarkdown(check.summary),
   ]);
-  const unchecked = otherRunner
-    ? [`Operations use the runner ${codeSpan(otherRunner)}, which these checks don't cover.`]
-    : [];
+  const others = [
+    ...(otherRunner ? [`the runner ${codeSpan(otherRunner)}`] : []),
+    ...(otherEnvironment ? [`the secrets in the environment ${codeSpan(otherEnvironment)}`] : []),
+  ];
+  const unchecked =
+    others.length > 0 ? [`Not checked, because only operations get there: ${others.join(" and ")}.`] : [];
   return [tableText([`Cluster ${codeSpan(name)}`, "From the runner"], rows), ...composeProblems(checks), ...unchecked];
 }
 

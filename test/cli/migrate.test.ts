@@ -288,3 +288,16 @@ enabled: false # from Helm
     expect(readFolder(root)["base.yaml.j2"]?.match(/kind: .*/g)).toEqual(["kind: ResolverConfig"]);
   });
 });
+
+test("migrate reads the env files that the settings name", async () => {
+  const root = await temporaryFolder({
+    ...small("patches: [\"machine: { env: { https_proxy: 'http://$HOST:$PORT' } }\"]"),
+    "talos/op.env": 'HOST="op://Home Lab/proxy/host"\nPORT=8080\n',
+  });
+  for (const line of ["init", "migrate"]) await cli(root, line);
+
+  expect(readFileSync(join(root, settings), "utf8")).toContain("topf.yaml");
+  expect(JSON.stringify(await cli(root, "render m1 --keep-references --show-secrets"))).toContain(
+    "op://Home%20Lab/proxy/host+:8080",
+  );
+});

@@ -8,6 +8,7 @@ import { dispatchEvent, pushEvent } from "../../simulators/github/event-payloads
 import { storeEnvironment } from "../support/action-scene.ts";
 import { settings } from "../support/drive-action.ts";
 import { startFirstDay } from "../support/first-day-scene.ts";
+import { textsOf } from "../support/setup-scene.ts";
 
 const workflow = ".github/workflows/talos-chatops.yaml";
 
@@ -29,15 +30,19 @@ test("one comment names each thing that is missing, until all works and a backup
   expect(comment()).toContain("AKEYLESS");
 
   await day.setup("--yes", storeEnvironment);
+  const patch = "talos/nodes/talos-m01.yaml.j2";
+  const good = textsOf(repository)[patch] ?? "";
+  day.world.push(repository, "main", { [patch]: good.replace("machine:\n", "machine:\n  bogus: 1\n") });
   const node = cluster.node("talos-m03");
   await node.setFault({ kind: "refuse" });
   const endFault = cluster.kubernetes.addFault({ kind: "error", code: 403 });
   await runAgain();
-  expect(signs(), comment()).toBe("❌✅❌❌➖");
-  expect(comment()).toMatch(/talos-m03.*6443/s);
+  expect(signs(), comment()).toBe("❌❌❌❌➖");
+  expect(comment()).toMatch(/bogus.*talos-m03.*6443/s);
 
   await node.setFault(undefined);
   endFault();
+  day.world.push(repository, "main", { [patch]: good });
   for (const _ of ["first", "second"]) await runAgain();
   expect(signs(), comment()).toBe("✅✅✅✅✅");
   expect(pull.comments).toHaveLength(1);

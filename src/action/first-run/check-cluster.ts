@@ -1,6 +1,6 @@
 import pMap from "p-map";
 import type { DefaultBranch } from "../../adapters/github/commits.ts";
-import { hasBackups } from "../../cli/doctor/check-settings.ts";
+import { hasBackups, reviewedEnvironment } from "../../cli/doctor/check-settings.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
@@ -27,7 +27,7 @@ export async function checkCluster(
   job: Job,
   { isRepeat }: Pick<UnverifiedSetup, "isRepeat">,
 ): Promise<ClusterReadiness> {
-  const unset = listUnset(cluster);
+  const unset = listUnset(cluster, job);
   if (!job.connector.hasTalosconfig) return { name: cluster.name, checks: checkSecrets(["TALOSCONFIG", ...unset]) };
 
   const open = (ask: (nodes: readonly Node[], access: ReadAccess) => Promise<Result>) =>
@@ -47,7 +47,7 @@ export async function checkCluster(
   const waits = isRepeat && !checks.every(hasPassed);
   if (hasBackups(cluster))
     checks.push(waits ? waitingBackup : await attempt("Backup", () => storeBackup(cluster, branch, job)));
-  return { name: cluster.name, checks, otherRunner: cluster.runner };
+  return { name: cluster.name, checks, otherRunner: cluster.runner, otherEnvironment: reviewedEnvironment(cluster) };
 }
 
 async function attempt(subject: string, check: () => Promise<Result>): Promise<ReadinessCheck> {
@@ -69,10 +69,11 @@ async function renderNodes(
   const request = { ...selection, cluster, changedPaths: [], seeksDrift: false, onStarted: () => undefined };
   const { nodes } = (await diffCluster(request, repository, connector, publisher.log)).safe;
 
-  const problems = nodes.flatMap((node) =>
-    node.kind === "invalid" ? { node: node.name, message: node.message, hint: node.hint } : [],
-  );
-  return { summary: `${countOf(nodes, problems, "node")} rendered`, problems };
+  const problems = nodes.flatMap((node) => {
+    const error = node.kind === "invalid" ? node : node.notes.find(({ severity }) => severity === "error");
+    return error ? { node: node.name, message: error.message, hint: error.hint } : [];
+  });
+  return { summary: `${countOf(nodes, problems, "node")} rendered without an error`, problems };
 }
 
 /** A node without a role or an address doesn't render, so that check reports it. */
@@ -138,16 +139,18 @@ function countOf(all: readonly unknown[], failed: readonly unknown[], noun: stri
   return `${all.length - failed.length} of ${plural(all.length, noun)}`;
 }
 
-/** Names the secrets that GitHub lacks. A workflow passes such a secret as an empty variable. */
-function listUnset(cluster: Cluster): readonly string[] {
-  return ["SOPS_AGE_KEY", ...credentialsOf(cluster)].filter((name) => process.env[name] === "");
+/** Names the secrets that the job lacks. Only a workflow that needs the key for SOPS passes it, if only as an empty variable. */
+function listUnset(cluster: Cluster, { inputs }: Job): readonly string[] {
+  const values: NodeJS.ProcessEnv = { ...process.env, TEAM_TOKEN: inputs.teamToken };
+  const names = [...("SOPS_AGE_KEY" in values ? ["SOPS_AGE_KEY"] : []), ...credentialsOf(cluster)];
+  return names.filter((name) => !values[name]);
 }
 
 function checkSecrets(names: readonly string[]): readonly ReadinessCheck[] {
   if (names.length === 0) return [];
 
   const problem = {
-    message: `GitHub has no secret ${names.join(", ")}`,
+    message: `The job has no secret ${names.join(", ")}`,
     hint: "Run `talos-chatops setup` again. It creates a missing secret, or says why it can't.",
   };
   return [{ subject: "Secrets", summary: `${names.length} missing`, problems: [problem] }];

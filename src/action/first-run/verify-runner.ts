@@ -2,6 +2,7 @@
 
 import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import { type ClusterReadiness, renderReadiness } from "../../report/render-readiness.ts";
+import { UserError } from "../../shared/errors.ts";
 import { readBranch } from "../command/merge-history.ts";
 import type { Job } from "../job/open-job.ts";
 import { redactionFailed } from "../job/publisher.ts";
@@ -9,6 +10,15 @@ import { findUnverifiedSetup } from "./find-setup.ts";
 
 /** Checks the runner, and posts the result on the pull request of `setup`. It changes no node, and stops no sync. */
 export async function verifyRunner(job: Job): Promise<void> {
+  try {
+    await checkAndPost(job);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    job.publisher.log.warn(`The runner wasn't checked: ${error.message}`);
+  }
+}
+
+async function checkAndPost(job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
   const { settings, ...branch } = await readBranch(repository);
   const place = await findUnverifiedSetup(branch, job);

@@ -133,8 +133,8 @@ async function readAll(
   throw programFailed(options, all.reason);
 }
 
-function whereItRan({ trustedFiles }: CommandStoreOptions): string {
-  if (trustedFiles === undefined) return "";
+function whereItRan({ trustedFiles, command }: CommandStoreOptions): string {
+  if (trustedFiles === undefined || isOpInject(command)) return "";
   return ". It ran outside the checkout. If it needs this branch's files and you trust them, use --trust-branch";
 }
 
@@ -142,8 +142,15 @@ function programFailed(options: CommandStoreOptions, reason: string): UserError 
   const { scheme, command } = options;
   return new UserError(`Cannot read ${scheme}:// secrets with ${command[0]}: ${reason}${whereItRan(options)}`, {
     code: "secret_store_failed",
-    hint: "Run the program yourself. If it needs more environment variables, list them in secrets.commandEnvironment.",
+    hint: isOpInject(command)
+      ? "Check that your login or $OP_SERVICE_ACCOUNT_TOKEN may read the vault, and that 1Password is reachable."
+      : "Run the program yourself. If it needs more environment variables, list them in secrets.commandEnvironment.",
   });
+}
+
+/** This command reads no file, and needs only its own variables. */
+function isOpInject(command: readonly string[]): boolean {
+  return command.join(" ") === "op inject";
 }
 
 type Reading =

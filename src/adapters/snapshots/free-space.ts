@@ -17,7 +17,10 @@ export async function freeSpace(full: StoreFullError, refused: string, place: Sn
   const sentences = [full.message];
   let deleted = 0;
   try {
-    for (const { file } of await findExpendable(refused, place, abortable)) {
+    const hasFreedSpace = (await listLoneSignatures(place, abortable)).length > 0;
+    if (hasFreedSpace) sentences.push("Old snapshots were already deleted since the last backup, so the others stay");
+
+    for (const { file } of hasFreedSpace ? [] : await findExpendable(refused, place, abortable)) {
       await file.remove(abortable);
       deleted += 1;
     }
@@ -32,11 +35,8 @@ export async function freeSpace(full: StoreFullError, refused: string, place: Sn
 
 /** Lists the snapshots to delete, oldest first. Each is older than a snapshot that can be restored. */
 async function findExpendable(refused: string, place: SnapshotPlace, abortable: Abortable) {
-  const hasFreedSpace = (await listLoneSignatures(place, abortable)).length > 0;
-  if (hasFreedSpace) return [];
-
   const signed = await listSigned(refused, place, abortable);
-  const half = Math.floor(signed.length / 2);
+  const half = Math.ceil(signed.length / 2);
   for (const [index, stored] of signed.slice(0, -1).entries()) {
     if (await isGood(stored, abortable)) return signed.slice(Math.max(half, index + 1)).toReversed();
   }

@@ -15,7 +15,7 @@ import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
-import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { ignoreUserError, systemErrorCode, UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { openGitHub } from "../doctor/open-github.ts";
 import { convertToDocuments } from "../migrate/documents/convert-to-documents.ts";
@@ -139,13 +139,15 @@ async function convert(call: CommandCall, { root, files }: Repository, remarks: 
       hint: `Name one, such as: talos-chatops migrate ${file}`,
     });
 
+  const settings = await readSettings(files, { path: settingsPath(call, root) }).catch(ignoreUserError);
+  const known = settings?.clusters.find(({ config }) => config.talhelper === file)?.config;
   const secretFile = options.text("secretFile");
   const envFiles = options.list("envFile").map(fromRoot);
   return convertTalhelper(
     {
       file,
-      envFiles: envFiles.length > 0 ? envFiles : undefined,
-      secretFile: secretFile && fromRoot(secretFile),
+      envFiles: envFiles.length > 0 ? envFiles : known?.envFiles,
+      secretFile: secretFile ? fromRoot(secretFile) : known?.secretsBundle,
       settingsPath: settingsPath(call, root),
       signal: call.signal,
       readAgeKeys: () => readAgeKeys(environment),

@@ -9,25 +9,51 @@ import { join, resolve } from "node:path";
 import * as z from "zod/mini";
 import type { OpenProposal, Proposal } from "../../adapters/github/setup-pull-request.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { blobId } from "../../shared/blob-id.ts";
 
 /** The answers that you have given, by question (`reviewers main`), and the flags that you have passed (`--window`). */
 export type Answers = Map<string, string>;
 
-const savedAnswers = z.object({ url: z.string(), answers: z.record(z.string(), z.string()) });
+const savedAnswers = z.object({ url: z.string(), settingsId: z.string(), answers: z.record(z.string(), z.string()) });
 
-/** Reads the answers behind this open pull request. Returns undefined if this clone hasn't written it. */
-export async function readAnswers(root: string, { url }: OpenProposal): Promise<Answers | undefined> {
+/** Your clone, and the files of the default branch. */
+interface Origin {
+  readonly local: { readonly root: string };
+  readonly files: RepositoryFiles;
+}
+
+/**
+ * Reads the answers behind this open pull request.
+ *
+ * @returns undefined if this clone hasn't written it, or if the settings have changed since, because the newer decision stands
+ */
+export async function readAnswers(
+  { url }: OpenProposal,
+  { local: { root }, files }: Origin,
+): Promise<Answers | undefined> {
   const json = await readFile(await answersFile(root), "utf8")
     .then(JSON.parse)
     .catch(() => undefined);
   const { data } = savedAnswers.safeParse(json);
-  return data?.url === url ? new Map(Object.entries(data.answers)) : undefined;
+  return data?.url === url && data.settingsId === (await identifySettings(files))
+    ? new Map(Object.entries(data.answers))
+    : undefined;
 }
 
 /** Saves the answers behind a pull request, in place of earlier ones. */
-export async function saveAnswers(root: string, { url }: Proposal, answers: Answers): Promise<void> {
-  const text = JSON.stringify({ url, answers: Object.fromEntries(answers) });
+export async function saveAnswers(
+  answers: Answers,
+  { url }: Proposal,
+  { local: { root }, files }: Origin,
+): Promise<void> {
+  const text = JSON.stringify({ url, settingsId: await identifySettings(files), answers: Object.fromEntries(answers) });
   await writeFileAtomically(await answersFile(root), text, { replace: true });
+}
+
+async function identifySettings(files: RepositoryFiles): Promise<string> {
+  return blobId((await files.read(defaultSettingsPath)) ?? "");
 }
 
 /** The file is in Git's own folder, which no branch can write to. In a worktree, `.git` is a file that names that folder. */

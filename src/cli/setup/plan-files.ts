@@ -88,7 +88,7 @@ export async function planFiles(
   const apply = async () => {
     const completed = files.map(({ path, text }) => ({ path, text: text && complete(text) }));
     proposal = await proposeFiles(github, branch, { command, replaces, title, body, files: completed }, call);
-    if (command === "setup") await saveAnswers(local.root, proposal, state.answers);
+    if (command === "setup") await saveAnswers(state.answers, proposal, state);
   };
   const stepTitle = replaces ? `Overwrite ${replaces.url} with only the changes of this run` : "Open a pull request";
   if (state.losesAnswers) details.push(answersAreLost);

@@ -160,7 +160,11 @@ function planSecret(
   const left = { ...step, manual: `Set $${name} and run setup again, or open ${page}.` };
   if (value === undefined) return left;
   if (result?.kind === "fails") {
-    const finding = findingsOf("credentials").error("secret_store_failed", `${name} wasn't stored. ${result.reason}`);
+    const finding = findingsOf("credentials").error(
+      "secret_store_failed",
+      `${name} wasn't stored. ${result.reason}`,
+      result.hint,
+    );
     return { ...left, verify: async () => [finding] };
   }
 
@@ -170,7 +174,9 @@ function planSecret(
   return {
     ...step,
     brief: [`Create secrets in ${where}`, facts.length > 0 ? `${name} (${facts.join(", ")})` : name],
-    details: result?.kind === "untried" ? [`${name} can be tried only after the merge: ${result.reason}.`] : [],
+    details: result?.reason
+      ? [`${name} ${result.kind === "untried" ? "is untried" : "isn't enough"}: ${result.reason}.`]
+      : [],
     apply: () => store(value),
     verify: () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, layout.clusters),
   };

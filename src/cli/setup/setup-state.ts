@@ -34,7 +34,7 @@ export interface SetupState {
   readonly otherWorkflows: readonly string[];
   /** Those behind the open pull request. Each question updates its own. */
   readonly answers: Answers;
-  /** Another clone has written the open pull request, so its answers are unknown. */
+  /** There is an open pull request whose answers are unknown, or out of date. */
   readonly losesAnswers: boolean;
 }
 
@@ -63,7 +63,8 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
   const workflows = all.filter(({ uses }) => uses.some(isOurs));
   const otherWorkflows = all.filter((workflow) => !workflows.includes(workflow)).map(({ path }) => path);
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
-  const saved = remote?.proposal && command === "setup" ? await readAnswers(local.root, remote.proposal) : new Map();
+  const saved =
+    remote?.proposal && command === "setup" ? await readAnswers(remote.proposal, { local, files }) : new Map();
   return {
     command,
     local,

@@ -21,11 +21,17 @@ export function parseEnvFile(source: string): readonly EnvLine[] {
   const expand = (text: string) =>
     text.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name) => (name ? (earlier.get(name) ?? "") : "$"));
 
+  // `op run` also expands the shell's variables, which we don't know. Such a variable stays unset, rather than half empty.
+  const isForOp = source.includes("op://");
+  const usesShell = (text: string) => text.match(/(?<=(?<!\\)\$\{?)[A-Z\d_]+/g)?.some((name) => !earlier.has(name));
+
   let length = 0;
   return source.split(/\r?\n/).flatMap((written, index) => {
     if (/^\s*(#|$)|^---$/.test(written)) return [];
 
     const [, name, single, double, bare] = assignment.exec(written) ?? [];
+    if (isForOp && usesShell(double ?? bare ?? "")) return [];
+
     const text = single ?? expand(double ?? bare ?? "");
     length += text.length;
     if (name === undefined || length > maxLength) return { name: undefined, text: "", line: index + 1 };

@@ -1,6 +1,8 @@
 /** `op run --env-file FILE` gives a program its secrets as variables. The file has only references, so Git can have it. */
+
 import { posix } from "node:path";
 import { parseEnvFile } from "../config/parse-env-file.ts";
+import { folderBefore } from "../layouts/file-names.ts";
 import type { Proposal } from "../layouts/proposal.ts";
 import { opInject } from "../layouts/propose-secrets.ts";
 import { defaultPaths } from "../layouts/talhelper/talenv.ts";
@@ -34,28 +36,26 @@ export function withOpFile(proposal: Proposal, texts: Texts): Proposal {
   };
 }
 
-/** Of several files, it takes the only one that a recipe passes to `op`, or that is in the cluster's folder. It doesn't guess. */
+/** Takes the file that a Talos recipe passes to `op`, or else one in or above the cluster's folder. Of several, it takes none. */
 function findOpFile(proposal: Proposal, texts: Texts): OpFile | undefined {
-  const lacking = listLacking(proposal, texts);
+  const lacking = listLacking(proposal);
   if (lacking.length === 0) return undefined;
 
   const files = [...texts].flatMap(([path, text]) => readOpFile(path, text, lacking) ?? []);
-  const calls = [...texts.values()].filter((text) => /\bop (run|inject)\b/.test(text));
-  const near = files.filter(({ path }) => path.startsWith(proposal.folder));
-  const named = files.filter(({ path }) => calls.some((text) => text.includes(posix.basename(path))));
-  return [files, near, named].find(({ length }) => length === 1)?.[0];
+  const recipes = [...texts.values()].filter(
+    (text) => /\bop (run|inject)\b/.test(text) && /talosctl|talhelper|topf/.test(text),
+  );
+  const words = new Set(recipes.flatMap((text) => text.split(/[^\w.-]+/)));
+  const named = files.filter(({ path }) => words.has(posix.basename(path)));
+  if (named.length === 1) return named[0];
+
+  const near = (named.length > 0 ? named : files).filter(({ path }) => proposal.folder.startsWith(folderBefore(path)));
+  return near.length === 1 ? near[0] : undefined;
 }
 
-function listLacking({ config, secrets }: Proposal, texts: Texts): readonly string[] {
+function listLacking({ config, secrets }: Proposal): readonly string[] {
   const unknown = variablesOf(config).flatMap(([name, value]) => (typeof value === "string" ? [] : name));
-  return [...(secrets?.environment ?? []), ...unknown.filter((name) => isOnlyPrinted(name, texts))];
-}
-
-/** A Jinja template sees the reference, not the secret. So a filter such as `b64encode` would get the wrong text. */
-function isOnlyPrinted(name: string, texts: Texts): boolean {
-  const variable = String.raw`ENV(\.|\[["'])${name.replace(/\W/g, ".")}\b(["']\])?`;
-  const [used, printed] = [new RegExp(variable), new RegExp(String.raw`\{\{-? *${variable} *-?\}\}`, "g")];
-  return [...texts.values()].every((text) => !used.test(text.replace(printed, "")));
+  return [...(secrets?.environment ?? []), ...unknown];
 }
 
 function readOpFile(path: string, text: string, lacking: readonly string[]): OpFile | undefined {

@@ -16,8 +16,9 @@ const other = makeSnapshot(1, 9);
 
 test.each([
   { what: "the newer half", files: ofDays(11, 12, 13, 14, 15, 16), deleted: [11, 12, 13] },
+  { what: "two of three", files: ofDays(11, 12, 13), deleted: [11] },
   { what: "the only snapshot", files: ofDays(11), deleted: [] },
-  { what: "the one before a damaged one", files: { ...ofDays(11, 12, 13), [fileOf(13)]: other }, deleted: [11] },
+  { what: "the one before a damaged one", files: { ...ofDays(11, 12), [fileOf(12)]: other }, deleted: [] },
   { what: "the one before one from the future", files: ofDays(11, 29), deleted: [] },
   { what: "the one that `latest` means", files: signed(fileOf(11), `${nameOf(12)}-before-restore.db`), deleted: [] },
   {

@@ -79,15 +79,32 @@ describe("a file for op run", () => {
     expect(await render({ ...talhelper, "apps/.env": "HOST=op://a/b/c", "talos/.env": opFile })).toEqual(resolved);
   });
 
-  test.each<Texts>([{ "a.env": opFile, "b.env": opFile }, { "talos/.env.example": opFile }])(
-    "isn't guessed: %#",
-    async (files) => {
-      expect((await render({ ...talhelper, ...files })).secrets).toEqual({ commands: {}, environment: ["HOST"] });
-    },
-  );
+  test.each<Texts>([
+    { "a.env": opFile, "b.env": opFile },
+    { "talos/.env.example": opFile },
+    { "docker/db/.env": opFile },
+    { "talos/.env": "HOST=op://lab$SUFFIX/talos/host" },
+  ])("isn't guessed: %#", async (files) => {
+    expect((await render({ ...talhelper, ...files })).secrets).toEqual({ commands: {}, environment: ["HOST"] });
+  });
 
-  test("gives no reference to a filter, which would take it for the secret", async () => {
-    const files = { ...jinja(proxy("{{ ENV.HOST | upper }}", "1")), "op.env": opFile };
-    expect((await render(files)).text).toBe("settings_invalid");
+  test("that the recipe names wins over one in the cluster's folder", async () => {
+    const files = {
+      ...jinja(proxy("{{ ENV.HOST }}", "8080")),
+      "op.env": opFile,
+      "talos/staging.env": "HOST=op://a/b/c",
+    };
+    expect(await render(files)).toEqual(resolved);
+  });
+
+  test.each([
+    { use: "ENV.HOST | urlencode", text: "template_invalid" },
+    { use: "('a' ~ ENV.HOST) | upper", text: "template_invalid" },
+    { use: "ENV.HOST[1:]", text: "template_invalid" },
+    { use: "'a' if ENV.HOST == 'nas' else 'b'", text: "template_invalid" },
+    { use: "ENV.HOST | default('a') if ENV.HOST != ''", text: resolved.text },
+  ])("lets no template take a reference for its secret: $use", async ({ use, text }) => {
+    const files = { ...jinja(proxy(`{{ ${use} }}`, "8080")), "op.env": opFile };
+    expect((await render(files)).text).toEqual(text);
   });
 });

@@ -36,7 +36,7 @@ describe("with SOPS, setup", () => {
     const { setup, write, stored, merge, doctor } = await cloneWith(reference);
     await write(".config/sops/age/keys.txt", ageKey);
 
-    expect(await setup("--yes", { SOPS_AGE_KEY: "made-up" })).toContain("(secret_store_failed)");
+    expect(await setup("--yes", { SOPS_AGE_KEY: await generateX25519Identity() })).toContain("(secret_store_failed)");
     expect(stored()).toEqual({});
     merge();
     expect(await doctor()).toMatch(/SOPS_AGE_KEY\s+\(secret_unset\)/);
@@ -52,6 +52,15 @@ describe("with SOPS, setup", () => {
 
     expect(await setup("--yes", { SOPS_AGE_KEY_FILE: isNamed ? join(root, path) : "" })).not.toContain("AGE-SECRET");
     expect(stored()).toEqual({ SOPS_AGE_KEY: ageKey });
+  });
+
+  test("offers no key for a file that only the checked-out branch has", async () => {
+    const { setup, write, stored, world, repository } = await cloneWith(reference);
+    await write(".config/sops/age/keys.txt", ageKey);
+    world.push(repository, "main", { [sopsFile]: null });
+
+    await setup("--yes");
+    expect(stored()).toEqual({});
   });
 
   test.each([

@@ -66,6 +66,15 @@ describe("a second run", () => {
     expect(JSON.stringify(merge())).toBe(JSON.stringify(first).replaceAll("ntfy", "slack").replaceAll("NTFY", "SLACK"));
   });
 
+  test("lets no earlier answer undo a newer edit of the settings", async () => {
+    const { world, repository, setup, merge } = await cloneExample();
+    await setup(`${flags} --yes`);
+    world.push(repository, "main", { [settings]: `${files[settings]}    onMerge: ask\n` });
+
+    await setup("--yes");
+    expect(merge()[settings]).toContain("onMerge: ask");
+  });
+
   test("forgets the answers of a pull request that you have closed", async () => {
     const { repository, setup, merge } = await cloneExample();
     await setup(`${flags} --yes`);

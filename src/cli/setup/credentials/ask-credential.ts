@@ -23,7 +23,8 @@ export async function askCredential(names: readonly string[], context: Credentia
   const { call } = context;
   let credential = await collect(names, call.environment, context);
   while (credential.result?.kind === "fails" && asks(call)) {
-    call.output.say(`${logLine(credential.result.reason)}.`);
+    const { reason, hint = "" } = credential.result;
+    call.output.say(logLine(`${reason}. ${hint}`.trim()));
     credential = await collect(names, {}, context);
   }
   return credential;

@@ -6,19 +6,26 @@ import { type CredentialContext, tryCredential } from "./try-credential.ts";
 /**
  * Finds the age keys that sops uses on this machine for the clusters' files. Returns undefined if none fits.
  *
- * A key file often has keys for other things too. Each key that the configs can do without stays off GitHub.
+ * Only the default branch's files count. Otherwise, a stranger's branch could choose which of your keys goes to GitHub.
  */
-export async function findAgeKey(context: CredentialContext): Promise<string | undefined> {
-  const work = async (keys: readonly string[]) =>
+export async function findAgeKey({ call, state, layout }: CredentialContext): Promise<string | undefined> {
+  const keys = await readAgeKeys(call.environment).catch(ignoreUserError);
+  const local = { ...state.local, files: state.files };
+  return narrowAgeKeys(keys ?? "", { call, layout, state: { ...state, local } });
+}
+
+/** Leaves out each key that the configs can do without, such as a personal one. Returns undefined if the keys don't work. */
+async function narrowAgeKeys(text: string, context: CredentialContext): Promise<string | undefined> {
+  const suffice = async (keys: readonly string[]) =>
     (await tryCredential({ SOPS_AGE_KEY: keys.join("\n") }, context))?.kind === "works";
 
-  const all = listIdentities((await readAgeKeys(context.call.environment).catch(ignoreUserError)) ?? "");
-  if (!(await work(all))) return undefined;
+  const all = listIdentities(text);
+  if (!(await suffice(all))) return undefined;
 
   let needed = all;
   for (const key of all) {
     const others = needed.filter((other) => other !== key);
-    if (await work(others)) needed = others;
+    if (await suffice(others)) needed = others;
   }
   return needed.join("\n");
 }

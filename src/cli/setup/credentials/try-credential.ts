@@ -8,6 +8,7 @@ import { opInject } from "../../../desired/layouts/propose-secrets.ts";
 import { lookUpReferences } from "../../../desired/secrets/look-up-references.ts";
 import { collectReferences } from "../../../desired/secrets/resolve-secrets.ts";
 import type { SecretStore } from "../../../desired/secrets/secret-store.ts";
+import { listIdentities } from "../../../desired/sops/decrypt-sops.ts";
 import { openSopsStore } from "../../../open-cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
@@ -18,8 +19,9 @@ import type { SetupState } from "../setup-state.ts";
 export type SecretValues = Readonly<Record<string, string>>;
 
 export type CredentialResult =
-  | { readonly kind: "works"; readonly node: string }
-  | { readonly kind: "fails"; readonly reason: string }
+  /** `reason` names a secret that another node still lacks. */
+  | { readonly kind: "works"; readonly node: string; readonly reason?: string }
+  | { readonly kind: "fails"; readonly reason: string; readonly hint?: string }
   /** This machine can't ask the store, but the runner may. */
   | { readonly kind: "untried"; readonly reason: string };
 
@@ -50,6 +52,8 @@ export async function tryCredential(
   const [name = ""] = Object.keys(values);
   const scheme = schemes.get(name);
   if (scheme === undefined) return undefined;
+  if (scheme === "ref+sops" && listIdentities(values[name] ?? "").length === 0)
+    return { kind: "fails", reason: "An age key starts with AGE-SECRET-KEY-" };
 
   const clusters = context.layout.clusters.filter((one) => scheme === "ref+sops" || credentialsOf(one).includes(name));
   const tried = await Promise.all(
@@ -66,22 +70,22 @@ async function tryInCluster(
   context: CredentialContext,
 ): Promise<CredentialResult | undefined> {
   const nodes = listReferences(cluster, scheme, context.layout);
-  if (nodes.length === 0) return undefined;
+  const hasFailedNodes = context.layout.nodes.get(cluster.name)?.length !== cluster.nodes.length;
+  if (nodes.length === 0)
+    return hasFailedNodes ? { kind: "untried", reason: "no node that uses it renders" } : undefined;
 
-  const reason = await whyUntried(cluster, scheme, values, context);
-  if (reason !== undefined) return { kind: "untried", reason };
+  const obstacle = await whyUntried(cluster, scheme, values, context);
+  if (obstacle !== undefined) return { kind: "untried", reason: obstacle };
 
   const all = new Map(nodes.flatMap(({ references }) => references.map((one) => [one.text, one] as const)));
   const stores = openWith(values, cluster, context);
   const lookups = await lookUpReferences([...all.values()], stores, { signal: context.call.signal, timeoutMs: 30_000 });
 
   const whole = nodes.find(({ references }) => references.every(({ text }) => lookups.get(text)?.kind === "found"));
-  if (whole) return { kind: "works", node: whole.name };
-
-  const [missing] = [...lookups].flatMap(([text, lookup]) =>
-    lookup.kind === "missing" ? `${text}: ${lookup.reason}` : [],
+  const [reason] = [...lookups].flatMap(([text, lookup]) =>
+    lookup.kind === "missing" ? `Cannot read ${text}: ${lookup.reason}` : [],
   );
-  return { kind: "fails", reason: `Cannot read ${missing}` };
+  return whole ? { kind: "works", node: whole.name, reason } : { kind: "fails", reason: reason ?? "" };
 }
 
 /** Lists the nodes that use a store, each with its references. */
@@ -133,5 +137,6 @@ function openWith(
 
 function toResult(error: unknown): CredentialResult {
   if (!(error instanceof UserError)) throw error;
-  return { kind: error.code === "secret_store_unreachable" ? "untried" : "fails", reason: error.message };
+  if (error.code === "secret_store_unreachable") return { kind: "untried", reason: error.message };
+  return { kind: "fails", reason: error.message, hint: error.hint };
 }

@@ -198,15 +198,17 @@ function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Me
     const [own, needed] = [existing.items.find(hasId), desired.items.find(hasId)];
     if (needed === undefined) existing.items = existing.items.filter((item) => !hasId(item));
     else if (own === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, needed);
-    else if (isMap(own) && isMap(needed)) addPing(own, needed);
+    else if (isMap(own) && isMap(needed)) addInputs(own, needed);
   }
 }
 
-/** A step keeps its pin and its inputs. But the first `setup` may not have known an IP address for the tunnel to wait for. */
-function addPing(existing: YAMLMap, desired: YAMLMap): void {
+/** A step keeps its pin and its inputs. It gains only those that an earlier `setup` may have left out. */
+function addInputs(existing: YAMLMap, desired: YAMLMap): void {
   const inputs = existing.get("with");
-  const ping = desired.getIn(["with", "ping"], true);
-  if (ping && isMap(inputs) && !inputs.has("ping")) inputs.set("ping", ping);
+  for (const name of ["args", "ping"]) {
+    const value = desired.getIn(["with", name], true);
+    if (value && isMap(inputs) && !inputs.has(name)) inputs.set(name, value);
+  }
 }
 
 function findOurStep(steps: unknown, document: Document): unknown {

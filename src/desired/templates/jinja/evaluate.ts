@@ -43,8 +43,22 @@ export function holds(condition: Expression, context: Evaluation): boolean {
 /** Evaluates the arguments of a call, and passes them with `value` to the filter, test or function. */
 export function callBuiltin(kind: BuiltinKind, call: Call, value: Value, context: Evaluation): Value {
   const builtin = findBuiltin(kind, call.name);
+  if (!keepsReference.test(call.name)) requirePlain(value);
+
   const keywords = new Map([...call.keywords].map(([name, argument]) => [name, evaluate(argument, context)]));
   return new Arguments(context, evaluateAll(call.positional, context), keywords).passTo(builtin, value);
+}
+
+/** These filters and tests do to a reference what they would do to its secret. */
+const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|indent|tojson)$/;
+
+/** Refuses a line with a reference from an env file. `urlencode` would break the reference, and the node would get that. */
+function requirePlain(value: Value): Value {
+  const hasReference = typeof value === "string" && !value.includes("\n") && /ref\+op:\/\/[\w./%-]+\+/.test(value);
+  if (!hasReference) return value;
+
+  const hint = "Print the variable as it is, and store it in 1Password in the form that the config needs.";
+  throw new TemplateError("it computes with a secret, which is read only after rendering", hint);
 }
 
 function evaluateNode(expression: Expression, context: Evaluation): Value {
@@ -60,7 +74,11 @@ function evaluateNode(expression: Expression, context: Evaluation): Value {
     case "Lookup":
       return evaluateLookup(expression, context);
     case "Slice":
-      return slice(evaluateDefined(expression.target, context), evaluateAll(expression.bounds, context), context.meter);
+      return slice(
+        requirePlain(evaluateDefined(expression.target, context)),
+        evaluateAll(expression.bounds, context),
+        context.meter,
+      );
     case "Function":
       return callFunction(expression.call, context);
     case "Filter":
@@ -149,6 +167,8 @@ function evaluateComparison({ first, rest }: SyntaxNode<"Compare">, context: Eva
   let left = evaluateDefined(first, context);
   for (const [operator, operand] of rest) {
     const right = evaluateDefined(operand, context);
+    // A secret is never empty, and neither is its reference.
+    if (left !== "" && right !== "") [left, right].forEach(requirePlain);
     if (!comparisons[operator](left, right, context.meter)) return false;
     left = right;
   }
