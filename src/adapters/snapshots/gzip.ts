@@ -1,30 +1,31 @@
 /** Compresses snapshots as a stream. gzip is on every machine, and Node.js 20 has no Zstandard. */
 import { pipeline, Readable, type Transform } from "node:stream";
-import { createGunzip, createGzip } from "node:zlib";
+import { promisify } from "node:util";
+import { createGunzip, gzip as gzipWithCallback } from "node:zlib";
 
 type Chunks = AsyncIterable<Uint8Array>;
 
-/** Each chunk that goes in or comes out is a trip to zlib's thread, so small chunks nearly double the time. */
 const chunkSize = 64 * 1024;
-const batchBytes = 256 * 1024;
+const blockBytes = 1024 * 1024;
+const gzipBlock = promisify(gzipWithCallback);
 
-/** Compresses a stream into the format of `gzip`. */
-export function gzip(chunks: Chunks): Chunks {
-  return transform(inBatches(chunks), createGzip({ chunkSize }));
-}
-
-async function* inBatches(chunks: Chunks): Chunks {
-  const batch: Uint8Array[] = [];
-  let bytes = 0;
+/**
+ * Compresses a stream into a gzip file with one member for each block (RFC 1952, section 2.2).
+ * A zlib stream would take nearly twice as long, because each small chunk is a trip to zlib's thread.
+ */
+export async function* gzip(chunks: Chunks): Chunks {
+  const block = Buffer.allocUnsafe(blockBytes);
+  let used = 0;
   for await (const chunk of chunks) {
-    batch.push(chunk);
-    bytes += chunk.length;
-    if (bytes < batchBytes) continue;
-
-    yield Buffer.concat(batch.splice(0));
-    bytes = 0;
+    for (let taken = 0; taken < chunk.length; ) {
+      const part = chunk.subarray(taken, taken + blockBytes - used);
+      block.set(part, used);
+      taken += part.length;
+      used = (used + part.length) % blockBytes;
+      if (used === 0) yield await gzipBlock(block, { chunkSize });
+    }
   }
-  yield Buffer.concat(batch);
+  yield await gzipBlock(block.subarray(0, used), { chunkSize });
 }
 
 /**
