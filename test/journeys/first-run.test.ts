@@ -1,19 +1,16 @@
 /** The first run after the merge of `setup` says on its pull request whether the runner is ready. */
 
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { expect, test } from "vitest";
-import { parseDocument } from "yaml";
 import { dispatchEvent, pushEvent } from "../../simulators/github/event-payloads.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { settings } from "../support/drive-action.ts";
-import { startFirstDay } from "../support/first-day-scene.ts";
+import { routeToApiServers, startFirstDay } from "../support/first-day-scene.ts";
 import { textsOf } from "../support/setup-scene.ts";
 
 const workflow = ".github/workflows/talos-chatops.yaml";
 
 test("one comment names each thing that is missing, until all works and a backup is stored", async () => {
-  const day = await startWithRoutes();
+  const day = await startFirstDay();
+  await routeToApiServers(day);
   const { cluster, from, repository } = day;
   const [pull = expect.fail("no pull request")] = await day.setup("--yes").then(() => repository.issues.values());
   const before = repository.branches.get("main") ?? "";
@@ -48,12 +45,3 @@ test("one comment names each thing that is missing, until all works and a backup
   expect(pull.comments).toHaveLength(1);
   expect(cluster.writes().map(({ method }) => method)).toEqual(["EtcdSnapshot", "EtcdSnapshot"]);
 });
-
-/** Each simulated API server listens on its node's loopback address, so the settings have to name those. */
-async function startWithRoutes() {
-  const day = await startFirstDay();
-  const document = parseDocument(await readFile(join(day.root, settings), "utf8"));
-  for (const { name, host } of day.cluster.nodes) document.setIn(["clusters", "main", "nodes", name, "address"], host);
-  await day.write(settings, String(document));
-  return day;
-}

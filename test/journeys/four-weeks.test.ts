@@ -37,6 +37,7 @@ const jobsThatMatter: Readonly<Record<number, readonly NightlyJob[]>> = {
 const expectedDiary = {
   1: [
     "comment on Set up talos-chatops: sync done",
+    "comment on Set up talos-chatops: first",
     "phone: operation test",
     "dashboard: ✅",
     "nodes: v1.11.5 v1.34.3 8192",

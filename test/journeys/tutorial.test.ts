@@ -40,7 +40,7 @@ test("with Tailscale, one setup gets Renovate's patch onto the nodes in the wind
   expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
 
   await mergeAs(day, "renovate[bot]", issue);
-  expect(day.cluster.writes()).toEqual([]);
+  expect(day.cluster.writes(), "only the first run's backup").toMatchObject([{ method: "EtcdSnapshot" }]);
   const waits = [...day.repository.runs.values()].some(({ inputs }) => inputs["until"]);
   expect(waits, "only a self-hosted runner waits so long").toBe(false);
 
@@ -152,7 +152,7 @@ async function setUpDocker(day: FirstDay, phoneUrl: string): Promise<void> {
   ]);
   expectShown(shown, output);
 
-  const printed = output.trimEnd().split("\n").at(-1)?.trim().replace(day.root, "~");
+  const printed = /TALOS_CHATOPS_KEYS=.*/.exec(output)?.[0].replace(day.root, "~");
   expect(start).toBe(`$ ${printed?.replace(resolve("."), "../talos-chatops")}`);
 }
 

@@ -1,7 +1,8 @@
 /** A repository that has never seen talos-chatops. Its jobs get only the workflows and secrets that `setup` put there. */
 
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { parse } from "yaml";
+import { parse, parseDocument } from "yaml";
 import { addApp } from "../../playground/playground-repository.ts";
 import { startBotProcess } from "../../playground/start-bot-process.ts";
 import { readShippedAction } from "../../playground/start-playground.ts";
@@ -158,6 +159,17 @@ export async function startFirstDay({
       atEnd(close);
     },
   };
+}
+
+/** Puts the nodes' loopback addresses into the settings. With the example's own, a runner reaches only the cluster's endpoint. */
+export async function routeToApiServers({
+  cluster,
+  root,
+  write,
+}: Pick<FirstDay, "cluster" | "root" | "write">): Promise<void> {
+  const document = parseDocument(await readFile(join(root, settings), "utf8"));
+  for (const { name, host } of cluster.nodes) document.setIn(["clusters", "main", "nodes", name, "address"], host);
+  await write(settings, String(document));
 }
 
 /** A scheduled run belongs to the workflow with its entry. Tests choose their own hours. */

@@ -11,7 +11,7 @@ import type { Notice } from "../../src/operations/ports/notifier.ts";
 import { storeEnvironment } from "./action-scene.ts";
 import { atEnd } from "./at-end.ts";
 import { settings } from "./drive-action.ts";
-import { type FirstDay, startFirstDay } from "./first-day-scene.ts";
+import { type FirstDay, routeToApiServers, startFirstDay } from "./first-day-scene.ts";
 import { textsOf } from "./setup-scene.ts";
 
 export type Owner = Awaited<ReturnType<typeof startOwner>>;
@@ -39,6 +39,7 @@ export async function startOwner({ moreSettings = "", runner = runWorkflow }: Ow
   Object.assign(world.state, { now: () => new Date(Date.now() + clock.offsetMs) });
   cluster.kubernetes.addFault(clock);
 
+  await routeToApiServers(scene);
   await appendFile(join(scene.root, settings), `${moreSettings}    notifications: [{ type: webhook }]\n`);
 
   return {

@@ -1,5 +1,6 @@
 /** Shows what talos-chatops has left in GitHub, the clusters and the nodes, asks once, then removes it. */
 
+import { removeAnswers } from "../setup/answers.ts";
 import { applySteps, confirmSteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -38,6 +39,7 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
 
   if (await confirmSteps(call, changes)) {
     await plan.underLocks(() => applySteps(call, "uninstall", changes));
+    await removeAnswers(state.local.root);
     output.say("");
   }
 

@@ -39,13 +39,13 @@ export const writersAreAdmins = {
   hint: "Give write access only to people and Apps that may own the cluster. Or upgrade to GitHub Pro or Team, and run setup again.",
 };
 
-/** What `setup` and `doctor` say about a default branch without a rule, if no command needs a second person. */
-export function pushersAreAdmins(branch: string): Finding {
+/** What `doctor` says about a default branch without a rule, if no command needs a second person. */
+function pushersAreAdmins(branch: string): Finding {
   const message = `Anyone who can push to the branch ${branch} is a cluster admin, bots included`;
   return ok("pushers_are_admins", message);
 }
 
-/** What `setup` and `doctor` always say. It is no warning, because no setting changes it. */
+/** What `doctor` always says. It is no warning, because no setting changes it. */
 export const mergersAreAdmins = ok(
   "mergers_are_admins",
   "Anyone who can merge an app is a cluster admin through Flux or Argo CD, with or without approvals",

@@ -4,7 +4,7 @@
  * They are kept on this machine, because any writer can change that pull request.
  */
 
-import { readFile } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import * as z from "zod/mini";
 import type { OpenProposal, Proposal } from "../../adapters/github/setup-pull-request.ts";
@@ -50,6 +50,11 @@ export async function saveAnswers(
 ): Promise<void> {
   const text = JSON.stringify({ url, settingsId: await identifySettings(files), answers: Object.fromEntries(answers) });
   await writeFileAtomically(await answersFile(root), text, { replace: true });
+}
+
+/** Deletes the saved answers of the clone in this folder, if it has any. */
+export async function removeAnswers(root: string): Promise<void> {
+  await rm(await answersFile(root), { force: true });
 }
 
 async function identifySettings(files: RepositoryFiles): Promise<string> {

@@ -112,15 +112,23 @@ describe("createAkeylessStore()", () => {
   });
 
   test.for([
-    { name: "keeps failing", answer: { status: 500, body: { error: "t0k3n" } } },
-    { name: "isn't Akeyless", answer: { status: 200, body: "<html>t0k3n</html>" } },
-    { name: "redirects", answer: { status: 302, headers: { location: "https://example.com/" } } },
-    { name: "sends an oversized response", answer: { status: 200, body: "t0k3n".repeat(1024 * 1024) } },
-    { name: "hangs", answer: noAnswer },
-  ] as const)("fails on a service that $name, without quoting it", async ({ answer }) => {
+    { name: "keeps failing", answer: { status: 500, body: { error: "t0k3n" } }, code: "secret_store_unreachable" },
+    { name: "isn't Akeyless", answer: { status: 200, body: "<html>t0k3n</html>" }, code: "secret_store_failed" },
+    {
+      name: "redirects",
+      answer: { status: 302, headers: { location: "https://example.com/" } },
+      code: "secret_store_unreachable",
+    },
+    {
+      name: "sends an oversized response",
+      answer: { status: 200, body: "t0k3n".repeat(1024 * 1024) },
+      code: "secret_store_unreachable",
+    },
+    { name: "hangs", answer: noAnswer, code: "secret_store_unreachable" },
+  ] as const)("fails on a service that $name, without quoting it", async ({ answer, code }) => {
     const { read } = await start({ fault: () => answer });
     const error: unknown = await read(["plain"]).catch((thrown: unknown) => thrown);
-    expect(error).toMatchObject({ code: "secret_store_failed" });
+    expect(error).toMatchObject({ code });
     expect(String(error)).not.toContain("t0k3n");
   });
 
@@ -128,7 +136,7 @@ describe("createAkeylessStore()", () => {
     const { service, read } = await start();
     await service.close();
     await expect(read(["plain"])).rejects.toMatchObject({
-      code: "secret_store_failed",
+      code: "secret_store_unreachable",
       message: expect.stringContaining("ECONNREFUSED"),
     });
   });

@@ -151,7 +151,7 @@ describe("createCommandStore()", () => {
     const store = createCommandStore({ scheme: "op", command, root, environment: {}, variables: [] });
     const reading = store.read([{ scheme: "op", path: "a", text: "op://a" }], { signal });
     await expect(reading).rejects.toMatchObject({
-      code: "secret_store_failed",
+      code: "secret_store_unreachable",
       message: expect.stringContaining("PATH"),
     });
   });
@@ -166,6 +166,6 @@ describe("createCommandStore()", () => {
       expect(() => make(program)).toThrow(expect.objectContaining({ code: "settings_invalid" }));
     }
     const reading = make("evil").read([{ scheme: "op", path: "a", text: "op://a" }], { signal });
-    await expect(reading).rejects.toMatchObject({ code: "secret_store_failed" });
+    await expect(reading).rejects.toMatchObject({ code: "secret_store_unreachable" });
   });
 });

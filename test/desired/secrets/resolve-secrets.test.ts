@@ -138,7 +138,7 @@ describe("resolveSecrets()", () => {
   test("ends at its deadline although a store ignores the signal", async () => {
     const store: SecretStore = { scheme: "ak", read: () => new Promise(() => undefined) };
     const resolving = resolveSecrets([config("a: ak://a")], { stores: [store], signal, timeoutMs: 5 });
-    await expect(resolving).rejects.toMatchObject({ code: "secret_store_failed" });
+    await expect(resolving).rejects.toMatchObject({ code: "secret_store_unreachable" });
   });
 
   test("ends with the caller's reason when cancelled", async () => {

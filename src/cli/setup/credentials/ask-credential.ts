@@ -55,9 +55,11 @@ function asks(call: CommandCall): boolean {
 }
 
 async function askForValue(call: CommandCall, name: string, offered: string | undefined): Promise<string | undefined> {
-  const choices = offered ? `Enter takes ${sopsKey}; "none" skips` : "Enter skips";
+  const prompt = offered
+    ? `Paste ${name} (hidden; Enter takes ${sopsKey}; "none" skips): `
+    : `Paste ${name} (hidden; Enter skips): `;
   for (;;) {
-    const value = await askSecret(call, `Paste ${name} (hidden; ${choices}): `);
+    const value = await askSecret(call, prompt);
     if (value === "") return offered;
     if (value === "none") return undefined;
     if (!name.endsWith("_URL") || /^https?:\/\/./.test(value)) return value;
