@@ -170,7 +170,7 @@ async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> 
   const startsSync = await planMerges(job);
   // By now, `planMerges` has waited until GitHub lists the push.
   if (task.kind === "commit" && task.trigger !== "schedule") {
-    const { verifyRunner } = await import("./first-run/verify-runner.ts");
+    const { verifyRunner } = await import("./verify-runner.ts");
     await verifyRunner(job);
   }
 

@@ -7,7 +7,7 @@ import { isPlanJob, listJobs, type RunJob } from "../adapters/github/workflow-ru
 import type { Clock } from "../operations/ports/clock.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
-import { findUnverifiedSetup } from "./first-run/find-setup.ts";
+import { findUnverifiedSetup } from "./find-setup.ts";
 import type { Job } from "./job/open-job.ts";
 import { branchOf, type JobRepository } from "./job/repository.ts";
 

@@ -25,19 +25,9 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
   }
 }
 
-/** Returns the environment whose reviewers approve the cluster's commands, if they do. */
-export function reviewedEnvironment({ approvals, environment }: Cluster): string | undefined {
-  return Object.values(approvals).includes("environment") ? environment : undefined;
-}
-
 /** Finds the permission rule that decides who may sync all nodes. */
 export function ruleForSync({ permissions }: Cluster): PermissionRule | undefined {
   return permissions.find((rule) => ruleMatches(rule, { name: "sync", risk: "change" }, "controlplane"));
-}
-
-/** Tells whether the cluster's snapshots outlive the job that takes them. */
-export function hasBackups({ snapshots: { artifact, directory, s3 } }: Cluster): boolean {
-  return Boolean(artifact || directory || s3);
 }
 
 function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {

@@ -1,16 +1,17 @@
 /** Looks at the stored snapshots, because a backup that stopped or was deleted makes no noise. */
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { openArtifacts } from "../../adapters/github/artifacts.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import { openSnapshotSource } from "../../open-cluster.ts";
 import { maxBackupGapMs } from "../../operations/engine/gates/gate-snapshots.ts";
 import type { StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions, type Repository } from "../terminal/open-repository.ts";
-import { hasBackups } from "./check-settings.ts";
 import { type Finding, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning } = findingsOf("settings");

@@ -12,19 +12,14 @@ import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import { reviewedEnvironment } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { checkEnvironment } from "./check-environment.ts";
 import { checkForkApproval, checkRunners } from "./check-runners.ts";
-import {
-  checkBranchSettings,
-  checkPeople,
-  checkSettings,
-  hasBackups,
-  type NamedPeople,
-  reviewedEnvironment,
-} from "./check-settings.ts";
+import { checkBranchSettings, checkPeople, checkSettings, type NamedPeople } from "./check-settings.ts";
 import {
   checkDefaults,
   checkDisabled,

@@ -1,10 +1,10 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
+import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import { checkTitle } from "../../health/gates/run-checks.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
 import { alertBlock } from "../../report/text/markdown.ts";
 import type { Note } from "../../shared/errors.ts";
-import { hasBackups } from "../doctor/check-settings.ts";
 import type { RenovateAnswer } from "./choose.ts";
 
 interface Merge {

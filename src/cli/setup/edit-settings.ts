@@ -4,7 +4,7 @@ import { type Document, isSeq, parseDocument } from "yaml";
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { hasBackups } from "../doctor/check-settings.ts";
+import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { lastWithinQuota, minLast } from "./artifact-quota.ts";
 import {

@@ -1,12 +1,13 @@
 /** The environments that hold the secrets. Only the default branch can use them. */
+
 import { allowBranch, protectEnvironment } from "../../adapters/github/configure-repository.ts";
 import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { failureStatus } from "../../adapters/github/github-error.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
+import { reviewedEnvironment } from "../../desired/cluster/approval-mode.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { reviewedEnvironment } from "../doctor/check-settings.ts";
 import type { Review } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { you } from "./choose.ts";

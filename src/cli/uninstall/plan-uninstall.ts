@@ -1,6 +1,7 @@
 /** Takes what was read of GitHub and the clusters, and returns all steps in an order that is safe to interrupt. */
+
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { hasBackups } from "../doctor/check-settings.ts";
+import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { OpenedClusters } from "./open-clusters.ts";
 import { planApps } from "./plan-apps.ts";

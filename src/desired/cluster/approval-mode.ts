@@ -28,3 +28,8 @@ export function describeWeakening(cluster: ApprovalSettings, risk: ApprovalRisk)
   const change = `from ${name(requiredMode(cluster, risk))} to ${name(modeOf(cluster, risk))}`;
   return `A commit has changed approvals.${risk} ${change}, so the earlier setting applies once more`;
 }
+
+/** Returns the environment whose reviewers approve the cluster's commands, if they do. */
+export function reviewedEnvironment({ approvals, environment }: Cluster): string | undefined {
+  return Object.values(approvals).includes("environment") ? environment : undefined;
+}

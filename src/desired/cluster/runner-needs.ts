@@ -29,3 +29,8 @@ export function credentialsOf(cluster: Cluster): readonly string[] {
 export function programsOf(cluster: Cluster): readonly string[] {
   return Object.values(storesOf(cluster).commands).flatMap(([program]) => program ?? []);
 }
+
+/** Tells whether the cluster's snapshots outlive the job that takes them. */
+export function hasBackups({ snapshots: { artifact, directory, s3 } }: Cluster): boolean {
+  return Boolean(artifact || directory || s3);
+}

@@ -2,12 +2,11 @@
 
 import { readWorkflow, type Workflow } from "../../../adapters/github/read-workflow.ts";
 import { type Settings, usesSyncWorkflow } from "../../../desired/cluster/cluster.ts";
-import { programsOf } from "../../../desired/cluster/runner-needs.ts";
+import { hasBackups, programsOf } from "../../../desired/cluster/runner-needs.ts";
 import { syncSchedule } from "../../../desired/cluster/sync-schedule.ts";
 import { logLine } from "../../../report/text/terminal.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
-import { hasBackups } from "../../doctor/check-settings.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { currentLabel } from "../choose.ts";

@@ -1,10 +1,10 @@
-import type { DefaultBranch } from "../../adapters/github/commits.ts";
-import { listPushes } from "../../adapters/github/merges.ts";
-import { listOwnComments } from "../../adapters/github/own-comments.ts";
-import { setupBranch } from "../../adapters/github/setup-pull-request.ts";
-import { readReadiness } from "../../report/render-readiness.ts";
-import type { Job } from "../job/open-job.ts";
-import type { CommentPlace } from "../job/publisher.ts";
+import type { DefaultBranch } from "../adapters/github/commits.ts";
+import { listPushes } from "../adapters/github/merges.ts";
+import { listOwnComments } from "../adapters/github/own-comments.ts";
+import { setupBranch } from "../adapters/github/setup-pull-request.ts";
+import { readReadiness } from "../report/render-readiness.ts";
+import type { Job } from "./job/open-job.ts";
+import type { CommentPlace } from "./job/publisher.ts";
 
 export interface UnverifiedSetup extends CommentPlace {
   /** An earlier run has said "not ready". */

@@ -1,12 +1,12 @@
 /** After a `setup`, the plan job tries all that the runner will need at night, while the owner is still watching. */
 
-import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
-import { type ClusterReadiness, renderReadiness } from "../../report/render-readiness.ts";
-import { UserError } from "../../shared/errors.ts";
-import { readBranch } from "../command/merge-history.ts";
-import type { Job } from "../job/open-job.ts";
-import { redactionFailed } from "../job/publisher.ts";
+import { chooseClusters } from "../desired/cluster/choose-cluster.ts";
+import { type ClusterReadiness, renderReadiness } from "../report/render-readiness.ts";
+import { UserError } from "../shared/errors.ts";
+import { readBranch } from "./command/merge-history.ts";
 import { findUnverifiedSetup } from "./find-setup.ts";
+import type { Job } from "./job/open-job.ts";
+import { redactionFailed } from "./job/publisher.ts";
 
 /** Checks the runner, and posts the result on the pull request of `setup`. It changes no node, and stops no sync. */
 export async function verifyRunner(job: Job): Promise<void> {
@@ -24,10 +24,10 @@ async function checkAndPost(job: Job): Promise<void> {
   const place = await findUnverifiedSetup(branch, job);
   if (place === undefined) return;
 
-  const { checkCluster } = await import("./check-cluster.ts");
+  const { checkReadiness } = await import("./check-readiness.ts");
   const clusters: ClusterReadiness[] = [];
   for (const cluster of chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] }))
-    clusters.push(await checkCluster(cluster, branch, job, place));
+    clusters.push(await checkReadiness(cluster, branch, job, place));
 
   const workflowUrl = `${publisher.links.repositoryUrl}/actions/workflows/${repository.run.workflow}`;
   const text = renderReadiness(publisher.redactor.data(clusters), { ...publisher.links, workflowUrl });

@@ -1,27 +1,27 @@
 import pMap from "p-map";
-import type { DefaultBranch } from "../../adapters/github/commits.ts";
-import { hasBackups, reviewedEnvironment } from "../../cli/doctor/check-settings.ts";
-import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
-import { hasConfigs } from "../../desired/cluster/require-configs.ts";
-import { credentialsOf } from "../../desired/cluster/runner-needs.ts";
-import { openRenderContext } from "../../desired/config/open-render-context.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
-import type { Abortable } from "../../health/probes.ts";
-import type { ReadAccess } from "../../operations/engine/planning/operation-spec.ts";
-import { type ClusterReadiness, hasPassed, type ReadinessCheck } from "../../report/render-readiness.ts";
-import { UserError } from "../../shared/errors.ts";
-import { plural } from "../../shared/plain-text.ts";
-import { isHostedRunner } from "../job/inputs.ts";
-import type { Job } from "../job/open-job.ts";
-import { keepingAll, takeSnapshot } from "../operate-phase/scheduled-snapshot.ts";
-import { diffCluster } from "../plan-phase/diff-cluster.ts";
+import type { DefaultBranch } from "../adapters/github/commits.ts";
+import { reviewedEnvironment } from "../desired/cluster/approval-mode.ts";
+import type { Cluster, Node } from "../desired/cluster/cluster.ts";
+import { findOptionalWorkers } from "../desired/cluster/optional-workers.ts";
+import { hasConfigs } from "../desired/cluster/require-configs.ts";
+import { credentialsOf, hasBackups } from "../desired/cluster/runner-needs.ts";
+import { openRenderContext } from "../desired/config/open-render-context.ts";
+import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
+import type { Abortable } from "../health/probes.ts";
+import type { ReadAccess } from "../operations/engine/planning/operation-spec.ts";
+import { type ClusterReadiness, hasPassed, type ReadinessCheck } from "../report/render-readiness.ts";
+import { UserError } from "../shared/errors.ts";
+import { plural } from "../shared/plain-text.ts";
 import type { UnverifiedSetup } from "./find-setup.ts";
+import { isHostedRunner } from "./job/inputs.ts";
+import type { Job } from "./job/open-job.ts";
+import { keepingAll, takeSnapshot } from "./operate-phase/scheduled-snapshot.ts";
+import { diffCluster } from "./plan-phase/diff-cluster.ts";
 
 type Result = Omit<ReadinessCheck, "subject">;
 
 /** Checks that this runner can render a cluster's configs, reach its nodes and API servers, and store its backup. */
-export async function checkCluster(
+export async function checkReadiness(
   cluster: Cluster,
   branch: DefaultBranch,
   job: Job,
