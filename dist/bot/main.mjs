@@ -11467,7 +11467,10 @@ var init_settings_schema = __esm({
       ),
       topf: optional2(path, "Path of topf.yaml."),
       talhelper: optional2(path, "Path of talconfig.yaml."),
-      envFiles: optional2(array(path), "Replaces talenv.yaml and talenv.sops.yaml, like talhelper's --env-file."),
+      envFiles: optional2(
+        array(path),
+        "Files of NAME=value lines, such as the file for op run. With talhelper, they replace talenv.yaml and talenv.sops.yaml."
+      ),
       secretsBundle: optional2(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
       generate: optional2(generate, "Options of talosctl gen config. Its result takes the place of base."),
       patches: optional2(
@@ -11924,6 +11927,38 @@ var init_propose_talhelper = __esm({
   }
 });
 
+// src/desired/config/parse-env-file.ts
+function parseEnvFile(source) {
+  const earlier = /* @__PURE__ */ new Map();
+  const expand2 = (text3) => text3.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name3) => name3 ? earlier.get(name3) ?? "" : "$");
+  const isForOp = source.includes("op://");
+  const usesShell = (text3) => text3.match(/(?<=(?<!\\)\$\{?)[A-Z\d_]+/g)?.some((name3) => !earlier.has(name3));
+  let length = 0;
+  return source.split(/\r?\n/).flatMap((written, index) => {
+    if (/^\s*(#|$)|^---$/.test(written)) return [];
+    const [, name3, single, double, bare] = assignment3.exec(written) ?? [];
+    if (isForOp && usesShell(double ?? bare ?? "")) return [];
+    const text3 = single ?? expand2(double ?? bare ?? "");
+    length += text3.length;
+    if (name3 === void 0 || length > maxLength) return { name: void 0, text: "", line: index + 1 };
+    earlier.set(name3, text3);
+    const reference3 = toReference(text3);
+    return { name: name3, text: reference3 ?? text3, isReference: reference3 !== void 0, line: index + 1 };
+  });
+}
+function toReference(text3) {
+  const reference3 = /^(?:\{\{ ?)?(op:\/\/[\w./ -]+)(?:\}\})?$/.exec(text3)?.[1];
+  return reference3 && `ref+${reference3.trim().replaceAll(" ", "%20")}+`;
+}
+var maxLength, assignment3;
+var init_parse_env_file = __esm({
+  "src/desired/config/parse-env-file.ts"() {
+    "use strict";
+    maxLength = 1e6;
+    assignment3 = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
+  }
+});
+
 // src/desired/layouts/read-node-list.ts
 async function readNodeList(list5, files, options2) {
   const nodes3 = await readEntries(list5, files, options2);
@@ -11987,27 +12022,11 @@ function defaultPaths(talconfig, name3) {
   const endings = ["yaml", "sops.yaml", "yml", "sops.yml"];
   return endings.map((ending) => import_node_path4.posix.join(import_node_path4.posix.dirname(talconfig), `${name3}.${ending}`));
 }
-function parseTalenv(source) {
-  const earlier = /* @__PURE__ */ new Map();
-  const expand2 = (text3) => text3.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name3) => name3 ? earlier.get(name3) ?? "" : "$");
-  let length = 0;
-  return source.split(/\r?\n/).flatMap((written, index) => {
-    if (/^\s*(#|$)|^---$/.test(written)) return [];
-    const [, name3, single, double, bare] = assignment3.exec(written) ?? [];
-    const text3 = single ?? expand2(double ?? bare ?? "");
-    length += text3.length;
-    if (name3 === void 0 || length > maxLength) return { name: void 0, text: "", line: index + 1 };
-    earlier.set(name3, text3);
-    return { name: name3, text: text3, line: index + 1 };
-  });
-}
-var import_node_path4, maxLength, assignment3;
+var import_node_path4;
 var init_talenv = __esm({
   "src/desired/layouts/talhelper/talenv.ts"() {
     "use strict";
     import_node_path4 = __toESM(require_node_path(), 1);
-    maxLength = 1e6;
-    assignment3 = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
   }
 });
 
@@ -12025,7 +12044,7 @@ async function readPlainVariables(file, config5, files) {
   const variables2 = new Map(Object.entries(config5.variables).filter(([, text3]) => !text3?.includes("{")));
   for (const path5 of config5.envFiles ?? await findBeside(file, "talenv", files)) {
     const source = await files.read(path5) ?? "";
-    for (const { name: name3, text: text3 } of parseTalenv(source.replace(/^sops:.*/ms, "")))
+    for (const { name: name3, text: text3 } of parseEnvFile(source.replace(/^sops:.*/ms, "")))
       if (name3 !== void 0) variables2.set(name3, isEncrypted(text3) ? null : text3);
   }
   return variables2;
@@ -12082,6 +12101,7 @@ var init_read_talhelper_nodes = __esm({
     "use strict";
     init_mini();
     init_settings_schema();
+    init_parse_env_file();
     init_read_node_list();
     init_talenv();
     isEncrypted = (text3) => text3.startsWith("ENC[");
@@ -43655,10 +43675,14 @@ var patternOf = memoize((schemes) => {
   return new RegExp(`(?:${reference3})(?:\\|(?<filter>b64dec|quote))?`, "g");
 });
 function parseReference(written, schemes) {
-  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written);
-  const text3 = isOnePassword || written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
+  const text3 = withoutVals(written, schemes);
   const scheme2 = text3.slice(0, text3.indexOf("://"));
   return { scheme: scheme2, path: text3.slice(scheme2.length + 3), text: text3 };
+}
+function withoutVals(written, schemes) {
+  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
+  if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");
+  return written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
 }
 
 // src/diff/redaction/redact-url.ts
@@ -45418,11 +45442,10 @@ function checkConfigKeys(source, name3, keys, layout) {
     atKey: true
   });
 }
-var settingsWithNodeList = ["secretsBundle", "variables", "todo"];
+var settingsWithNodeList = ["secretsBundle", "envFiles", "variables", "todo"];
 var settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
 function isUsedBy(layout, key) {
   if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
-  if (key === "envFiles") return layout === "talhelper";
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
   return key !== "secretsBundle";
@@ -53853,6 +53876,7 @@ var reasons = {
   run_deleted: { text: "its workflow run was deleted", next: retryHint, again: true },
   secret_missing: { text: "a referenced secret is missing", next: plan2 },
   secret_store_failed: { text: "the secret store cannot be read", next: log },
+  secret_store_unreachable: { text: "the secret store cannot be reached", next: log },
   settings_invalid: { text: "the settings are invalid", next: settings },
   settings_missing: { text: "the default branch has no settings", next: settings },
   snapshot_invalid: { text: "the etcd snapshot is incomplete", next: log },
