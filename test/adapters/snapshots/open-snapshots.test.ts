@@ -244,7 +244,7 @@ describe("artifacts", () => {
 
     service.storage.quotaBytes = 0;
     await expect(save(18)).rejects.toThrow(/quota/);
-    expect(await days()).toEqual([17]);
+    expect(await days()).toEqual([17, 14]);
   });
 
   test.each([
