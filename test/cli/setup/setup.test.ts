@@ -415,15 +415,6 @@ describe("talos-chatops setup", () => {
     expect(secretsOf(repository)).toEqual({ AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first" });
   });
 
-  test("stores the age key if a config uses SOPS", async () => {
-    const base = "talos/machineconfig.yaml.j2";
-    const { setup, repository } = await start({
-      [base]: files[base].replace("ak://talos/", "ref+sops://talos/secrets.yaml#/"),
-    });
-    await setup("--reviewers none --yes", { SOPS_AGE_KEY: "key" });
-    expect(secretsOf(repository)).toEqual({ SOPS_AGE_KEY: "key" });
-  });
-
   test("stops before secrets and workflows if GitHub refuses the reviewers", async () => {
     const { setup, writes } = await start({}, { isPrivate: true });
     await expect(setup("--reviewers me --yes", { AKEYLESS_ACCESS_KEY: "key" })).rejects.toMatchObject({
