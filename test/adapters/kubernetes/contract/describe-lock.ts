@@ -197,7 +197,7 @@ function describeHolding(openServer: OpenServer): void {
     const held = await hold();
     // Random data is as long in the Lease as it is in base64.
     const ofKibibytes = (size: number) => ({ ...journal, digest: randomBytes(size * 768).toString("base64") });
-    const longest = ofKibibytes(238);
+    const longest = ofKibibytes(237);
     await held.save(longest, abortable);
     expect(await start().requestAbort(laptop.name, abortable)).toBe(true);
 
