@@ -1,9 +1,9 @@
 import pMap from "p-map";
 import type { DefaultBranch } from "../adapters/github/commits.ts";
-import { reviewedEnvironment } from "../desired/cluster/approval-mode.ts";
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import { hasConfigs } from "../desired/cluster/require-configs.ts";
+import { reviewedEnvironment } from "../desired/cluster/reviewed-environment.ts";
 import { credentialsOf, hasBackups } from "../desired/cluster/runner-needs.ts";
 import { openRenderContext } from "../desired/config/open-render-context.ts";
 import { identifyNodes } from "../desired/layouts/identify-nodes.ts";

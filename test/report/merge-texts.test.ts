@@ -41,7 +41,7 @@ it("renderMergeNotice() says what became of a merge", () => {
     { kind: "blocked", needsConsent: true },
     { kind: "waiting", reason },
     { kind: "held", reason },
-    { kind: "asked", reason, mode: { kind: "environment" } },
+    { kind: "asked", reason },
     { kind: "suspended", isFirst: true },
     { kind: "suspended", isFirst: false },
     { kind: "outdated", reason },

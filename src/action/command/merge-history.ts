@@ -21,7 +21,6 @@ import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { branchOf, type JobRepository } from "../job/repository.ts";
-import { openApprovalHistory } from "./approval-history.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
 import { isOutcome, readShownState, showOutcome, syncCheckOf } from "./sync-check.ts";
@@ -62,7 +61,6 @@ export function openMergeHistory(
   const listFrom = memoize((sha) => replayable(readPushes(sha, cluster, repository, publisher)));
 
   return {
-    ...openApprovalHistory(cluster, repository),
     filesAt,
     list: (sha) => listFrom(sha)(),
     async showOutcome(push, state) {

@@ -5,7 +5,7 @@ import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { listOwnIssues, publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
-import type { ApprovalMode, Cluster } from "../../desired/cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
@@ -87,7 +87,7 @@ async function describeContext(
     mention: needsPerson(notice) ? (await publisher.whomToCall([to.by.login]))[0] : undefined,
     pushed: to.pull ? undefined : to.sha,
     command: withPlanId(withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []), plan),
-    environment: notice.kind === "asked" && offersReview ? await findReviewers(notice.mode, repository) : undefined,
+    environment: notice.kind === "asked" && offersReview ? await findReviewers(cluster, repository) : undefined,
     redactor: plan?.redactor ?? publisher.redactor,
   };
 }
@@ -162,8 +162,8 @@ export async function removeMergeNotice(pullRequest: number | undefined, cluster
 }
 
 /** Returns the environment whose reviewers can approve a sync in this run, if any. */
-export async function findReviewers({ environment }: ApprovalMode, { github, signal }: JobRepository) {
-  if (environment === undefined) return undefined;
+export async function findReviewers({ approvals, environment }: Cluster, { github, signal }: JobRepository) {
+  if (approvals.change !== "environment" || environment === undefined) return undefined;
   const protection = await readEnvironment(github, environment, { signal });
   return protection.kind === "found" && protection.reviewers > 0 ? environment : undefined;
 }

@@ -93,7 +93,7 @@ export async function runOperatePhase(
   let verified: VerifiedOperation | undefined;
 
   try {
-    verified = await verifyOperation(operation, open, job.connector);
+    verified = await verifyOperation(operation, open);
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, job, { signal: cancel.signal, stop: cancel.stop });

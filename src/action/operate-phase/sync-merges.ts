@@ -4,7 +4,6 @@
  */
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
-import { requiredMode } from "../../desired/cluster/approval-mode.ts";
 import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
 import { clustersAfter } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
@@ -15,7 +14,6 @@ import type { Branch, StoredBranch } from "../../operations/on-merge/merge-ports
 import { concludeSync, followMerges, isTransient, syncPorts } from "../../operations/on-merge/on-merge.ts";
 import { rulesOf } from "../../operations/state/approval.ts";
 import { UserError } from "../../shared/errors.ts";
-import { withHeldApprovals } from "../command/approval-history.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
@@ -36,11 +34,10 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
   const { connector, inputs, publisher, repository } = job;
   const planned = parseOperation(inputs.operation);
   const { sha, settings } = await readBranch(repository);
-  const isReviewed = planned.environment !== "";
-  const named = chooseCluster(settings, { name: planned.cluster });
-  const cluster = isReviewed ? await withHeldApprovals(named, { sha, records: true }, job) : named;
+  const cluster = chooseCluster(settings, { name: planned.cluster });
   const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: givenReports(planned.reports), signal: repository.signal };
+  const isReviewed = planned.environment !== "";
   const verifyAt = (sha: string) =>
     withMergeContext({ ...branch, sha }, connector, (opened) => verifyReview(planned, opened, repository));
   const decision = isReviewed ? undefined : await withMergeContext(branch, connector, followMerges);
@@ -91,7 +88,7 @@ async function verifyReview(
   if (push === undefined || push.id !== planned.push) {
     throw planChangedError("this is no longer the latest push");
   }
-  if (environment !== (await findReviewers(requiredMode(cluster, "change"), repository))) {
+  if (environment !== (await findReviewers(cluster, repository))) {
     throw planChangedError("the cluster's settings have changed since the plan");
   }
 

@@ -5,12 +5,10 @@ import type { Command, Risk } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { headMoved } from "../../chatops/refusals.ts";
 import { requireOwnComment } from "../../chatops/require-own-comment.ts";
-import { requiredMode } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
-import { withHeldApprovals } from "../command/approval-history.ts";
 import { type ApprovalPolicy, choosePolicy, environmentOf } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
@@ -26,7 +24,6 @@ import {
   verifyCommand,
   verifyRun,
 } from "../command/verify-command.ts";
-import type { Connector } from "../job/connector.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;
@@ -53,7 +50,6 @@ export interface VerifiedOperation {
 export async function verifyOperation(
   operation: PlannedOperation,
   open: () => CommandContext,
-  connector: Connector,
 ): Promise<VerifiedOperation> {
   const opened = open();
   const { event, repository } = opened;
@@ -64,11 +60,10 @@ export async function verifyOperation(
 
   const context = opened.forCommand(command);
   const target = await context.target();
-  const named = await context.clusterOf(command);
-  await requirePermission(command, named, context);
+  const cluster = await context.clusterOf(command);
+  await requirePermission(command, cluster, context);
   requireNamedCommit(command, requested);
 
-  const cluster = await withHeldApprovals(named, { sha: target.settingsSha, records: true }, { connector, repository });
   const risk = command.name === "continue" ? assumedRisk(operation, cluster) : riskOf(command);
   const policy = requireSamePolicy({ operation, command, context }, cluster, risk);
   if (appliesHead(command)) {
@@ -79,7 +74,7 @@ export async function verifyOperation(
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
   const verifyAgain = async () => {
-    await verifyOperation(operation, open, connector);
+    await verifyOperation(operation, open);
   };
   return { operation, context, command, cluster, approvedBy, verifyAgain };
 }
@@ -127,8 +122,7 @@ export function keepsApproval({ operation, command, context }: Subject): boolean
 /** Infers the risk of `continue` from its environment. `verifyResume` checks the real one in the journal. */
 function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk {
   // `choosePolicy` would throw if nobody can approve a change, even when this isn't one.
-  const mode = requiredMode(cluster, "change");
-  const changeEnvironment = mode.kind === "environment" ? mode.environment : "";
+  const changeEnvironment = cluster.approvals.change === "environment" ? cluster.environment : "";
   return environment === changeEnvironment ? "change" : "destroy";
 }
 

@@ -1,7 +1,6 @@
 /** Plans the sync of a pull request's diff, to tell reviewers what it would do. Read-only. */
 
 import { formatCommand } from "../../chatops/format-command.ts";
-import { isSameMode, modeOf } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
@@ -96,7 +95,7 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
       // Without Kubernetes, the lock can't be read. The gates report that.
       const state = plan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
       const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
-      const asksBecause = stored && whyAsks(plan, stored, { cluster: spec.cluster, abortedAt: state?.abortedAt });
+      const asksBecause = stored && whyAsks(plan, stored, state?.abortedAt);
       return { command, asksBecause, ...describePlan(plan, state) };
     });
   } catch (error) {
@@ -107,14 +106,8 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
   }
 }
 
-function whyAsks(
-  plan: OperationPlan,
-  { applied, approvals }: MergeState,
-  { cluster, abortedAt }: { readonly cluster: Cluster; readonly abortedAt: number | undefined },
-): string | undefined {
+function whyAsks(plan: OperationPlan, { applied }: MergeState, abortedAt: number | undefined): string | undefined {
   if (suspendedSince(applied, abortedAt) !== undefined) return "No sync starts by itself since the last abort";
-  if (approvals && !isSameMode(modeOf(cluster, "change"), approvals.change))
-    return "The settings for approvals have changed";
   return describeConflicts(compareStates(plan, applied).conflicts, plan) || undefined;
 }
 

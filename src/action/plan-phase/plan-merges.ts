@@ -6,8 +6,7 @@ import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
 import type { FleetReport, ReadReport } from "../../operations/on-merge/merge-ports.ts";
 import { followMerges } from "../../operations/on-merge/on-merge.ts";
-import { ignoreUserError, UserError } from "../../shared/errors.ts";
-import { withHeldApprovals } from "../command/approval-history.ts";
+import { UserError } from "../../shared/errors.ts";
 import { audienceOfApproval } from "../command/audience.ts";
 import { type BranchHead, givenReports, openReports, reportForOthers } from "../command/cluster-reports.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
@@ -29,10 +28,6 @@ export async function planMerges(job: Job): Promise<boolean> {
   const readReport = openReports(clusters, sha, job, givenReports(parseReports(inputs.reports)));
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];
-
-  // The others record their approvals when they decide.
-  for (const cluster of clusters.filter((one) => !usesSyncWorkflow(one)))
-    await withHeldApprovals(cluster, { sha, records: true }, job).catch(ignoreUserError);
 
   let startsSync = false;
   for (const cluster of inOrder(clusters.filter(usesSyncWorkflow))) {
@@ -100,7 +95,7 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   }
 
   const { notice, plan, to } = decision;
-  const environment = notice.kind === "asked" && (await findReviewers(notice.mode, repository));
+  const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
   if (!environment || plan === undefined) return undefined;
 
   const { value: digest, parts } = plan.digest;

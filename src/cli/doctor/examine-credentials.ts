@@ -6,9 +6,9 @@ import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-gi
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "../../adapters/github/read-workflow.ts";
-import { reviewedEnvironment } from "../../desired/cluster/approval-mode.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { reviewedEnvironment } from "../../desired/cluster/reviewed-environment.ts";
 import { credentialsOf } from "../../desired/cluster/runner-needs.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { checkBotMerges } from "./check-bot-merges.ts";

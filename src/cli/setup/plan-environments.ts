@@ -5,8 +5,8 @@ import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/gith
 import { failureStatus } from "../../adapters/github/github-error.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
-import { reviewedEnvironment } from "../../desired/cluster/approval-mode.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
+import { reviewedEnvironment } from "../../desired/cluster/reviewed-environment.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Review } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";

@@ -137,8 +137,6 @@ export interface Cluster {
   readonly jobs?: readonly JobSetting[];
   readonly notifications?: readonly NotificationTarget[];
   readonly approvals: Approvals;
-  /** No setting: the stricter modes that the cluster has recorded, from `holdApprovals`. */
-  readonly heldApprovals?: Partial<Record<keyof Approvals, ApprovalMode>>;
   readonly onMerge: "plan" | "ask" | "sync";
   readonly dashboard: boolean;
   /** The names of the clusters that get a merge first. */
@@ -319,10 +317,4 @@ export function clustersAfter({ name }: Cluster, clusters: readonly Cluster[]): 
 /** Checks whether a check judges every change. If not, it only says when a reboot or a Kubernetes upgrade may start. */
 export function guardsAll({ guards }: Pick<HealthCheck, "guards">): boolean {
   return guards !== "reboots";
-}
-
-/** A value of `approvals`, with the environment if it needs one. */
-export interface ApprovalMode {
-  readonly kind: Approvals[keyof Approvals];
-  readonly environment?: string;
 }

@@ -30,13 +30,6 @@ export const nodeCodes = {
     when: "the plan replaces a value that talos-chatops [hasn't put on the node](sync-rules.md#what-the-cluster-remembers)",
     fix: "Commit the node's value, or run the command that the plan offers.",
   },
-  approval_weakened: {
-    areas: [],
-    text: "a commit has weakened the approval",
-    severity: "warning",
-    when: "`approvals` or `environment` are [weaker than the cluster has recorded](sync-rules.md#weaker-approvals)",
-    fix: "Approve the plan to accept the new setting, or revert the setting.",
-  },
   node_keeps_bad_change: {
     areas: ["nodes"],
     text: "a node has a change that has failed on another one",

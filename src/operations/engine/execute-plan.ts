@@ -6,7 +6,7 @@ import { leaderIndex } from "../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
-import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { createObserver } from "../execution/create-observer.ts";
 import {
   checkStop,
@@ -35,7 +35,6 @@ import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
 import { workedMs } from "../state/worked-time.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
-import { releaseApproval } from "./held-approval.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -347,7 +346,7 @@ async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan
 }
 
 async function changeNodes(
-  { plan, ports, previous, spec }: OperationContext,
+  { plan, ports, previous }: OperationContext,
   execution: Execution,
 ): Promise<ExecutionResult> {
   let isStored = false;
@@ -355,8 +354,6 @@ async function changeNodes(
     await withReconnect(() => execution.journal.open(execution), execution);
     isStored = true;
     if (ports.isUnattended && previous && isLostAgain(previous)) throw lostAgain(previous);
-    // If this fails, the next operation asks once more.
-    await releaseApproval(spec, ports.write.lock, execution).catch(ignoreUserError);
     if (ports.isUnattended) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {

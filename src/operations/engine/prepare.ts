@@ -15,7 +15,6 @@ import { withCommonGates } from "./gates/common-gates.ts";
 import { withHandChanges } from "./gates/gate-hand-changes.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
-import { withHeldApproval } from "./held-approval.ts";
 import { type BoundPlan, bind, planFromRepository } from "./planning/bind-plan.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
 import { mayGuessReplaced } from "./planning/may-guess-replaced.ts";
@@ -57,7 +56,7 @@ export async function prepare(
     isTimed: definition.isTimed?.(spec.command),
   });
   const checked = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
-  const gated = withHeldApproval(await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports), spec);
+  const gated = await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports);
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
   // Only a rollout can wait for what isn't ready at its start.
   const hasStarted = spec.previous !== undefined;

@@ -1,6 +1,5 @@
 /** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses nothing. */
 
-import { describeWeakening, requiredMode } from "../../desired/cluster/approval-mode.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
@@ -133,7 +132,7 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
 
 /** Decides whether a new sync starts, is blocked, has nothing to do, or has to ask. */
 async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
-  const { cluster, journal, open, sha } = context;
+  const { journal, open, sha } = context;
   const errors = errorsOf(plan.findings);
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
@@ -147,8 +146,7 @@ async function decidePlan(plan: OperationPlan, comparison: Comparison, context: 
   if (obstacle) return tell(open, obstacle, plan);
 
   const origin = await findApproval(plan, comparison, context);
-  if (typeof origin === "string")
-    return tell(open, { kind: "asked", reason: origin, mode: requiredMode(cluster, "change") }, plan);
+  if (typeof origin === "string") return tell(open, { kind: "asked", reason: origin }, plan);
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 
@@ -182,7 +180,6 @@ async function findApproval(
 ): Promise<JournalApproval | string> {
   const { cluster, open, recent, startedAt } = context;
   if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
-  if (cluster.heldApprovals?.change) return describeWeakening(cluster, "change");
   if (applied === undefined) return "No control plane node has given the key that signs an approval";
   if (conflicts.length > 0) return describeConflicts(conflicts, plan);
 

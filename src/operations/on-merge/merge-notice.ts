@@ -1,4 +1,3 @@
-import type { ApprovalMode } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -17,8 +16,7 @@ export type MergeNotice =
   | { readonly kind: "blocked"; readonly needsConsent?: boolean; readonly reason?: string }
   /** `isError`: the run couldn't decide, such as without the Kubernetes API. */
   | { readonly kind: "waiting"; readonly reason: string; readonly isError?: boolean }
-  | { readonly kind: "held" | "outdated"; readonly reason: string }
-  | { readonly kind: "asked"; readonly reason: string; readonly mode: ApprovalMode }
+  | { readonly kind: "asked" | "held" | "outdated"; readonly reason: string }
   /** `isFirst`: no earlier commit has had to wait since the abort, so the owner may not expect that. */
   | { readonly kind: "suspended"; readonly isFirst: boolean }
   | { readonly kind: "superseded" /** The name of the later push. */; readonly by: string }

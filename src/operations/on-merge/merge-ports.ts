@@ -2,7 +2,6 @@
 
 import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
-import type { ApprovalSettings } from "../../desired/cluster/approval-mode.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
@@ -48,15 +47,8 @@ export interface Reviewers {
   includes(person: Identity): Promise<boolean>;
 }
 
-/** What GitHub knows of a cluster's approvals. */
-export interface ApprovalHistory {
-  /** The pushes that changed the settings file, newest first, each with the valid settings that it has replaced. */
-  listSettings(sha: string): AsyncIterable<{ readonly before: ApprovalSettings; isByAdmin(): Promise<boolean> }>;
-  hasReviewers(environment: string): Promise<boolean>;
-}
-
 /** The pushes that changed one cluster's files. Times are Unix milliseconds. */
-export interface MergeHistory extends ApprovalHistory {
+export interface MergeHistory {
   /** Newest first, from this commit back. It has only those among the last 50 pushes to the branch. */
   list(sha: string): AsyncIterable<Push>;
   /** Adds a check run to the commit. */

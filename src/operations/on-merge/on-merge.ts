@@ -11,7 +11,6 @@ import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
 import { findPush, isFor, isOpen, lastRefusal, nameOf, readPushes, recipientOf, seemsOpen } from "./find-push.ts";
-import { holdApprovals } from "./hold-approvals.ts";
 import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { withDesired } from "./signatures.ts";
@@ -73,7 +72,7 @@ export function isTransient({ code }: { readonly code: string }): boolean {
 async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
   const startedAt = context.ports.clock.now();
   const pushes = await readPushes(context);
-  return decideSync({ ...context, ...pushes, startedAt, cluster: await holdApprovals(pushes.stored, context) });
+  return decideSync({ ...context, ...pushes, startedAt });
 }
 
 /** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */

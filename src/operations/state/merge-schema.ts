@@ -76,14 +76,6 @@ export const handledSchema = storedObject({
   suspendedAt: z.optional(z.number()),
 });
 
-const modeSchema = storedObject({
-  kind: z.enum(["none", "comment", "environment", "cli"]),
-  environment: z.optional(z.string()),
-});
-
-/** Who had to approve when a run last looked. */
-export const approvalsSchema = storedObject({ change: modeSchema, destroy: modeSchema });
-
 /** How long a cluster has run its desired state. */
 export const soakSchema = storedObject({
   /** A keyed hash of that state. */
@@ -106,7 +98,6 @@ export interface MergeState {
   readonly applied?: LastApplied;
   readonly handled?: Stored<typeof handledSchema>;
   readonly soak?: Soak;
-  readonly approvals?: Stored<typeof approvalsSchema>;
 }
 
 /** Each part is replaced on its own. `null` removes the soak. */

@@ -118,12 +118,7 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
 }
 
 /** These warnings of a plan say what could get in the way of the operation, or what to consider before it. */
-const forecastCodes: readonly string[] = [
-  "approval_weakened",
-  "budget_blocks_drain",
-  "changed_by_hand",
-  "upgrader_conflict",
-];
+const forecastCodes: readonly string[] = ["budget_blocks_drain", "changed_by_hand", "upgrader_conflict"];
 
 /**
  * Removes what the operation's own reason says already: the failed node's reason, the forecast of a blocked drain,

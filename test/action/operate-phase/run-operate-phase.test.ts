@@ -98,21 +98,9 @@ it("runOperatePhase() refuses an operation that doesn't have the digest of the p
 it("executeCommand() doesn't release another lock than the approved one", async () => {
   const unlock = { command: "unlock", environment: "" };
   const { job, operation, event } = await openOperateJob(unlock, { settings: "approvals: { change: none }" });
-  const verified = await verifyOperation(operation, () => openCommand(event, job.repository), job.connector);
+  const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
 
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "plan_changed" });
-});
-
-it("verifyOperation() requires the recorded reviewer, although the settings have none any more", async () => {
-  const reboot = { command: "reboot talos-m02" };
-  const { job, operation, event, lock } = await openOperateJob(reboot, { settings: "approvals: { change: none }" });
-  const mode = { kind: "environment", environment: "talos-main" } as const;
-  await lock.saveMerges({ approvals: { change: mode, destroy: mode } }, calm);
-  const verify = (environment: string) =>
-    verifyOperation({ ...operation, environment }, () => openCommand(event, job.repository), job.connector);
-
-  await expect(verify("")).rejects.toMatchObject({ code: "plan_changed" });
-  await expect(verify("talos-main")).rejects.toMatchObject({ code: "approval_missing" });
 });
 
 describe("after queueing for the lock,", () => {
@@ -121,7 +109,7 @@ describe("after queueing for the lock,", () => {
     const { job, operation, event, lock, world, repository } = await openOperateJob(reboot, {
       settings: "approvals: { change: none }",
     });
-    const verified = await verifyOperation(operation, () => openCommand(event, job.repository), job.connector);
+    const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
     queueOnce(lock, () => world.setRole(repository, "alice", "triage"));
 
     await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "permission_denied" });

@@ -5,11 +5,7 @@ import { verifyOperation, verifyResume } from "../../../src/action/operate-phase
 import { clusterSettings, type RequestScene, startRequestScene } from "../../support/request-scene.ts";
 
 const reboot = "reboot talos-m02";
-const noMerges = { readMerges: async () => ({}), saveMerges: async () => undefined };
-/** A cluster that has recorded nothing. */
-const connector = Object({
-  withCluster: (_: unknown, __: unknown, work: (ports: object) => unknown) => work({ write: { lock: noMerges } }),
-});
+const noMerges = { readMerges: async () => ({}) };
 const digest = "0".repeat(64);
 
 /** Plans a command on a pull request, for a cluster whose changes need no approval. */
@@ -23,7 +19,7 @@ async function planned(command = reboot, { change = "none", keepsApproval = fals
   const event = { author: comment.user, lines: [command], pullRequest: issue.number };
   const variables = {};
   const verify = (pullRequest = issue.number) =>
-    verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run(variables).repository), connector);
+    verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run(variables).repository));
   return { ...scene, sha, operation, event, variables, verify };
 }
 
@@ -92,11 +88,7 @@ describe("verifyOperation()", () => {
   ])("refuses $name", async ({ code, happens }) => {
     const scene = await planned();
     const event = { ...scene.event, comment: { id: scene.comment.id, position: 1 } };
-    const { verifyAgain } = await verifyOperation(
-      scene.operation,
-      () => openCommand(event, scene.run().repository),
-      connector,
-    );
+    const { verifyAgain } = await verifyOperation(scene.operation, () => openCommand(event, scene.run().repository));
 
     happens(scene);
 

@@ -78,8 +78,6 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
       signal.throwIfAborted();
       const { method = "GET", body } = request;
       if (request.path.includes("/configmaps")) return answerConfigMap(method, request.path, body);
-      if (request.path.endsWith("/namespaces") && method === "GET") return say(200, { items: [namespace] });
-      if (request.path.endsWith("/namespaces/other")) return say(404, { kind: "Status", reason: "NotFound" });
       if (!request.path.includes("/leases")) return answerNamespace(body);
       const outcome = fate(method);
       if (outcome === "lost on the way") throw unreachable();

@@ -1,4 +1,4 @@
-/** No bot, schedule or resumed run undoes an abort, a change by hand or a required reviewer. */
+/** No bot, schedule or resumed run undoes an abort or a manual change. */
 
 import { describe, expect, it } from "vitest";
 import { errorsOf } from "../../../src/health/gate.ts";
@@ -245,53 +245,6 @@ describe("a lost runner", () => {
     await scene.run();
     await scene.run();
     expect([push.outcome, count(scene, "apply-try")]).toEqual([outcome, tries]);
-  });
-});
-
-describe("a push that weakens the approval", () => {
-  const reviewed = (mode: string) =>
-    mergeScene({ ...twoNodes, settings: `    environment: talos\n    approvals: { change: ${mode} }\n` });
-  const weaker = { approval: { kind: "none" }, sysctl: 2 } as const;
-
-  it.each<[string, string, (scene: MergeScene) => unknown]>([
-    ["environment", "at once", () => undefined],
-    ["comment", "at once", () => undefined],
-    ["environment", "in a push of its own", (scene) => follow(scene, { approval: weaker.approval }, "bot")],
-    ["environment", "as an admin", (scene) => follow(scene, { approval: weaker.approval })],
-    [
-      "comment",
-      "through an environment without reviewers",
-      (scene) => follow(scene, { approval: { kind: "environment", environment: "own" } }, "bot"),
-    ],
-    ["environment", "where there is no record", ({ world }) => Object.assign(world.merges, { approvals: undefined })],
-  ])("from %s %s is evaluated by the earlier mode", async (kind, _, prepare) => {
-    const scene = await reviewed(kind);
-    await prepare(scene);
-    const push = await follow(scene, weaker, "bot");
-    await scene.run();
-    expect([push.notice, scene.world.log]).toMatchObject([{ kind: "asked", mode: { kind } }, []]);
-  });
-
-  it("is accepted by the approval of its sync, and not by that of a reboot", async () => {
-    const scene = await reviewed("environment");
-    await follow(scene, weaker, "bot");
-    expect((await scene.plan("sync")).findings[0]?.code).toBe("approval_weakened");
-
-    expect(await scene.comment("reboot w1")).toBe("succeeded");
-    await scene.run();
-    expect(sysctls(scene)).toEqual(["1", "1"]);
-
-    await scene.comment("sync");
-    expect((await follow(scene, { sysctl: 3 }, "bot")).outcome).toBe("succeeded");
-  });
-
-  it.each([
-    { mode: "environment", pusher: "bot", logins: [] },
-    { mode: "comment", pusher: "alice", logins: ["alice"] },
-  ])("doesn't lock out an admin who has ended the mode $mode", async ({ mode, pusher, logins }) => {
-    const scene = await reviewed(mode);
-    scene.reviewers.logins = logins;
-    expect((await follow(scene, weaker, pusher)).outcome).toBe("succeeded");
   });
 });
 

@@ -7,7 +7,6 @@ import { hasConfigs } from "../../../src/desired/cluster/require-configs.ts";
 import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
-import { holdApprovals } from "../../../src/operations/on-merge/hold-approvals.ts";
 import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
 import type {
   MergeHistory,
@@ -56,8 +55,6 @@ export interface Values {
   readonly breaksApi?: boolean;
   /** More files of the repository, by path. */
   readonly files?: Readonly<Record<string, string>>;
-  /** A new `approvals.change`. Only `push` takes it. */
-  readonly approval?: { readonly kind: Cluster["approvals"]["change"]; readonly environment?: string };
 }
 
 /** What GitHub shows of a push or a merge. */
@@ -128,8 +125,6 @@ export class MergeScene {
   readonly #commits: Values[] = [{}];
   /** The pull request of each `comment` with a change. */
   readonly trialNumber = 99;
-  /** Newest first. Only alice is an admin. */
-  readonly #settings: { readonly before: Cluster; isByAdmin(): Promise<boolean> }[] = [];
   #runs = 0;
 
   constructor(world: World, cluster: Cluster) {
@@ -154,12 +149,6 @@ export class MergeScene {
   push(change: Values, login = "alice"): Shown {
     const shown = { checks: [], merge: this.#move({ ...this.#commits.at(-1), ...change }, login) };
     if (Object.keys(change).length > 0) this.pushes.push(shown);
-    if (change.approval) {
-      const { cluster: before } = this;
-      const { kind, environment = before.environment } = change.approval;
-      this.#settings.unshift({ before, isByAdmin: async () => login === "alice" });
-      this.cluster = { ...before, environment, approvals: { ...before.approvals, change: kind } };
-    }
     return shown;
   }
 
@@ -266,14 +255,13 @@ export class MergeScene {
   /** Plans a comment on GitHub that gets no review. */
   async plan(commandText: string) {
     const context = this.contextOf(this.process());
-    const cluster = await holdApprovals(this.world.merges, context);
-    return prepareOperation({ ...this.#specOf(commandText), cluster }, context.ports, context);
+    return prepareOperation(this.#specOf(commandText), context.ports, context);
   }
 
   /** Executes a comment on GitHub whose plan a person has approved. With a change, it is on an open pull request. */
   async comment(commandText: string, change?: Values) {
     const context = this.contextOf(this.process());
-    const spec = { ...this.#specOf(commandText, change), cluster: await holdApprovals(this.world.merges, context) };
+    const spec = this.#specOf(commandText, change);
     const { digest } = await prepareOperation(spec, context.ports, context);
 
     const people = { requester: personOf("alice"), approvedBy: [], pullRequest: change && this.trialNumber };
@@ -361,7 +349,6 @@ export class MergeScene {
 
   #historyOf(process: Process): MergeHistory {
     const { pulls } = this;
-    const settings = this.#settings;
     const all = () => [...pulls, ...this.pushes];
     const find = ({ id, pull }: Recipient) =>
       pull ? pulls[pull.number - 1] : all().find(({ merge }) => merge?.id === id);
@@ -388,10 +375,6 @@ export class MergeScene {
         preventsSelfReview: this.reviewers.preventsSelfReview,
         includes: async ({ login }) => this.reviewers.logins.includes(login),
       }),
-      async *listSettings() {
-        yield* settings;
-      },
-      hasReviewers: async (environment) => environment === "talos" && this.reviewers.logins.length > 0,
       readShown: async (push) => find(push)?.latest,
       readHead: async () => this.head,
       filesAt: (sha) => memoryFiles(this.#filesOf(this.#commits[Number(sha)]), sha),

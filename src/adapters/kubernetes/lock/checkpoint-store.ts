@@ -3,7 +3,7 @@
  * which nodes keep a bad change.
  * It is in annotations of the Namespace itself, because many controllers may write every Lease and ConfigMap of a cluster.
  */
-import type { V1Namespace, V1NamespaceList } from "@kubernetes/client-node";
+import type { V1Namespace } from "@kubernetes/client-node";
 import { ignoreNotFound } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { mergePatch, readJson, requestJson } from "../connection/rest.ts";
@@ -19,7 +19,6 @@ const keys = {
   abortedBy: "talos-chatops/aborted-by",
   handled: "talos-chatops/handled-merges",
   applied: "talos-chatops/last-applied",
-  approvals: "talos-chatops/approvals",
   soak: "talos-chatops/soak",
   badChanges: "talos-chatops/bad-changes",
 } as const;
@@ -30,8 +29,6 @@ export type Checkpoint = Readonly<Partial<Record<Field, string>>>;
 
 export interface CheckpointStore {
   read(options: CallOptions): Promise<Checkpoint>;
-  /** Reads the recorded approvals of all Namespaces. */
-  listApprovals(options: CallOptions): Promise<readonly string[]>;
   /** Changes only the given fields. `null` removes one. */
   update(fields: Partial<Record<Field, string | null>>, options: CallOptions): Promise<void>;
   /** Removes all fields. It never creates the Namespace. */
@@ -50,10 +47,6 @@ export function createCheckpointStore(call: CallApi, namespace: string): Checkpo
       const found = await requestJson<V1Namespace>(call, { path }, options).catch(ignoreNotFound);
       const notes = found?.metadata?.annotations ?? {};
       return Object.fromEntries(Object.entries(keys).map(([field, key]) => [field, notes[key]]));
-    },
-    async listApprovals(options) {
-      const { items } = await requestJson<V1NamespaceList>(call, { path: "/api/v1/namespaces" }, options);
-      return items.flatMap(({ metadata }) => metadata?.annotations?.[keys.approvals] ?? []);
     },
     async update(fields, options) {
       const values = new Map(Object.entries(fields));

@@ -18,7 +18,7 @@ import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
 import { createPermitStore, type PermitStore } from "./permit-store.ts";
 import { hasEnded, verifyJournal, withPermit } from "./signed-journal.ts";
-import { latestApprovals, signBadChanges, signMergeState, verifyBadChanges, verifyMergeState } from "./signed-state.ts";
+import { signBadChanges, signMergeState, verifyBadChanges, verifyMergeState } from "./signed-state.ts";
 
 export interface LockOptions {
   readonly namespace: string;
@@ -77,11 +77,7 @@ class LeaseLock {
   }
 
   async readMerges(abortable: Abortable): Promise<MergeState> {
-    const state = verifyMergeState(await this.#checkpoints.read(abortable), this.#signer);
-    if (state.approvals) return state;
-
-    // A push can name another `lockNamespace`, and must not get rid of its reviewers that way.
-    return { ...state, approvals: latestApprovals(await this.#checkpoints.listApprovals(abortable), this.#signer) };
+    return verifyMergeState(await this.#checkpoints.read(abortable), this.#signer);
   }
 
   saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void> {

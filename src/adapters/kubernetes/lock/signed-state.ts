@@ -4,7 +4,6 @@ import type { ClusterSigner, Statement } from "../../../operations/ports/cluster
 import { badChangeSchema } from "../../../operations/state/bad-change-schema.ts";
 import type { BadChange } from "../../../operations/state/bad-changes.ts";
 import {
-  approvalsSchema,
   handledSchema,
   lastAppliedSchema,
   type MergeState,
@@ -24,14 +23,9 @@ const signedSchema = z.object({ at: z.number(), text: z.string(), signature: z.s
  *
  * @param at the current time, in Unix milliseconds
  */
-export function signMergeState(
-  { applied, approvals, handled, soak }: MergeStateChange,
-  at: number,
-  signer: ClusterSigner,
-) {
+export function signMergeState({ applied, handled, soak }: MergeStateChange, at: number, signer: ClusterSigner) {
   return {
     applied: applied && sign(pack(applied), "merges", at, signer),
-    approvals: approvals && sign(approvals, "merges", at, signer),
     handled: handled && sign(handled, "merges", at, signer),
     soak: soak && sign(soak, "merges", at, signer),
   };
@@ -50,21 +44,13 @@ function pack(applied: MergeState["applied"]): string {
 }
 
 /** Reads the parts of the state that are authentic. */
-export function verifyMergeState({ applied, approvals, handled, soak }: Checkpoint, signer: ClusterSigner): MergeState {
+export function verifyMergeState({ applied, handled, soak }: Checkpoint, signer: ClusterSigner): MergeState {
   const packed = verify(applied, "merges", signer);
   return {
     applied: readAnnotation(packed && unpackJournal(packed), lastAppliedSchema),
-    approvals: readAnnotation(verify(approvals, "merges", signer), approvalsSchema),
     handled: readAnnotation(verify(handled, "merges", signer), handledSchema),
     soak: readAnnotation(verify(soak, "merges", signer), soakSchema),
   };
-}
-
-/** Picks the latest of these annotations that is an authentic record of approvals. */
-export function latestApprovals(annotations: readonly string[], signer: ClusterSigner): MergeState["approvals"] {
-  const timeOf = (annotation: string) => readAnnotation(annotation, signedSchema)?.at ?? 0;
-  const sorted = annotations.toSorted((a, b) => timeOf(b) - timeOf(a));
-  return sorted.map((approvals) => verifyMergeState({ approvals }, signer).approvals).find(Boolean);
 }
 
 /** Serializes and signs the bad changes. Without any, it removes the field. */

@@ -19,9 +19,6 @@ export const owedJobsPart = "owed-jobs";
 /** The part that a digest has if the plan takes a failed change back, which changes its order and its waits. */
 export const revertsPart = "reverts";
 
-/** The part that a digest has if its approval also accepts a weaker approval mode. */
-export const approvalsPart = "approvals";
-
 /**
  * Takes the Jobs as they are now into the journal of a stopped operation, so that a fixed Job can run again.
  *
@@ -51,8 +48,6 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
 
     // A resumed operation takes its repairs, its reverts and the Jobs that it owes from the journal.
     if (kind === "repair" || part === revertsPart || part === owedJobsPart) return false;
-    // The operation has recorded the new mode at its start.
-    if (part === approvalsPart) return false;
     // Objects change as the operation goes on. It writes only those that the approved parts name.
     if (kind === "manifest") return false;
     // A worker that was left out stays so, even if it is back.
@@ -100,7 +95,6 @@ const partTitles = new Map([
   [jobsPart, "the Kubernetes Jobs"],
   [owedJobsPart, "the Jobs that an earlier operation has left to run"],
   [revertsPart, "the failed change that is taken back"],
-  [approvalsPart, "the settings for approvals"],
   ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],

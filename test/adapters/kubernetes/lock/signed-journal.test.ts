@@ -255,20 +255,6 @@ describe("the state of merges", () => {
     expect(await lock().readMerges(abortable)).toEqual({ applied, handled });
   });
 
-  test("keeps its approvals when the settings name another Namespace", async () => {
-    const { api, lock } = scene();
-    const approvals = { change: { kind: "comment" }, destroy: { kind: "cli" } } as const;
-    await lock().saveMerges({ approvals, soak }, abortable);
-
-    const moved = createClusterLock(api.call, {
-      namespace: "other",
-      signer: signerFor(),
-      now: () => new Date(),
-      timers,
-    });
-    expect(await moved.readMerges(abortable)).toEqual({ approvals });
-  });
-
   test("isn't stored if it couldn't be read again", async () => {
     const huge = { ...applied, key: "k".repeat(17 * 1024 * 1024) };
     await expect(scene().lock().saveMerges({ applied: huge }, abortable)).rejects.toThrow("too many fields");
