@@ -1,4 +1,5 @@
 /** `npm run check:queries`: checks every GraphQL query in src/ against GitHub's schema. */
+
 import { globSync } from "node:fs";
 import { recordCheckRuns } from "../src/adapters/github/check-run.ts";
 import { readIdentity } from "../src/adapters/github/own-comments.ts";
@@ -6,6 +7,7 @@ import { queryFile } from "../src/adapters/github/query-repository.ts";
 import { readBlob } from "../src/adapters/github/read-blobs.ts";
 import { readContents } from "../src/adapters/github/read-contents.ts";
 import { readOverview } from "../src/adapters/github/read-overview.ts";
+import { isOriginalComment } from "../src/adapters/github/read-request.ts";
 import { judgeQueries, type Sender } from "./judge-queries.ts";
 
 const options = { signal: undefined };
@@ -23,6 +25,7 @@ const tree = { find: async () => file, below: async () => [file], known: () => [
 
 const senders: readonly Sender[] = [
   (github) => recordCheckRuns(github, checks, options),
+  (github) => isOriginalComment(github, "IC_1", options),
   (github) => readIdentity(github, options),
   (github) => queryFile(github, "HEAD:settings.yaml", options),
   (github) => readContents(github, [sha], [".", file.path], options),

@@ -1,7 +1,7 @@
 # Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows the default branch.
 # Store its secrets in the environments, not in the repository: only the default branch can use the environments.
 name: Talos
-# The bot finds its runs by this title.
+# Keep the request ID in this title. The action uses it to run each comment or label only once.
 run-name: "${{ inputs.request-id && format('request {0}: /talos {1}', inputs.request-id, inputs.command) || inputs.command && format('/talos {0}', inputs.command) || 'Talos' }}"
 
 on:
@@ -138,7 +138,6 @@ jobs:
       pull-requests: write
       checks: write
       issues: write
-      deployments: write
       actions: write # to read reviews, and to continue in a new run
       id-token: write # to log in to the secret store
     steps:

@@ -139,7 +139,6 @@ jobs:
       pull-requests: write
       checks: write
       issues: write
-      deployments: write
       actions: write # to read reviews, and to continue in a new run
       id-token: write # to log in to the secret store
     steps:

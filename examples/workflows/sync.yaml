@@ -27,7 +27,6 @@ jobs:
       actions: write
       checks: write
       contents: read
-      deployments: write
       id-token: write
       issues: write
       pull-requests: write

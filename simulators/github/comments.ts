@@ -28,6 +28,7 @@ export function editComment(state: State, thread: Thread, comment: Comment, body
   // Add at least a second: clients detect an edit by comparing timestamps in whole seconds.
   const updated = Math.max(state.now().getTime(), Date.parse(comment.createdAt) + 1000);
   comment.updatedAt = new Date(updated).toISOString();
+  comment.editedAt = comment.updatedAt;
   tell(state, thread, comment, { action: "edited", sender, changes: { body: { from } } });
 }
 

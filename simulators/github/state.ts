@@ -180,6 +180,8 @@ export interface Comment {
   readonly app?: App;
   readonly createdAt: string;
   updatedAt: string;
+  /** Only GraphQL shows it. */
+  editedAt?: string;
   readonly reactions: Reaction[];
 }
 

@@ -3,7 +3,7 @@
 import { readRole } from "../adapters/github/people.ts";
 import { listBranchPulls } from "../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../adapters/github/sticky-comment.ts";
-import { isPlanJob, listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
+import { isPlanJob, isWaitingForRunner, listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
 import type { Clock } from "../operations/ports/clock.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
@@ -51,7 +51,7 @@ async function findStuckJob({ github, run, signal }: JobRepository, clock: Clock
   const deadline = clock.now() + runnerWaitMs;
   for (;;) {
     const jobs = await listJobs(github, Number(run.id), { signal });
-    const queued = jobs.find(({ status, hasRunner }) => status === "queued" && !hasRunner);
+    const queued = jobs.find(isWaitingForRunner);
     // GitHub may list this job before the others.
     const isListed = jobs.some(isPlanJob);
     if ((isListed && queued === undefined) || clock.now() >= deadline) return queued;

@@ -67,7 +67,7 @@ const plan = {
   field: "plan",
   kind: "plan",
   required: true,
-  description: "the plan's id, copied from the plan's comment",
+  description: "the approval ID from the plan's job summary",
 } as const satisfies ArgumentSpec;
 
 export const approvalCommands: Pick<CommandTable, ApprovalCommand["name"]> = {
@@ -90,12 +90,15 @@ export const approvalCommands: Pick<CommandTable, ApprovalCommand["name"]> = {
     risk: "approval",
     usesCommit: false,
     sources: ["comment"],
-    args: [{ ...plan, required: false, description: `${plan.description} (default: the only pending plan)` }],
+    args: [
+      { ...plan, required: false, description: `${plan.description} (default: all pending plans on the pull request)` },
+    ],
     flags: [
       { name: "reason", field: "reason", value: { kind: "text" }, description: "reason, shown to the requester" },
     ],
     summary: "reject a pending plan",
-    description: "You need permission to run the command yourself. You can always reject your own request.",
+    description:
+      "Rejects a plan that needs approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
     examples: [
       { line: 'reject 3f9a1c2e77b04d58a6e1c90b52d7f843 --reason "not before the backup"', does: "with a reason" },
     ],

@@ -75,10 +75,10 @@ function readLabelSelector(word: Word): readonly string[] {
   return invalid(word, "This isn't a label selector", "Write it as app=postgres, or as cnpg.io/cluster for any value.");
 }
 
-/** Reads a plan's digest, or its start. `shortDigest` explains the minimum length. */
+/** Reads the approval ID of a plan. */
 function readPlan(word: Word): string {
-  if (/^[0-9a-f]{32,64}$/i.test(word.text)) return word.text.toLowerCase();
-  return invalid(word, "This isn't a plan's id", "Copy all 32 characters of the id from the plan's comment.");
+  if (/^[0-9a-f]{32}$/i.test(word.text)) return word.text.toLowerCase();
+  return invalid(word, "This isn't an approval ID", "Copy all 32 characters of the ID from the plan's job summary.");
 }
 
 function readSnapshot(word: Word): string {

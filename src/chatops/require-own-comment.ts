@@ -11,7 +11,8 @@ import { parseCommand } from "./parse-command.ts";
  * @throws UserError `several_operations`
  */
 export function requireOwnComment(command: Command, lines: readonly string[]): void {
-  if (!isApprovable(command) || lines.filter(mayChange).length <= 1) return;
+  const startsOperation = isApprovable(command) || command.name === "approve";
+  if (!startsOperation || lines.filter(mayChange).length <= 1) return;
 
   throw new UserError("Command not run: its comment has another command that changes the cluster or is invalid", {
     code: "several_operations",
@@ -26,5 +27,5 @@ export function requireOwnComment(command: Command, lines: readonly string[]): v
  */
 function mayChange(line: string): boolean {
   const parsed = parseCommand(line);
-  return parsed.kind !== "command" || ["change", "destroy"].includes(riskOf(parsed.command));
+  return parsed.kind !== "command" || ["change", "destroy", "approval"].includes(riskOf(parsed.command));
 }

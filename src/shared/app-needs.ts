@@ -17,14 +17,12 @@ export interface EventNeed {
 }
 
 export const permissionNeeds: readonly PermissionNeed[] = [
-  { name: "actions", access: "write", why: "starts the workflow and reads its runs, jobs and environments" },
-  { name: "checks", access: "write", why: "stores requests and approvals as check runs" },
+  { name: "actions", access: "write", why: "starts the workflow and reads its runs and jobs" },
   {
     name: "contents",
     access: "read",
-    why: "reads the settings and each branch's push history",
+    why: "reads the settings",
   },
-  { name: "deployments", access: "read", why: "receives the reviews of an environment" },
   {
     name: "issues",
     access: "write",
@@ -40,12 +38,8 @@ export const permissionNeeds: readonly PermissionNeed[] = [
 ];
 
 export const eventNeeds: readonly EventNeed[] = [
-  { name: "check_run", why: "a re-run was requested; the bot refuses it" },
-  { name: "deployment_review", why: "a reviewer has approved or rejected a run" },
   { name: "issue_comment", why: "commands" },
   { name: "pull_request", why: "labels that are commands" },
-  { name: "workflow_job", why: "a job was queued, needs a review, or ended" },
-  { name: "workflow_run", why: "a run started or ended" },
 ];
 
 export const webhookPath = "/api/github/webhooks";

@@ -3,11 +3,9 @@
 import { recordCheckRun } from "../../adapters/github/check-run.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
-import { hashPlan } from "../../chatops/run-note.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { OperationSpec } from "../../operations/engine/planning/operation-spec.ts";
-import { planIn } from "../../report/operation/command-status.ts";
 import type { OperationPlanView } from "../../report/operation/operation-plan.ts";
 import { renderOperationPlan, renderOperationPlanSummary } from "../../report/operation/render-operation-plan.ts";
 import { checkRunOutput } from "../../report/plan/check-run-output.ts";
@@ -61,7 +59,7 @@ function planUnseen(problem: string, hint: string): UserError {
   return new UserError(`Command not run: its plan ${problem}`, { code: "plan_unseen", hint });
 }
 
-/** Posts a plan as a comment. Returns it as a job summary too, and what the bot needs to copy the comment. */
+/** Posts a plan as a comment. Returns the comment's ID, and the plan as a job summary. */
 export async function publishPlan(
   view: OperationPlanView,
   { place, redactor }: { readonly place: CommentPlace | undefined; readonly redactor: Redactor },
@@ -70,15 +68,8 @@ export async function publishPlan(
   const parts = renderOperationPlan(view, publisher.links);
   const summary = renderOperationPlanSummary(view, publisher.links);
   const isClean = publisher.isClean([...parts, summary], redactor);
-  const copy = await postPlan(place, isClean ? parts : [redactionFailed], publisher);
-  return { summary: isClean ? summary : redactionFailed, copy };
-}
-
-/** Posts a plan's comments. The bot can show the plan only if it fits into one. */
-export async function postPlan(place: CommentPlace | undefined, parts: readonly string[], publisher: Publisher) {
-  const comment = await publisher.comment(place, parts);
-  const plan = parts.length === 1 ? planIn(parts.join()) : undefined;
-  return comment === undefined || plan === undefined ? undefined : { comment, hash: hashPlan(plan) };
+  const commentId = await publisher.comment(place, isClean ? parts : [redactionFailed]);
+  return { summary: isClean ? summary : redactionFailed, commentId };
 }
 
 /** Shows the diff of a command that has no comment in a check on its commit. */

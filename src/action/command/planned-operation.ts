@@ -1,7 +1,9 @@
 /** What the plan phase passes to the operate phase: an element of the output `operations`. */
+
 import * as z from "zod/mini";
 import type { FleetReport } from "../../operations/on-merge/merge-ports.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { CommandEvent } from "./command-event.ts";
 
 const subject = { cluster: z.string(), sha: z.string(), at: z.number() };
 const reportSchema = z.union([
@@ -28,6 +30,8 @@ const schema = z.object({
   keepsApproval: z.optional(z.boolean()),
   /** From the clusters under `after`. The operate job may be unable to reach them. */
   reports: z.optional(z.array(reportSchema)),
+  /** The comment or label that requested the operation. `planCommentId` is set after an approval by comment. */
+  request: z.optional(z.object({ id: z.string(), pullRequest: z.int(), planCommentId: z.optional(z.int()) })),
   /** Whom the job `close` tells if the operation's runner is lost. It adds the reviewers. */
   audience: z.optional(z.object({ pullRequest: z.optional(z.int()), people: z.readonly(z.array(z.string())) })),
   /** Lets a refusal name what changed. Omitted if the output would be too long. */
@@ -35,6 +39,12 @@ const schema = z.object({
 });
 
 export type PlannedOperation = z.output<typeof schema>;
+
+/** Returns the field `request` for an event's operation. A dispatch has none. */
+export function requestOf({ id, pullRequest, approval }: CommandEvent): PlannedOperation["request"] {
+  if (id === undefined || pullRequest === undefined) return undefined;
+  return { id, pullRequest, planCommentId: approval?.planCommentId };
+}
 
 /** Escaping makes it six times as long, and a job's outputs may have 1 MB in UTF-16. */
 const maxJsonLength = 60_000;

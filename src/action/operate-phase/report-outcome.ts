@@ -1,4 +1,4 @@
-/** Reports how the operate phase ended: on the pull request, to the workflow and to the bot. */
+/** Reports how the operate phase ended: on the pull request and to the workflow. */
 
 import { type CheckResult, recordCheckRun } from "../../adapters/github/check-run.ts";
 import { riskOf } from "../../chatops/command-table.ts";
@@ -6,7 +6,7 @@ import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
-import { type JournalApproval, noNextRunCode, timeLimitCode } from "../../operations/state/operation-record.ts";
+import { type JournalApproval, noNextRunCode } from "../../operations/state/operation-record.ts";
 import { completeHints, inComment } from "../../report/complete-hint.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
@@ -23,7 +23,6 @@ import { replyPlace } from "../command/command-context.ts";
 import { publishPlan } from "../command/operation-plan.ts";
 import { showStatus, writeStatus } from "../command/show-status.ts";
 import { operationCheckOf } from "../command/sync-check.ts";
-import type { PhaseOutcome } from "../job/outputs.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { SafeProgress } from "./saved-state.ts";
@@ -36,8 +35,6 @@ export interface OperateOutcome {
   readonly error?: UserError;
   readonly progress?: SafeProgress;
   readonly commentUrl?: string;
-  /** The id of the run that resumes the operation. */
-  readonly nextRun?: number;
   /** The approval of a sync that this job has resumed without a new one. */
   readonly origin?: JournalApproval;
   /** The output `result`. */
@@ -84,7 +81,6 @@ export async function reportResult(
     state,
     progress,
     commentUrl: display.url(),
-    nextRun: display.nextRun()?.runId,
     showRemainingNodes: (remaining) => display.amend(progress, { ...notes, remaining }, redactor),
     json: publisher.isClean([json], redactor) ? json : shortJson({ state, omitted: true }),
   };
@@ -146,14 +142,6 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
   const reason = isPlannedPause ? undefined : progress?.reason?.message;
   if (isSuccess(outcome) && reason === undefined) conclude([]);
   else conclude([reason ?? error?.message ?? state]);
-}
-
-/** Converts an operation's outcome to the run note for the bot. */
-export function outcomeOfOperate({ state, progress, error, nextRun }: OperateOutcome, digest: string): PhaseOutcome {
-  const code = state === "succeeded" ? undefined : (progress?.reason?.code ?? error?.code);
-  // The bot keeps the request open, and follows the next run.
-  const outcome = code === timeLimitCode ? "handed-over" : state;
-  return { outcome, digest, code, operation: progress?.id, nextRun, isScheduled: progress?.reason?.isScheduled };
 }
 
 /** Checks whether this job did its part: the operation succeeded, paused or was handed over. */

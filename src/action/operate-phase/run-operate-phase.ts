@@ -41,7 +41,6 @@ import { updateDashboards } from "../dashboard/update-dashboards.ts";
 import type { ClusterPorts } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
-import type { PhaseOutcome } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { markReported, threadOf } from "../job/tell.ts";
 import { concludeMerge } from "./conclude-merge.ts";
@@ -51,7 +50,6 @@ import { relayAbort } from "./relay-abort.ts";
 import {
   isSuccess,
   type OperateOutcome,
-  outcomeOfOperate,
   reportLockCommand,
   reportRefusal,
   reportResult,
@@ -79,7 +77,7 @@ export async function runOperatePhase(
   job: Job,
   cancel: Cancel,
   refreshPlan: RefreshPlan,
-): Promise<PhaseOutcome> {
+): Promise<OperateOutcome> {
   const { inputs, publisher, repository } = job;
   const operation = parseOperation(inputs.operation);
   if (operation.digest !== inputs.planDigest) {
@@ -88,7 +86,7 @@ export async function runOperatePhase(
 
   const open = () => openCommand(pinCommit(event, operation), repository, inputs.cluster);
   const react = (content: "rocket" | "+1" | "-1") =>
-    publisher.react(event.reactTo, content, AbortSignal.timeout(5_000));
+    publisher.react(event.commentId, content, AbortSignal.timeout(5_000));
   let outcome: OperateOutcome;
   let verified: VerifiedOperation | undefined;
 
@@ -111,7 +109,7 @@ export async function runOperatePhase(
 
   await react(isSuccess(outcome) ? "+1" : "-1");
   writeOperateOutputs(outcome, publisher);
-  return outcomeOfOperate(outcome, operation.digest);
+  return outcome;
 }
 
 /**
@@ -297,7 +295,7 @@ function describeResumed(state: LockState | undefined, verified: VerifiedOperati
 }
 
 /**
- * Lets a later run go on where the operation was approved: with its approvers, a deployment in their environment,
+ * Lets a later run go on where the operation was approved: with its approvers,
  * and the comment on that pull request.
  */
 function withEarlierApproval(verified: VerifiedOperation, continued: OperationRecord | undefined): VerifiedOperation {
@@ -308,8 +306,7 @@ function withEarlierApproval(verified: VerifiedOperation, continued: OperationRe
   const { event, repository } = verified.context;
   const movedEvent = { ...event, pullRequest, sha: undefined, plannedSha: undefined };
   const context = event.pullRequest === pullRequest ? verified.context : openCommand(movedEvent, repository);
-  const operation = { ...verified.operation, environment: verified.cluster.environment ?? "" };
-  return { ...verified, operation, context, approvedBy };
+  return { ...verified, context, approvedBy };
 }
 
 async function start(verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {

@@ -1,7 +1,6 @@
-/** Shows a running operation in a live comment and a deployment, and saves its progress for the post step. */
+/** Shows a running operation in a live comment, and saves its progress for the post step. */
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
-import { createDeployment, setDeploymentStatus } from "../../adapters/github/deployment.ts";
 import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
 import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
@@ -12,10 +11,8 @@ import { keepFailure, replaceStatus } from "../../report/operation/command-statu
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
-import { shownState } from "../../report/operation/shown-state.ts";
 import { audienceOfCommand } from "../command/audience.ts";
 import { commandPlace } from "../command/command-context.ts";
-import type { PlannedOperation } from "../command/planned-operation.ts";
 import { describeError } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
@@ -32,7 +29,6 @@ export interface ProgressDisplay {
   update(progress: SafeProgress): void;
   /** Names the run that resumes the operation in the log, and links it in the comment. */
   showNextRun(run: DispatchedRun | undefined): void;
-  nextRun(): DispatchedRun | undefined;
   /** @returns the final text */
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
   /** Writes the comment again after `finish`, with what was learned since. */
@@ -74,17 +70,11 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
 
   const saveProgress = createProgressSaver();
   let latest: SafeProgress | undefined;
-  let deployment: Promise<number | undefined> | undefined;
 
   const finish: ProgressDisplay["finish"] = async (progress, extras, planRedactor) => {
-    const { id, state, command } = progress;
+    const { id } = progress;
     const text = render(progress, extras, planRedactor);
-    const commentUrl = await comment.finish(id, text);
-    await updateDeployment(
-      await deployment,
-      { state, description: `${shownState(progress)}: /talos ${command}`, commentUrl },
-      publisher,
-    );
+    await comment.finish(id, text);
 
     saveHeld(undefined);
     removeProgress(id);
@@ -99,7 +89,6 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       await comment.finish(progress.id, render(progress, extras, planRedactor));
     },
     url: comment.url,
-    nextRun: () => nextRun,
     showNextRun(run) {
       nextRun = run;
       log.info(`Started ${run ? `run ${run.runId}` : "a new run"} to resume the operation`);
@@ -109,7 +98,6 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       saveProgress(progress);
       if (latest === undefined) saveHeld({ ...held, operation: progress.id });
       latest = progress;
-      if (hasSteps(progress)) deployment ??= startDeployment(progress, operation, held, publisher);
       comment.update(progress.id, () => render(progress));
     },
     async fail(error, state) {
@@ -162,54 +150,7 @@ export function openProgressComment(
   };
 }
 
-/**
- * Checks whether the progress lists a step.
- *
- * An operation that is refused before its first step gets no deployment.
- */
+/** Checks whether the progress lists a step. */
 export function hasSteps({ steps, nodes }: SafeProgress): boolean {
   return steps.length > 0 || nodes.some((node) => node.steps.length > 0);
-}
-
-/**
- * Creates a deployment if the operation has an environment, and returns its id.
- *
- * GitHub's own deployment is for the workflow's commit. This one is for the commit that is applied.
- */
-async function startDeployment(progress: SafeProgress, planned: PlannedOperation, held: Held, publisher: Publisher) {
-  const { id: operation, cluster, command, revision: sha } = progress;
-  const { environment, digest } = planned;
-  if (environment === "") return undefined;
-
-  const description = `/talos ${command}`;
-  const content = { sha, environment, description, payload: { operation, command, cluster, digest } };
-  const signal = publisher.finalSignal();
-  const deployment = await publisher.post((github) => createDeployment(github, content, { signal }));
-
-  saveHeld({ ...held, operation, deployment });
-  await updateDeployment(deployment, { state: "running", description }, publisher);
-  return deployment;
-}
-
-const deploymentStates = {
-  running: "in_progress",
-  succeeded: "success",
-  failed: "failure",
-  refused: "inactive",
-  cancelled: "failure",
-  // The next run creates its own deployment.
-  paused: "inactive",
-  "handed-over": "inactive",
-} as const satisfies Readonly<Record<OperationState, string>>;
-
-/** Shows an operation's state on its deployment. Does nothing without one. */
-export async function updateDeployment(
-  id: number | undefined,
-  { state, description, commentUrl }: { state: OperationState; description: string; commentUrl?: string },
-  { finalSignal, links, post }: Publisher,
-): Promise<void> {
-  if (id === undefined) return;
-  const urls = { logUrl: links.runUrl, environmentUrl: commentUrl || undefined };
-  const status = { state: deploymentStates[state], description, ...urls };
-  await post((github, abortable) => setDeploymentStatus(github, id, status, abortable), finalSignal());
 }

@@ -123,8 +123,7 @@ function toOperation(
   };
 
   return {
-    // The environment gets a deployment even if the job needed no review.
-    operation: { ...planned, command, digest, sha, environment: cluster.environment ?? "" },
+    operation: { ...planned, command, digest, sha },
     context: openCommand(event, repository),
     command: resumes ? { name: "continue" } : recordedCommand(sync),
     cluster,

@@ -7,11 +7,9 @@ import { parseCommand } from "../../chatops/parse-command.ts";
 import { onlyInTerminal } from "../../chatops/refusals.ts";
 import { requireOwnComment } from "../../chatops/require-own-comment.ts";
 import { explainProblem } from "../../report/answers/render-answers.ts";
-import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, replyPlace } from "../command/command-context.ts";
 import { requireNamedCommit } from "../command/verify-command.ts";
 import type { Job } from "../job/open-job.ts";
-import { outcomeOfError } from "../job/outputs.ts";
 import { requireCurrentWorkflow } from "../job/require-current-workflow.ts";
 import type { CommandResult } from "./command-result.ts";
 import { limitDiff } from "./limit-diff.ts";
@@ -32,10 +30,7 @@ export async function answerLine(
 ): Promise<CommandResult> {
   const { log, redactor } = job.publisher;
   const parsed = parseCommand(line);
-  if (parsed.kind !== "command") {
-    const { problem } = parsed;
-    return { answers: [explainProblem(line, problem, redactor)], outcome: { outcome: "refused", code: problem.code } };
-  }
+  if (parsed.kind !== "command") return { answers: [explainProblem(line, parsed.problem, redactor)] };
 
   try {
     requireOwnComment(parsed.command, context.event.lines);
@@ -47,7 +42,7 @@ export async function answerLine(
   } catch (error) {
     context.repository.signal.throwIfAborted();
     log.failure(error);
-    return { answers: [{ kind: "error", error: redactor.error(error) }], outcome: outcomeOfError(error) };
+    return { answers: [{ kind: "error", error: redactor.error(error) }] };
   }
 }
 
@@ -93,24 +88,27 @@ async function route(command: Command, number: number, context: CommandContext, 
       const { diffCommand } = await import("./diff-event.ts");
       return diffCommand(selection, job);
     }
-    case "approve":
-    case "reject":
-      throw new UserError(`Cannot ${command.name} by comment: it needs the bot, and this workflow runs without it`, {
-        code: "operation_unsupported",
-        hint: "Open the workflow run and select Review deployments.",
-      });
+    case "approve": {
+      const { findApprovedRequest } = await import("./decide-plan.ts");
+      const request = await findApprovedRequest(command, context, job);
+      return answerLine(request.command, request.number, request.context, job);
+    }
+    case "reject": {
+      const { rejectPlans } = await import("./decide-plan.ts");
+      return rejectPlans(command, context, job);
+    }
     case "lock":
     case "unlock":
     case "continue":
     case "abort": {
       if (command.name === "continue") requireCurrentWorkflow(context.repository.run);
       const { answerLockCommand } = await import("./lock-commands.ts");
-      return answerLockCommand({ command, number }, context, connector, publisher);
+      return answerLockCommand({ command, number }, context, job);
     }
     default: {
       if (command.name !== "etcd snapshot") requireCurrentWorkflow(context.repository.run);
       const { proposeOperation } = await import("./propose-operation.ts");
-      return proposeOperation({ command, number }, context, connector, publisher);
+      return proposeOperation({ command, number }, context, job);
     }
   }
 }

@@ -1,4 +1,3 @@
-import type { DeploymentReview } from "../../chatops/request-snapshot.ts";
 import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
@@ -85,6 +84,12 @@ async function readPatterns(github: GitHub, name: string, options: GitHubCallOpt
   return found.value.map(({ name = "", type }) => (type === "tag" ? `tag ${name}` : name));
 }
 
+export interface DeploymentReview {
+  readonly state: "approved" | "rejected";
+  readonly login: string;
+  readonly id: number;
+}
+
 /**
  * Lists who approved or rejected a run's deployments to the environment (default: any).
  *
@@ -118,7 +123,7 @@ export function awaitDeploymentReviews(
 }
 
 /**
- * Lists the environments that a run waits for, with their reviewers.
+ * Lists the names of the environments that a run waits for.
  *
  * @returns an empty list if the token can't read them
  */
@@ -127,11 +132,7 @@ export async function readPendingDeployments(github: GitHub, runId: number, opti
   const call = rest.actions.getPendingDeploymentsForRun({ ...repo, run_id: runId }).catch(ignoreStatus(403, 404));
   const response = await awaitApi(call, "list the run's pending deployments", "actions: read");
 
-  return (response?.data ?? []).map(({ environment, reviewers, wait_timer: waitMinutes }) => ({
-    environment: environment.name ?? "",
-    reviewers: reviewers.flatMap(({ reviewer }) => (reviewer === undefined ? [] : [reviewerName(reviewer)])),
-    waitMinutes,
-  }));
+  return (response?.data ?? []).map(({ environment }) => environment.name ?? "");
 }
 
 function reviewerName(

@@ -29,7 +29,7 @@ export async function listWaitingJobs(
   const waiting: WaitingJob[] = [];
   for (const { id, html_url: runUrl } of response.data.workflow_runs) {
     const pending = await readPendingDeployments(github, id, options);
-    if (!pending.some((one) => one.environment.toLowerCase() === environment.toLowerCase())) continue;
+    if (!pending.some((name) => name.toLowerCase() === environment.toLowerCase())) continue;
 
     const jobs = await listJobs(github, id, options);
     waiting.push(...jobs.filter(({ status }) => status === "waiting").map(({ name }) => ({ name, runUrl })));

@@ -101,7 +101,6 @@ export interface DeliveryJournal {
   forget(id: string): void;
   failed(id: string, atMs: number): void;
   failedAt(id: string): number | undefined;
-  knows(id: string): boolean;
 }
 
 /** Creates an in-memory journal of at most `capacity` deliveries. */
@@ -116,7 +115,6 @@ export function createDeliveryJournal(capacity: number): DeliveryJournal {
     forget: (id) => entries.delete(id),
     failed: (id, failedAt) => entries.set(id, { failedAt }),
     failedAt: (id) => entries.get(id)?.failedAt,
-    knows: (id) => entries.get(id) !== undefined,
   };
 }
 
@@ -131,7 +129,7 @@ interface DeliveryWork {
 /**
  * Passes a delivery to its handlers, and records the metrics.
  *
- * Never rejects. A failure goes into the journal, so that the next sweep fetches the delivery again.
+ * Never rejects. A failure goes into the journal, so that a later poll or a redelivery can retry it.
  */
 export async function workOnDelivery(delivery: Delivery, work: DeliveryWork): Promise<void> {
   const { receive, journal, metrics, now } = work;

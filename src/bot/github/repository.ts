@@ -7,7 +7,7 @@ import { readSettings } from "../../desired/settings/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
-/** The App's access to one repository, for one webhook delivery. */
+/** The App's access to one repository, for one event. */
 export interface BotRepository {
   readonly github: GitHub;
   /** Web address. It also identifies the repository in caches. */
@@ -15,18 +15,18 @@ export interface BotRepository {
   readonly appId: number;
   /** Adds the delivery and the repository to each line. */
   readonly log: BotLog;
-  /** Aborts at shutdown. The next process fetches the unfinished deliveries again. */
+  /** Aborts at shutdown. The next process finds unfinished requests by polling. */
   readonly signal: AbortSignal;
 }
 
-/** Adds a reaction if there is a comment. Nothing depends on reactions, so a failure is only logged. */
-export async function react(repo: BotRepository, commentId: number | undefined, content: Reaction): Promise<void> {
-  if (commentId === undefined) return;
+/** Adds a reaction, and returns whether it is new. A failure is only logged, because the command can still run. */
+export async function react(repo: BotRepository, commentId: number, content: Reaction): Promise<boolean> {
   try {
-    await reactToComment(repo.github, { commentId, content }, repo);
+    return await reactToComment(repo.github, { commentId, content }, repo);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     repo.log.failure("cannot add the reaction", error);
+    return false;
   }
 }
 

@@ -2,7 +2,7 @@ export interface BotOptions {
   readonly appId: number;
   /** PKCS#8 PEM. */
   readonly privateKey: string;
-  /** The current secret and, during a rotation, the previous one. */
+  /** The current secret and, during a rotation, the previous one. Without a secret, all webhooks are refused. */
   readonly webhookSecrets: readonly string[];
   readonly webhookPath: string;
   readonly host: string;

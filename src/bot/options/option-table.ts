@@ -27,7 +27,7 @@ export const optionTable = [
   },
   {
     name: "WEBHOOK_SECRET",
-    about: "the App's webhook secret, at least 32 bytes",
+    about: "the App's webhook secret, at least 32 bytes; only needed with a public address",
     hint: "Generate one with `openssl rand -hex 32`, and also set it on the App's settings page.",
   },
   {

@@ -59,7 +59,7 @@ const secret = text.check((context) => {
 
 const schema = z.object({
   APP_ID: wholeNumber(1, Number.MAX_SAFE_INTEGER),
-  WEBHOOK_SECRET: secret,
+  WEBHOOK_SECRET: z.optional(secret),
   WEBHOOK_SECRET_PREVIOUS: z.optional(secret),
   WEBHOOK_PATH: z._default(matching(/^\/[\w./-]*$/, 'is not a path that begins with "/"'), webhookPath),
   HOST: z._default(matching(/^[\w.:%-]+$/, "is not an address to listen on"), "127.0.0.1"),

@@ -10,9 +10,6 @@ export type DeliveryOutcome =
   | "too_large"
   | "unsigned";
 
-/** Why a delivery is fetched from GitHub. */
-export type FetchReason = "failed" | "missed" | "recent";
-
 export interface RequestMetrics {
   acknowledged(seconds: number): void;
   dispatched(seconds: number): void;
@@ -30,9 +27,7 @@ export interface Metrics extends RequestMetrics {
   /** @param status undefined when GitHub was not reached */
   apiRequest(method: string, status: number | undefined): void;
   apiBudget(resource: string, remaining: number): void;
-  swept(outcome: "failed" | "ok"): void;
-  fetched(reason: FetchReason): void;
-  gaveUp(): void;
+  polled(outcome: "failed" | "ok"): void;
   text(): Promise<string>;
   readonly contentType: string;
 }
@@ -85,15 +80,13 @@ export function createMetrics(gauges: Gauges): Metrics {
     registers,
   });
 
-  const sweeps = counter("sweeps", "Checks for missed deliveries", "outcome");
-  const lastSweep = new Gauge({
-    name: `${prefix}last_sweep_timestamp_seconds`,
-    help: "Time of the last successful sweep",
+  const polls = counter("polls", "Polls of GitHub for comments and labels", "outcome");
+  const lastPoll = new Gauge({
+    name: `${prefix}last_poll_timestamp_seconds`,
+    help: "Time of the last successful poll",
     registers,
   });
 
-  const fetches = counter("deliveries_fetched", "Deliveries fetched from GitHub", "reason");
-  const givenUp = counter("deliveries_given_up", "Deliveries abandoned after too many attempts");
   gauge("queue_length", "Deliveries in the queue", gauges.queued);
   gauge("queue_working", "Deliveries being handled", gauges.working);
   gauge("ready", "Whether the bot is ready (1) or not (0)", () => Number(gauges.ready()));
@@ -111,12 +104,10 @@ export function createMetrics(gauges: Gauges): Metrics {
     handlerFailed: (code) => failures.inc({ code }),
     apiRequest: (method, status) => api.inc({ method: asLabel(method), status: status ?? "none" }),
     apiBudget: (resource, remaining) => budget.set({ resource: asLabel(resource) }, remaining),
-    swept(outcome) {
-      sweeps.inc({ outcome });
-      if (outcome === "ok") lastSweep.setToCurrentTime();
+    polled(outcome) {
+      polls.inc({ outcome });
+      if (outcome === "ok") lastPoll.setToCurrentTime();
     },
-    fetched: (reason) => fetches.inc({ reason }),
-    gaveUp: () => givenUp.inc(),
     text: () => registry.metrics(),
     contentType: registry.contentType,
   };

@@ -110,7 +110,6 @@ export interface Settings {
 export interface BotSettings {
   readonly appId: number;
   readonly workflow: string;
-  readonly expiresSeconds: number;
 }
 
 export interface Cluster {

@@ -34,8 +34,8 @@ export function toNotifications(raw: RawCluster["notifications"]): readonly Noti
 }
 
 /** Applies the defaults of `bot`. */
-export function toBot({ appId, workflow, expires }: NonNullable<RawSettings["bot"]>): BotSettings {
-  return { appId, workflow: workflow ?? "talos-chatops.yaml", expiresSeconds: seconds(expires, 24 * 3600) };
+export function toBot({ appId, workflow }: NonNullable<RawSettings["bot"]>): BotSettings {
+  return { appId, workflow: workflow ?? "talos-chatops.yaml" };
 }
 
 /**

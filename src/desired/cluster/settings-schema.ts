@@ -527,15 +527,11 @@ const bot = z.strictObject({
     .int()
     .check(
       z.positive("must be the ID of a GitHub App"),
-      described("ID of the bot's GitHub App. The action trusts only this App to pass on commands."),
+      described("ID of the bot's GitHub App. Bots that run as another App ignore this repository."),
     ),
   workflow: optional(
     matching(/^[A-Za-z0-9._-]+\.ya?ml$/, "must be the name of a file in .github/workflows"),
     "File in .github/workflows that the bot starts (default: talos-chatops.yaml).",
-  ),
-  expires: optional(
-    duration,
-    "How long a command may wait for an approval or a runner before it expires (default: 24h).",
   ),
 });
 

@@ -18,7 +18,7 @@ const titles: Readonly<Record<Risk, string>> = {
   read: "Read-only commands",
   change: "Commands that change the cluster",
   destroy: "Destructive commands (repeat the node's or the cluster's name with `--confirm`)",
-  approval: "Approval by comment (needs the bot)",
+  approval: "Approval by comment",
   none: "Help",
 };
 

@@ -78,7 +78,7 @@ export function endStatus(comment: string, { state, text }: { state: string; tex
 }
 
 /** Returns the plan in a command's comment, without the status. Undefined if it has none. */
-export function planIn(comment: string): string | undefined {
+function planIn(comment: string): string | undefined {
   // GitHub may change line endings and surrounding white space.
   const text = comment.replaceAll("\r\n", "\n").trimEnd();
   const start = text.indexOf(`\n${planMarker}\n`);
@@ -105,7 +105,24 @@ export function reviewText(environment: string, { runUrl }: ReportContext): stri
   return `read the plan in ${link("the summary of the workflow run", runUrl)}, where nobody can edit it. There, choose *Review deployments*, select ${codeSpan(environment)} and approve.`;
 }
 
-/** Tells a second person where to read a plan. The line that approves it is only there, so that they go there. */
-export function commentApprovalText(checkUrl: string): string {
-  return `a second person with permission for this command reads the plan in ${link("the bot's check", checkUrl)}, which only the bot can edit, and comments the \`/talos approve\` line from there.`;
+const approveCommand = "`/talos approve`";
+
+/** Tells a second user where to read a plan. The approval ID is only in the job summary, which nobody can edit. */
+export function commentApprovalText({ runUrl }: ReportContext): string {
+  return `another user who may run this command must read the plan in ${link("the summary of the workflow run", runUrl)}, and post the ${approveCommand} line at its end as a comment. To cancel, comment \`/talos reject\`.`;
+}
+
+/** Checks whether a command's comment asks for approval by comment. */
+export function awaitsApprovalComment(comment: string): boolean {
+  const [status = ""] = comment.split(planMarker);
+  return splitStatus(status).state.startsWith(openStates.approval) && status.includes(approveCommand);
+}
+
+/** Renders the end of a plan's job summary, with the line that approves the plan. */
+export function approvalInstructions(approvalId: string, lifetimeHours: number): string {
+  return [
+    "### Approve this plan",
+    `Post this comment within ${lifetimeHours} hours, on the pull request or issue where the plan was requested:`,
+    `\`\`\`text\n/talos approve ${approvalId}\n\`\`\``,
+  ].join("\n\n");
 }

@@ -67,8 +67,8 @@ export type NextStep =
       /** Gaps in the environment's protection rules. */
       readonly warnings: readonly string[];
     }
-  /** A second person approves by comment. `checkUrl` leads to the bot's check run, which has the plan. */
-  | { readonly kind: "comment-approval"; readonly checkUrl: string }
+  /** A second person approves by comment. */
+  | { readonly kind: "comment-approval" }
   /** After a merge. Both are Markdown from `describeNotice`. */
   | { readonly kind: "notice"; readonly state: string; readonly text: string }
   /** No approval is required. */

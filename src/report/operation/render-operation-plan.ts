@@ -95,11 +95,8 @@ function nextText(
       const warnings = next.warnings.map((warning) => `⚠️ ${escapeMarkdown(warning)}`);
       return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, ...warnings);
     }
-    case "comment-approval": {
-      const approve = `**To approve:** ${commentApprovalText(next.checkUrl)}`;
-      const cancel = "To cancel, comment `/talos reject`.";
-      return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`);
-    }
+    case "comment-approval":
+      return alertBlock("IMPORTANT", ...note, `**To approve:** ${commentApprovalText(context)}`);
     case "dry-run":
       return `Nothing was changed. To run it, comment:\n\n${toCopy(command.replace(/ --dry-run\b/, ""))}`;
     case "refused":

@@ -1,0 +1,157 @@
+/** The plan phase's part in an approval by comment: it offers a plan, and later handles `approve` or `reject`. */
+
+import { editComment } from "../../adapters/github/sticky-comment.ts";
+import { isApprovable } from "../../chatops/command-table.ts";
+import { formatCommand } from "../../chatops/format-command.ts";
+import { approvalInstructions, openStates, replaceStatus } from "../../report/operation/command-status.ts";
+import { bold, escapeMarkdown } from "../../report/text/escape-markdown.ts";
+import { UserError } from "../../shared/errors.ts";
+import { createApprovalId, type OfferedPlan } from "../command/approval-id.ts";
+import type { ApprovalPolicy } from "../command/approval-policy.ts";
+import { audienceOfCommand } from "../command/audience.ts";
+import { type CommandContext, openCommand } from "../command/command-context.ts";
+import type { CommentApproval } from "../command/command-event.ts";
+import {
+  type ApprovalSubject,
+  type Decision,
+  refuseDecision,
+  verifyCommentApproval,
+  withApproval,
+} from "../command/comment-approval.ts";
+import { type PlannedOperation, requestOf } from "../command/planned-operation.ts";
+import { eventOfRequest, requireRequest } from "../command/request-event.ts";
+import { composeStatusReply } from "../command/show-status.ts";
+import { commandIn, commentChanged, planChangedError, verifyRun } from "../command/verify-command.ts";
+import type { Connector } from "../job/connector.ts";
+import type { Job } from "../job/open-job.ts";
+import type { Publisher } from "../job/publisher.ts";
+import { type CommandResult, scheduled } from "./command-result.ts";
+import { type DecisionCommand, findPendingPlans, type PendingPlan, planLifetimeHours } from "./pending-plans.ts";
+
+/** Adds the `/talos approve` line to a plan's job summary. A plan whose comment couldn't be posted can't be approved. */
+export async function offerPlan(
+  { summary, commentId: planCommentId }: { readonly summary: string; readonly commentId: number | undefined },
+  plan: Pick<OfferedPlan, "cluster" | "digest">,
+  { event: { id: requestId } }: CommandContext,
+  connector: Connector,
+): Promise<CommandResult> {
+  if (planCommentId === undefined || requestId === undefined) return { summary };
+
+  const id = await createApprovalId({ ...plan, requestId, planCommentId }, connector);
+  return { summary: `${summary}\n\n${approvalInstructions(id, planLifetimeHours)}` };
+}
+
+/**
+ * Finds the request that `/talos approve` refers to. The caller plans that request again, which ends in `acceptApproval`.
+ *
+ * @throws UserError `nothing_to_decide`, `already_decided`, `self_approval`, `permission_denied`, `comment_changed`
+ */
+export async function findApprovedRequest(command: DecisionCommand, context: CommandContext, job: Job) {
+  const [plan] = await requirePendingPlans(command, context);
+  const request = await openRequest(plan, { name: "approve", author: context.event.author }, job);
+
+  const approval = { comment: context.event, planCommentId: plan.planCommentId };
+  const event = withApproval(request.event, approval, job.connector);
+  return { ...request.operation, context: openCommand(event, job.repository, job.inputs.cluster) };
+}
+
+interface ReplannedOperation extends Omit<ApprovalSubject, "digest"> {
+  readonly operation: Omit<PlannedOperation, "environment">;
+  readonly policy: ApprovalPolicy;
+}
+
+/**
+ * Verifies an approval against the current plan, marks the plan as used, and schedules the operation.
+ *
+ * @throws UserError `plan_changed`, `github_failed`, and what `verifyCommentApproval` throws
+ */
+export async function acceptApproval(
+  approval: CommentApproval,
+  { operation, policy, command, cluster }: ReplannedOperation,
+  context: CommandContext,
+  publisher: Publisher,
+): Promise<CommandResult> {
+  if (policy.kind !== "comment") throw planChangedError("it no longer requires approval by comment");
+  const approvedBy = [await verifyCommentApproval(approval, { command, cluster, digest: operation.digest }, context)];
+
+  const text = "The operation starts when a runner picks up its job.";
+  const summary = composeStatusReply({ operation, approvedBy }, openStates.starts, text, publisher);
+  await closePlan(approval, summary, context);
+
+  const { event } = context;
+  const approved = { ...operation, request: requestOf(event), audience: audienceOfCommand(event, approvedBy) };
+  return { summary, ...scheduled(approved, policy) };
+}
+
+/** Answers `/talos reject`, with one answer for each pending plan that it refers to. */
+export async function rejectPlans(command: DecisionCommand, context: CommandContext, job: Job): Promise<CommandResult> {
+  const { redactor } = job.publisher;
+  const { author } = context.event;
+  const state = `🛑 rejected by ${bold(redactor.text(author.login))}`;
+  const reason =
+    "reason" in command && command.reason ? ` Reason: ${escapeMarkdown(redactor.text(command.reason))}` : "";
+
+  const reject = async (plan: PendingPlan) => {
+    const { operation } = await openRequest(plan, { name: "reject", author }, job);
+    const text = `Nothing was changed.${reason}`;
+    await closePlan(plan, composeStatusReply({ operation, approvedBy: [] }, state, text, job.publisher), context);
+    return { kind: "said", message: redactor.text(`The plan for ${operation.command} is rejected.`) } as const;
+  };
+  const explain = (error: unknown) => {
+    if (!(error instanceof UserError)) throw error;
+    return { kind: "error", error: redactor.error(error) } as const;
+  };
+
+  const plans = await requirePendingPlans(command, context);
+  return { answers: await Promise.all(plans.map((plan) => reject(plan).catch(explain))) };
+}
+
+async function requirePendingPlans(command: DecisionCommand, context: CommandContext) {
+  verifyRun(context.repository.run, (await context.target()).defaultBranch);
+
+  const [first, ...others] = await findPendingPlans(command, context);
+  if (first !== undefined) return [first, ...others] as const;
+  throw new UserError(`Cannot ${command.name}: no matching plan is waiting for a comment here`, {
+    code: "nothing_to_decide",
+    hint: `A plan waits for ${planLifetimeHours} hours, or until it is approved, rejected or edited. If the plan needs a review in an environment, select Review deployments in its workflow run.`,
+  });
+}
+
+/** Reads the request behind a plan, and checks that this decision is permitted and is the first one. */
+async function openRequest(plan: PendingPlan, decision: Decision, { inputs, repository }: Job) {
+  const event = await eventOfRequest(await requireRequest(plan.requestId, repository), repository);
+  const command = commandIn(event.lines[plan.position - 1]);
+  if (event.pullRequest !== plan.number || command === undefined || !isApprovable(command)) {
+    throw commentChanged("the plan's comment doesn't match its request");
+  }
+
+  const context = openCommand(event, repository, inputs.cluster).forCommand(command);
+  const subject = { command, cluster: await context.clusterOf(command) };
+  const refusal = await refuseDecision(decision, subject, context);
+  if (refusal !== undefined) throw refusal;
+
+  // Runs can overlap or start out of order, so the order of the comments decides.
+  for (const earlier of plan.earlierDecisions) {
+    if ((await refuseDecision(earlier, subject, context)) === undefined) throw alreadyDecided(earlier);
+  }
+  return {
+    event,
+    operation: { number: plan.position, command: formatCommand(command), cluster: subject.cluster.name },
+  };
+}
+
+function alreadyDecided({ name, author }: Decision): UserError {
+  return new UserError(
+    `${author.login} has already commented to ${name} this plan, and only the first decision counts`,
+    {
+      code: "already_decided",
+      hint: "To get a new plan, repeat the original command. To stop a running operation, run `abort`.",
+    },
+  );
+}
+
+/** Replaces the status in a plan's comment. The edit is what prevents a second decision, so a failure is thrown. */
+function closePlan({ planCommentId }: Pick<PendingPlan, "planCommentId">, status: string, context: CommandContext) {
+  const { repository } = context;
+  return editComment(repository.github, planCommentId, (text) => replaceStatus(text, status), repository);
+}

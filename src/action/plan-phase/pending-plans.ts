@@ -1,0 +1,78 @@
+/**
+ * Finds the plans that wait for `/talos approve` or `/talos reject`.
+ *
+ * A writer can forge a plan's comment, so the comment only points to a request. The approval ID authenticates both.
+ */
+
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
+import { listRecentComments, type ReadComment } from "../../adapters/github/comments.ts";
+import { isAuthor, markedKey, readIdentity } from "../../adapters/github/own-comments.ts";
+import type { ApprovalCommand, CommandScope } from "../../chatops/command.ts";
+import { findCommandLines } from "../../chatops/find-command-lines.ts";
+import { awaitsApprovalComment, isUnderWay } from "../../report/operation/command-status.ts";
+import { approvalIdPrefix } from "../command/approval-id.ts";
+import type { CommandContext } from "../command/command-context.ts";
+import type { Decision } from "../command/comment-approval.ts";
+import { commandIn } from "../command/verify-command.ts";
+
+export type DecisionCommand = ApprovalCommand & CommandScope;
+
+export interface PendingPlan {
+  readonly planCommentId: number;
+  /** The pull request or issue. */
+  readonly number: number;
+  readonly requestId: string;
+  /** The command's position in its request, from 1. */
+  readonly position: number;
+  /** Posted before the current decision. Their authors may lack permission, and their runs may not have started yet. */
+  readonly earlierDecisions: readonly Decision[];
+}
+
+export const planLifetimeHours = 24;
+
+/** Lists the pending plans that a decision refers to. A plan whose comment was ever edited is no longer pending. */
+export async function findPendingPlans(command: DecisionCommand, context: CommandContext): Promise<PendingPlan[]> {
+  const identity = await readIdentity(context.repository.github, context.repository);
+  const comments = (await listEarlierComments(context)).filter(({ edited }) => !edited);
+
+  return comments
+    .filter((comment) => isAuthor(identity, comment.author) && awaitsApprovalComment(comment.body))
+    .filter((plan) => refersTo(command, plan))
+    .flatMap((plan) => {
+      const [topic, requestId, position] = markedKey(plan.body)?.split(" ") ?? [];
+      if (topic !== "request" || requestId === undefined) return [];
+
+      const earlierDecisions = comments.flatMap((comment) => decisionsIn(comment, plan));
+      return { planCommentId: plan.id, number: plan.number, requestId, position: Number(position), earlierDecisions };
+    });
+}
+
+/** Lists the comments from before the event's own comment that are recent enough to hold a pending plan. */
+async function listEarlierComments({ event, repository }: CommandContext): Promise<readonly ReadComment[]> {
+  const { commentId, pullRequest: number } = event;
+  if (commentId === undefined || number === undefined) return [];
+
+  const since = new Date(Date.now() - planLifetimeHours * 3_600_000).toISOString().replace(/\.\d+Z$/, "Z");
+  const list = () => listRecentComments(repository.github, { number, since }, repository);
+  // A list that has this comment is recent enough to have all earlier decisions.
+  const isCurrent = (comments: readonly ReadComment[]) => comments.some(({ id }) => id === commentId);
+
+  const comments = await awaitVisible(repository.github, list, isCurrent, repository);
+  return isCurrent(comments) ? comments.filter(({ id }) => id < commentId) : [];
+}
+
+/** Checks whether a decision is about this plan. `reject` without an ID is about every plan. */
+function refersTo({ plan: id, cluster }: DecisionCommand, plan: ReadComment): boolean {
+  if (cluster !== undefined && !isUnderWay(plan.body, { cluster })) return false;
+  return id === undefined || id.startsWith(approvalIdPrefix(plan.id));
+}
+
+function decisionsIn({ id, author, body, isByPerson }: ReadComment, plan: ReadComment): readonly Decision[] {
+  if (id <= plan.id || !isByPerson) return [];
+
+  return findCommandLines(body).flatMap(({ text }) => {
+    const command = commandIn(text);
+    const isDecision = command?.name === "approve" || command?.name === "reject";
+    return isDecision && refersTo(command, plan) ? { name: command.name, author } : [];
+  });
+}

@@ -1,0 +1,147 @@
+/**
+ * The bot's main flow: check the sender, acknowledge the request, and then reply or start the workflow.
+ *
+ * The same request can arrive by webhook and by polling, in several replicas, and again after a restart. The relay
+ * avoids starting a second run, but it is the action that guarantees that only one run acts.
+ */
+
+import { LruMap } from "toad-cache";
+import { awaitVisible, maxLagMs } from "../../adapters/github/await-visible.ts";
+import { isRefused } from "../../adapters/github/github-error.ts";
+import { findLabeling, removeLabel } from "../../adapters/github/pull-request.ts";
+import { readRequest } from "../../adapters/github/read-request.ts";
+import { maxRequestAgeMs, parseRequest, type UserRequest } from "../../chatops/request.ts";
+import { formatRequestId } from "../../chatops/request-id.ts";
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type BotRepository, react, type SettingsCache } from "../github/repository.ts";
+import type { RequestMetrics } from "../telemetry/create-metrics.ts";
+import { decideRequest, refusalOf } from "./decide-request.ts";
+import { createRateLimit, type RateVerdict } from "./limit-rate.ts";
+import { readAccess, type SenderAccess } from "./read-access.ts";
+import type { Announcement } from "./read-payload.ts";
+import { hasReply, postReply } from "./reply.ts";
+import { findRun, startRun } from "./start-run.ts";
+import { watchRunners } from "./watch-runners.ts";
+
+interface RelayServices {
+  readonly settings: SettingsCache;
+  readonly metrics: RequestMetrics;
+  readonly clock: Clock;
+}
+
+export type Relay = (repo: BotRepository, announcement: Announcement) => Promise<void>;
+
+type Outcome = "answered" | "dispatched" | "duplicate" | "expired" | "ignored" | "other_app" | "too_many_requests";
+
+/** Users without access are looked up only this often, so that they can't exhaust the App's rate limit. */
+const ignoreForMs = 60_000;
+
+/** Creates the handler for comments and labels. The handler throws after a temporary failure, and is safe to repeat. */
+export function createRelay(services: RelayServices): Relay {
+  const { clock, metrics, settings } = services;
+  const ignoredUntil = new LruMap<number>(5_000);
+  const handled = new LruMap<true>(5_000);
+  const limitRate = createRateLimit();
+
+  async function relay(repo: BotRepository, announcement: Announcement): Promise<Outcome> {
+    const senderKey = `${repo.url} ${announcement.sender.id} ${announcement.sender.login}`;
+    if (clock.now() < (ignoredUntil.get(senderKey) ?? 0)) return "ignored";
+
+    const id = await findRequestId(repo, announcement);
+    if (id === undefined) return "ignored";
+    if (handled.get(id)) return "duplicate";
+
+    const sender = await readAccess(repo, announcement, settings);
+    if (sender.access === "ignored") {
+      ignoredUntil.set(senderKey, clock.now() + ignoreForMs);
+      return "ignored";
+    }
+    if (sender.bot !== undefined && sender.bot.appId !== repo.appId) return "other_app";
+
+    const request = await readRequest(repo.github, id, repo);
+    if (request === undefined || !isAsAnnounced(request, announcement)) return "ignored";
+    if (ageMs(request, clock) > maxRequestAgeMs) return "expired";
+
+    const outcome = await respond(repo, request, { ...sender, rate: limitRate(repo.url, request) }, services);
+    handled.set(id, true);
+    return outcome;
+  }
+
+  return async (repo, announcement) => {
+    const outcome = await relay(repo, announcement);
+    repo.log.info("handled a request", { outcome });
+    metrics.request(outcome);
+  };
+}
+
+/** Returns the request's ID. For a label from a webhook, it looks up the issue event, which can appear a moment later. */
+async function findRequestId(repo: BotRepository, announcement: Announcement): Promise<string | undefined> {
+  if (announcement.kind === "comment") return formatRequestId(announcement);
+  if (announcement.id !== undefined) return formatRequestId({ kind: "label", id: announcement.id });
+
+  // The times of the webhook and the issue event can fall on both sides of a whole second.
+  const earliest = Date.parse(announcement.at) - 1_000;
+  const find = () => findLabeling(repo.github, { ...announcement, by: announcement.sender.id }, repo);
+  const event = await awaitVisible(repo.github, find, (found) => Date.parse(found?.at ?? "") >= earliest, repo);
+  return event && formatRequestId({ kind: "label", id: event.id });
+}
+
+function isAsAnnounced(request: UserRequest, { sender, number }: Announcement): boolean {
+  return request.author.id === sender.id && request.number === number && parseRequest(request).length > 0;
+}
+
+function ageMs({ createdAt }: UserRequest, clock: Clock): number {
+  return clock.now() - Date.parse(createdAt);
+}
+
+/** Acknowledges a request, and replies to it or starts its run, unless another process has done so. */
+async function respond(
+  repo: BotRepository,
+  request: UserRequest,
+  sender: SenderAccess & { readonly rate: RateVerdict },
+  { clock, metrics }: RelayServices,
+): Promise<Outcome> {
+  if (sender.rate === "beyond") return "too_many_requests";
+
+  const isFirst = await acknowledge(repo, request);
+  if (isFirst) metrics.acknowledged(ageMs(request, clock) / 1000);
+  // Another replica may be working on the request, so give its run or reply time to appear.
+  else await clock.sleep(maxLagMs, repo.signal);
+  if (await hasReply(repo, request)) return "duplicate";
+
+  const redactor = createRedactor();
+  const decision = decideRequest(request, sender, redactor);
+  if (sender.bot !== undefined && (await findRun(repo, request, sender.bot.workflow))) {
+    watchRunners(repo, request, sender.bot.workflow, clock);
+    return "duplicate";
+  }
+  if (decision.kind === "reply") {
+    await postReply(repo, request, decision, redactor);
+    return "answered";
+  }
+
+  try {
+    await startRun(repo, request, { workflow: decision.workflow, ref: sender.defaultBranch });
+  } catch (error) {
+    if (!isRefused(error) || !(error instanceof UserError)) throw error;
+    repo.log.failure("cannot start the workflow", error);
+    await postReply(repo, request, refusalOf(request, error, redactor), redactor);
+    return "answered";
+  }
+
+  metrics.dispatched(ageMs(request, clock) / 1000);
+  watchRunners(repo, request, decision.workflow, clock);
+  return "dispatched";
+}
+
+/**
+ * Reacts to a comment, or removes a label so that the user can add it again.
+ *
+ * @returns false if the reaction already existed, or the label was already gone
+ */
+function acknowledge(repo: BotRepository, { number, source }: UserRequest): Promise<boolean> {
+  if (source.kind === "comment") return react(repo, source.commentId, "eyes");
+  return removeLabel(repo.github, { number, label: source.label }, repo);
+}

@@ -1,0 +1,69 @@
+import { readDefaultBranch } from "../../adapters/github/commits.ts";
+import { connectPeople } from "../../adapters/github/people.ts";
+import { readThread } from "../../adapters/github/thread.ts";
+import {
+  decideAccess,
+  type RequesterAccess,
+  type Rights,
+  resolvePermissions,
+} from "../../chatops/authorize-command.ts";
+import type { BotSettings, Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import type { BotRepository, SettingsCache } from "../github/repository.ts";
+import type { Announcement } from "./read-payload.ts";
+
+export interface SenderAccess {
+  readonly access: RequesterAccess;
+  readonly defaultBranch: string;
+  /** From the default branch. An error if they are missing or invalid. */
+  readonly settings: Settings | UserError;
+  readonly bot: BotSettings | undefined;
+  /** By cluster name. */
+  readonly rights: ReadonlyMap<string, Rights>;
+}
+
+/** Reads the settings and the sender's permissions. Invalid settings are returned as an error. */
+export async function readAccess(
+  repo: BotRepository,
+  { number, sender }: Announcement,
+  cachedSettings: SettingsCache,
+): Promise<SenderAccess> {
+  const [{ name: defaultBranch, sha, isPublic }, pull] = await Promise.all([
+    readDefaultBranch(repo.github, repo),
+    readThread(repo.github, number, repo),
+  ]);
+
+  const people = connectPeople(repo.github);
+  // A fork must not define nodes.
+  const nodesSha = pull.fork || pull.defaultSince ? sha : pull.headSha;
+  const [role, settings] = await Promise.all([
+    people.role(sender, repo),
+    cachedSettings(repo, sha, nodesSha).catch(keepSettingsError),
+  ]);
+  if (settings instanceof UserError) {
+    const access = decideAccess(undefined, { role, isPublic });
+    return { access, defaultBranch, settings, bot: undefined, rights: new Map() };
+  }
+
+  // Several clusters may name the same users and teams.
+  const cached = { role: async () => role, userId: once(people.userId), isTeamMember: once(people.isTeamMember) };
+  const rightsIn = async ({ name, permissions }: Cluster) =>
+    [name, await resolvePermissions(permissions, sender, cached, repo)] as const;
+  const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
+  const access = decideAccess([...rights.values()], { role, isPublic });
+  return { access, defaultBranch, settings, bot: settings.bot, rights };
+}
+
+function keepSettingsError(error: unknown): UserError {
+  if (isAboutFiles(error)) return error;
+  throw error;
+}
+
+function once<Rest extends unknown[], T>(read: (name: string, ...rest: Rest) => Promise<T>): typeof read {
+  const results = new Map<string, Promise<T>>();
+  return (name, ...rest) => {
+    const result = results.get(name) ?? read(name, ...rest);
+    results.set(name, result);
+    return result;
+  };
+}

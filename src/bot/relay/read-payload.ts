@@ -1,0 +1,53 @@
+/**
+ * Recognizes the payloads that may announce a request. This makes no API calls, because most events aren't commands.
+ *
+ * Anyone who knows the webhook secret can forge a payload, so the relay reads the request itself from GitHub.
+ */
+
+import * as z from "zod/mini";
+import { findCommandLines } from "../../chatops/find-command-lines.ts";
+import { parseLabel } from "../../chatops/parse-label.ts";
+import type { Identity } from "../../chatops/permission.ts";
+
+/** What a payload claims to have happened on the pull request or issue with this number. */
+export type Announcement = { readonly number: number; readonly sender: Identity } & (
+  | { readonly kind: "comment"; readonly id: number }
+  /** A webhook doesn't include the ID of the label event, but a poll does. */
+  | { readonly kind: "label"; readonly id: number | undefined; readonly label: string; readonly at: string }
+);
+
+const id = z.int().check(z.positive());
+const person = z.object({ id, login: z.string(), type: z.literal("User") });
+
+const commentPayload = z.object({
+  issue: z.object({ number: id }),
+  comment: z.object({ id, body: z.string(), user: person, performed_via_github_app: z.optional(z.null()) }),
+});
+
+const labelPayload = z.object({
+  label: z.object({ name: z.string() }),
+  pull_request: z.object({ number: id, updated_at: z.iso.datetime() }),
+  sender: person,
+  issue_event_id: z.optional(id),
+});
+
+/** Reads an `issue_comment.created` payload. Returns undefined unless a person has written a command. */
+export function readCommentPayload(payload: unknown): Announcement | undefined {
+  const { data } = commentPayload.safeParse(payload);
+  if (data === undefined) return undefined;
+
+  const { issue, comment } = data;
+  // If the action uses a personal token, its own comments appear to come from a person.
+  const isOwnComment = comment.body.startsWith("<!-- talos-chatops ");
+  if (isOwnComment || findCommandLines(comment.body).length === 0) return undefined;
+  return { kind: "comment", id: comment.id, number: issue.number, sender: comment.user };
+}
+
+/** Reads a `pull_request.labeled` payload. Returns undefined unless a person has added a label that resembles a command. */
+export function readLabelPayload(payload: unknown): Announcement | undefined {
+  const { data } = labelPayload.safeParse(payload);
+  if (data === undefined || parseLabel(data.label.name) === undefined) return undefined;
+
+  const { label, pull_request: pull, sender, issue_event_id: id } = data;
+  return { kind: "label", id, label: label.name, at: pull.updated_at, number: pull.number, sender };
+}

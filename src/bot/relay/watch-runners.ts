@@ -1,0 +1,75 @@
+/** GitHub keeps a job queued for a day without telling anyone, so the bot reports a job that no runner picks up. */
+
+import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
+import { isWaitingForRunner, listJobs, type RunJob, readRun } from "../../adapters/github/workflow-run.ts";
+import type { UserRequest } from "../../chatops/request.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
+import { renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
+import type { BotRepository } from "../github/repository.ts";
+import { findRun } from "./start-run.ts";
+
+interface Watch {
+  readonly repo: BotRepository;
+  readonly request: UserRequest;
+  readonly workflow: string;
+  runId?: number;
+  /** The job that was queued at the last check, and when the bot first saw it queued. */
+  queued?: { readonly jobId: number; readonly since: number };
+  hasNotice: boolean;
+}
+
+const minPauseMs = 20_000;
+const maxPauseMs = 10 * 60_000;
+const watchForMs = 24 * 3_600_000;
+
+/** Watches a request's run in the background until it completes, for at most a day. Failures are only logged. */
+export function watchRunners(repo: BotRepository, request: UserRequest, workflow: string, clock: Clock): void {
+  void watchUntilComplete({ repo, request, workflow, hasNotice: false }, clock);
+}
+
+async function watchUntilComplete(watch: Watch, clock: Clock): Promise<void> {
+  const { log, signal } = watch.repo;
+  const startedAt = clock.now();
+
+  for (let ageMs = 0; ageMs < watchForMs && !signal.aborted; ageMs = clock.now() - startedAt) {
+    try {
+      // A run can wait hours for its reviewer, so the checks become less frequent.
+      await clock.sleep(Math.min(Math.max(ageMs / 10, minPauseMs), maxPauseMs), signal);
+      if ((await checkRun(watch, clock)) === "completed") return;
+    } catch (error) {
+      if (!signal.aborted) log.failure("cannot check whether a runner has picked up the job", error);
+    }
+  }
+}
+
+async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open"> {
+  const { repo, request, workflow } = watch;
+  watch.runId ??= (await findRun(repo, request, workflow))?.id;
+  if (watch.runId === undefined) return "open";
+
+  const jobs = await listJobs(repo.github, watch.runId, repo);
+  const job = jobs.find(isWaitingForRunner);
+  if (job?.id !== watch.queued?.jobId) watch.queued = job && { jobId: job.id, since: clock.now() };
+
+  const isOverdue = watch.queued !== undefined && clock.now() - watch.queued.since >= runnerWaitMs;
+  await updateNotice(watch, isOverdue ? job : undefined);
+  if (jobs.some(({ status }) => status !== "completed")) return "open";
+
+  // Between two jobs, all listed jobs are complete too.
+  const run = await readRun(repo.github, watch.runId, repo);
+  return run === undefined || run.status === "completed" ? "completed" : "open";
+}
+
+/** Posts the notice about an overdue job, or removes the notice once there is no such job. */
+async function updateNotice(watch: Watch, overdue: RunJob | undefined): Promise<void> {
+  const { repo, request, hasNotice } = watch;
+  const place = { number: request.number, key: `runner ${request.id}` };
+
+  if (overdue && !hasNotice) {
+    const parts = [renderRunnerNotice(overdue.labels, overdue.url)];
+    await publishStickyComment(repo.github, { ...place, parts }, repo);
+  } else if (!overdue && hasNotice) {
+    await removeStickyComment(repo.github, place, repo);
+  }
+  watch.hasNotice = overdue !== undefined;
+}
