@@ -47,7 +47,8 @@ export function answerRequest(state: State, request: RawRequest, serving: Server
   try {
     const url = new URL(request.path, "http://github.test");
     const caller = authenticate(state, request.token);
-    if (caller.kind === "token" && url.pathname !== "/rate_limit") limits = count(state, caller.token);
+    const isCounted = caller.kind === "token" && url.pathname !== "/rate_limit";
+    if (isCounted) limits = count(state, caller.token);
     const call = { query: url.searchParams, body: parseBody(request.body), ...serving };
     const answerFrom = (seen: State) => dispatch(request.method, url.pathname, caller, { ...call, state: seen });
 
@@ -56,10 +57,14 @@ export function answerRequest(state: State, request: RawRequest, serving: Server
     const answer = present(answerFrom((isRead && replica) || state), url, serving.apiUrl);
     if (request.method !== "GET") return { ...answer, headers: { ...limits, ...answer.headers } };
 
-    const etag = `W/"${hash("sha1", JSON.stringify(answer.body ?? ""))}"`;
-    if (etag !== request.etag) return { ...answer, headers: { ...limits, ...answer.headers, etag } };
-    if (caller.kind === "token") countRequest(state, caller.token, -1);
-    return { status: 304, headers: { etag } };
+    // An ETag is only valid for the token that received it: https://github.com/github/docs/issues/34689
+    const etag = `"${hash("sha256", JSON.stringify([request.token, answer.body]))}"`;
+    const isModified = etag !== request.etag?.replace(/^W\//, "");
+    if (isModified) return { ...answer, headers: { ...limits, ...answer.headers, etag: `W/${etag}` } };
+
+    // A 304 is free, and has neither a Link header nor the `W/` prefix (PyGithub's Repository.testRepoSecrets.txt).
+    if (isCounted) limits = count(state, caller.token, -1);
+    return { status: 304, headers: { ...limits, etag } };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const { status, message, headers, details } = error;
@@ -160,8 +165,8 @@ function parseBody(text: string): Record<string, unknown> {
 }
 
 /** @throws Refusal 403 if the rate limit is exceeded */
-function count(state: State, token: Token): Record<string, string> {
-  const { limit, used, remaining, reset } = countRequest(state, token);
+function count(state: State, token: Token, cost = 1): Record<string, string> {
+  const { limit, used, remaining, reset } = countRequest(state, token, cost);
   const headers = {
     "x-ratelimit-limit": String(limit),
     "x-ratelimit-remaining": String(remaining),

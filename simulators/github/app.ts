@@ -22,6 +22,8 @@ export interface App {
   webhookSecret: string;
   /** Nothing is delivered until this is set. */
   webhookUrl: string | undefined;
+  /** The "Active" checkbox in the App's settings, which the API can't change. */
+  isWebhookActive: boolean;
   /** Newest first. */
   readonly deliveries: Delivery[];
 }

@@ -15,6 +15,8 @@ export interface NewApp {
   readonly permissions?: TokenPermissions;
   readonly events?: readonly string[];
   readonly webhookUrl?: string;
+  /** Default: true. */
+  readonly isWebhookActive?: boolean;
   /** Default: random. */
   readonly webhookSecret?: string;
 }
@@ -63,6 +65,7 @@ export function createApp(state: State, { slug, name = slug, owner, ...given }: 
     hookId: isActions ? 1 : 500_000_000 + state.nextId(),
     webhookSecret: given.webhookSecret ?? randomBytes(32).toString("hex"),
     webhookUrl: given.webhookUrl,
+    isWebhookActive: given.isWebhookActive ?? true,
     deliveries: [],
   };
   state.apps.set(slug, app);

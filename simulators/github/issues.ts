@@ -43,8 +43,10 @@ export function setIssueState(
   issue.state = change.to;
   issue.stateReason = change.to === "open" ? "reopened" : (change.reason ?? "completed");
   issue.closedAt = change.to === "closed" ? now : null;
-  issue.updatedAt = now;
-  tell(state, thread, { action: change.to === "closed" ? "closed" : "reopened", sender: change.sender });
+
+  const action = change.to === "closed" ? "closed" : "reopened";
+  recordIssueEvent(state, issue, { event: action, actor: change.sender });
+  tell(state, thread, { action, sender: change.sender });
 }
 
 export function editIssue(
@@ -71,19 +73,20 @@ export function addLabel(state: State, thread: Thread, name: string, sender: Use
   if (!repository.labels.has(name)) repository.labels.set(name, { id: state.nextId(), name, color: "ededed" });
   if (issue.labels.has(name)) return;
   issue.labels.add(name);
-  noteLabel(state, issue, { event: "labeled", actor: sender, label: name });
+  recordIssueEvent(state, issue, { event: "labeled", actor: sender, label: name });
   tell(state, thread, { action: "labeled", sender, label: name });
 }
 
 /** @returns false if the issue doesn't have the label */
 export function removeLabel(state: State, thread: Thread, name: string, sender: User): boolean {
   if (!thread.issue.labels.delete(name)) return false;
-  noteLabel(state, thread.issue, { event: "unlabeled", actor: sender, label: name });
+  recordIssueEvent(state, thread.issue, { event: "unlabeled", actor: sender, label: name });
   tell(state, thread, { action: "unlabeled", sender, label: name });
   return true;
 }
 
-function noteLabel(state: State, issue: Issue, event: Pick<IssueEvent, "actor" | "event" | "label">): void {
+/** Adds an event to the history of the issue. */
+export function recordIssueEvent(state: State, issue: Issue, event: Omit<IssueEvent, "id" | "createdAt">): void {
   issue.updatedAt = state.now().toISOString();
   issue.events.push({ id: state.nextId(), createdAt: issue.updatedAt, ...event });
 }

@@ -2,7 +2,7 @@
 import { enforceMergeRules } from "./branch-rules.ts";
 import type { Thread } from "./comments.ts";
 import type { GitObjects, StoredFile } from "./git-objects.ts";
-import { setIssueState } from "./issues.ts";
+import { recordIssueEvent, setIssueState } from "./issues.ts";
 import { moveBranch } from "./pushes.ts";
 import type { State, User } from "./state.ts";
 
@@ -30,6 +30,7 @@ export function mergePull(state: State, thread: Thread, method: MergeMethod, sen
   }
   pull.merge = { by: sender, sha, commits: added(sha) };
   moveBranch(state, repository, { branch: pull.baseRef, sha, sender, type: "pr_merge" });
+  recordIssueEvent(state, issue, { event: "merged", actor: sender, sha });
   setIssueState(state, thread, { to: "closed", sender });
   return sha;
 }

@@ -82,18 +82,18 @@ export function presentReaction(place: RepositoryContext, reaction: Reaction): A
   };
 }
 
-export function presentIssueEvent(place: RepositoryContext, { id, event, actor, label, createdAt }: IssueEvent) {
-  const { name, color } = presentLabel(place, place.repository.labels.get(label));
+export function presentIssueEvent(place: RepositoryContext, { id, event, actor, label, sha, createdAt }: IssueEvent) {
+  const color = label && place.repository.labels.get(label)?.color;
   return {
     id,
-    node_id: nodeId(event === "labeled" ? "LabeledEvent" : "UnlabeledEvent", id),
+    node_id: nodeId("IssueEvent", id),
     url: `${repositoryUrl(place)}/issues/events/${id}`,
     actor: presentUser(actor, place.apiUrl),
     event,
-    commit_id: null,
-    commit_url: null,
+    commit_id: sha ?? null,
+    commit_url: sha ? `${repositoryUrl(place)}/commits/${sha}` : null,
     created_at: createdAt,
-    label: { name, color },
+    ...(label && { label: { name: label, color } }),
     performed_via_github_app: null,
   };
 }

@@ -135,13 +135,15 @@ export interface Issue {
   readonly pull?: Pull;
 }
 
-/** A label was added or removed. */
+/** An entry in the history of an issue or pull request. GitHub has many more event types. */
 export interface IssueEvent {
   readonly id: number;
-  readonly event: "labeled" | "unlabeled";
+  readonly event: "labeled" | "unlabeled" | "closed" | "reopened" | "merged";
   readonly actor: User;
-  /** Name of the label. */
-  readonly label: string;
+  /** The label's name, for `labeled` and `unlabeled`. */
+  readonly label?: string;
+  /** The merge commit, for `merged`. */
+  readonly sha?: string;
   readonly createdAt: string;
 }
 

@@ -5,7 +5,7 @@ const deliveries = "/app/hook/deliveries";
 
 /** An App's webhook configuration and delivery log. */
 export const appHookRoutes: readonly AppRoute[] = [
-  { method: "GET", path: "/app/hook/config", handle: ({ app }) => ({ status: 200, body: presentConfig(app) }) },
+  { method: "GET", path: "/app/hook/config", handle: readConfig },
   { method: "PATCH", path: "/app/hook/config", handle: changeConfig },
   { method: "GET", path: deliveries, handle: listDeliveries },
   { method: "GET", path: `${deliveries}/:delivery`, handle: readDelivery },
@@ -14,6 +14,16 @@ export const appHookRoutes: readonly AppRoute[] = [
 
 const dayMs = 24 * 3_600_000;
 
+function readConfig({ app }: AppCall): Answer {
+  requireActiveWebhook(app);
+  return { status: 200, body: presentConfig(app) };
+}
+
+/** Refuses with 404 if the webhook is inactive. Users report this for GET, and we assume the same for PATCH. */
+function requireActiveWebhook(app: App): void {
+  if (!app.isWebhookActive) throw new Refusal(404, "Not Found");
+}
+
 function presentConfig({ webhookUrl }: App) {
   const url = webhookUrl === undefined ? {} : { url: webhookUrl };
   return { ...url, content_type: "json", insecure_ssl: "0", secret: "********" };
@@ -21,6 +31,7 @@ function presentConfig({ webhookUrl }: App) {
 
 function changeConfig(call: AppCall): Answer {
   const { app } = call;
+  requireActiveWebhook(app);
   app.webhookUrl = textOf(call, "url") ?? app.webhookUrl;
   app.webhookSecret = textOf(call, "secret") ?? app.webhookSecret;
   return { status: 200, body: presentConfig(app) };

@@ -37,8 +37,10 @@ function installationsOf({ state, app }: AppCall): readonly Installation[] {
   return [...state.installations.values()].filter((installation) => installation.app === app);
 }
 
+/** Lists the newest installation first, as in PyGithub's GithubIntegration.testGetInstallations.txt. */
 function listInstallations(call: AppCall): Answer {
-  return { list: installationsOf(call).map((installation) => presentInstallation(installation, call.apiUrl)) };
+  const installations = installationsOf(call).toReversed();
+  return { list: installations.map((installation) => presentInstallation(installation, call.apiUrl)) };
 }
 
 function installationOf(call: AppCall): Installation {
@@ -118,15 +120,14 @@ function convertManifest(call: Omit<AppCall, "app">): Answer {
   const app = createApp(state, { ...readManifest(manifest.text), owner: manifest.owner });
   const secrets = {
     client_secret: randomBytes(20).toString("hex"),
-    webhook_secret: app.webhookUrl === undefined ? null : app.webhookSecret,
+    webhook_secret: app.isWebhookActive ? app.webhookSecret : null,
     pem: app.privateKey,
   };
   return { status: 201, body: { ...presentApp(app, apiUrl), ...secrets } };
 }
 
 function readManifest(text: Readonly<Record<string, unknown>>) {
-  const hook = text["hook_attributes"];
-  const url = typeof hook === "object" && hook !== null && "url" in hook ? hook.url : undefined;
+  const { url, active }: Readonly<Record<string, unknown>> = Object(text["hook_attributes"]);
   const name = textOf({ body: text }, "name") ?? "an app";
   const permissions: unknown = text["default_permissions"];
   const events: unknown = text["default_events"];
@@ -136,6 +137,7 @@ function readManifest(text: Readonly<Record<string, unknown>>) {
     // GitHub generates the secret without showing it.
     webhookSecret: randomBytes(32).toString("hex"),
     ...(typeof url === "string" && { webhookUrl: url }),
+    isWebhookActive: url !== undefined && active !== false,
     permissions: readPermissions(permissions),
     events: Array.isArray(events) ? events.filter((event) => typeof event === "string") : [],
   };

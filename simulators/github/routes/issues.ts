@@ -26,6 +26,8 @@ export const issueRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/issues/comments/:comment", needs: read, handle: readComment },
   { method: "PATCH", path: "/repos/:owner/:repo/issues/comments/:comment", needs: write, handle: patchComment },
   { method: "DELETE", path: "/repos/:owner/:repo/issues/comments/:comment", needs: write, handle: dropComment },
+  { method: "GET", path: "/repos/:owner/:repo/issues/events", needs: ["issues=read"], handle: listAllEvents },
+  { method: "GET", path: "/repos/:owner/:repo/issues/events/:event", needs: read, handle: readEvent },
   { method: "GET", path: "/repos/:owner/:repo/issues/:number", needs: read, handle: readIssue },
   { method: "PATCH", path: "/repos/:owner/:repo/issues/:number", needs: write, handle: patchIssue },
   { method: "PUT", path: "/repos/:owner/:repo/issues/:number/lock", needs: write, handle: setLock(true) },
@@ -105,6 +107,7 @@ function listComments(call: Call): Answer {
   return { list: issue.comments.map((comment) => presentComment(place, issue, comment)) };
 }
 
+/** https://docs.github.com/rest/issues/comments#list-issue-comments-for-a-repository */
 function listAllComments(call: Call): Answer {
   const place = placeOf(call);
   const since = Date.parse(call.query.get("since") ?? "1970");
@@ -112,9 +115,32 @@ function listAllComments(call: Call): Answer {
     issue.comments.map((comment) => presentComment(place, issue, comment)),
   );
 
-  const list = all.filter(({ updated_at }) => Date.parse(updated_at) >= since).toSorted((a, b) => a.id - b.id);
-  const isNewestFirst = call.query.get("sort") === "created" && call.query.get("direction") === "desc";
-  return { list: isNewestFirst ? list.toReversed() : list };
+  const byId = all.filter(({ updated_at }) => Date.parse(updated_at) >= since).toSorted((a, b) => a.id - b.id);
+  const sort = call.query.get("sort");
+  if (sort === null) return { list: byId };
+
+  const field = sort === "updated" ? "updated_at" : "created_at";
+  const list = byId.toSorted((a, b) => Date.parse(a[field]) - Date.parse(b[field]));
+  return { list: call.query.get("direction") === "desc" ? list.toReversed() : list };
+}
+
+/** Lists the newest event first. The order is undocumented, but PyGithub's Repository.testGetIssuesEvents.txt shows it. */
+function listAllEvents(call: Call): Answer {
+  return { list: presentAllEvents(call).toSorted((a, b) => b.id - a.id) };
+}
+
+function readEvent(call: Call): Answer {
+  const event = presentAllEvents(call).find(({ id }) => id === Number(call.parameters["event"]));
+  if (event === undefined) throw new Refusal(404, "Not Found");
+  return { status: 200, body: event };
+}
+
+/** Formats all events of the repository. Each includes the current state of its issue, not the state at that time. */
+function presentAllEvents(call: Call) {
+  const place = placeOf(call);
+  return [...place.repository.issues.values()].flatMap((issue) =>
+    issue.events.map((event) => ({ ...presentIssueEvent(place, event), issue: presentIssue(place, issue) })),
+  );
 }
 
 function listEvents(call: Call): Answer {

@@ -15,7 +15,7 @@ export interface Recipient {
 export function recipientsOf(state: State, event: WorldEvent): readonly Recipient[] {
   return [...state.apps.values()].flatMap((app): readonly Recipient[] => {
     const isMeant = event.onlyFor === undefined ? app.events.includes(event.event) : event.onlyFor === app;
-    if (!isMeant || app.webhookUrl === undefined) return [];
+    if (!isMeant || !app.isWebhookActive || app.webhookUrl === undefined) return [];
     if (event.repository === undefined) return [{ app, installation: undefined }];
     const installation = installationAt(state, app, event.repository);
     return installation === undefined ? [] : [{ app, installation }];

@@ -35,6 +35,7 @@ export function appActions(state: State): AppActions {
       uninstallApp(state, installation, sender);
     },
     confirmManifest(manifest, { person }) {
+      requireWebhookUrl(manifest);
       const code = `${state.nextId()}`.padStart(40, "0");
       const confirmedAt = state.now().toISOString();
       state.manifests.set(code, { owner: findOrAddUser(state, person), text: manifest, confirmedAt });
@@ -44,6 +45,17 @@ export function appActions(state: State): AppActions {
     requestCheckRunAction: (run, identifier, person) =>
       requestCheckRunAction(state, run, identifier, findOrAddUser(state, person)),
   };
+}
+
+/**
+ * Rejects a manifest that has `hook_attributes` or events, but no webhook URL.
+ *
+ * Even an inactive webhook needs a URL: https://github.com/vikasprogrammer/agentric/pull/317
+ */
+function requireWebhookUrl({ hook_attributes: hook, default_events: events }: Readonly<Record<string, unknown>>): void {
+  const hasEvents = Array.isArray(events) && events.length > 0;
+  const needsUrl = hook !== undefined || hasEvents;
+  if (needsUrl && !Object(hook).url) throw new Error("Hook url cannot be blank");
 }
 
 function isOne(repositories: Repository | readonly Repository[]): repositories is Repository {
