@@ -1,19 +1,13 @@
 import type { CommandProblemCode } from "../../src/chatops/parsed-command.ts";
-import type { UnstartedReason } from "../../src/report/request/view-unstarted.ts";
 import type { ErrorCode } from "../../src/shared/errors.ts";
 
 type Explanations<Code extends string> = Readonly<Record<Code, readonly [cause: string, fix: string]>>;
 
 /** The type requires a row for each code in these unions. The other rows are reasons that are reported, but never thrown. */
-export const errorCodes: Explanations<ErrorCode | CommandProblemCode | UnstartedReason> & Explanations<string> = {
+export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanations<string> = {
   already_decided: [
     "The plan is already approved or rejected.",
     "Comment the command again if you need a new decision.",
-  ],
-  approval_ambiguous: ["Several waiting plans match.", "Copy the approval line from the plan that you mean."],
-  approval_elsewhere: [
-    "The environment's reviewers must approve, so a comment doesn't count.",
-    "Choose *Review deployments* in the workflow run.",
   ],
   approval_missing: [
     "The plan has no valid approval, or was rejected.",
@@ -65,7 +59,6 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "A drain made no progress: a disruption budget blocks a pod, a pod doesn't terminate, or a volume stays mounted.",
     "Follow the hint.",
   ],
-  duplicate: ["The bot recorded the same command twice.", "Follow the other check run."],
   factory_failed: [
     "A request to the Image Factory or a registry failed.",
     "Check the image and the setting `factory`, then try again.",
@@ -139,18 +132,17 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Read its console, then run `continue`. If it hangs in kexec, change the [reboot mode](../internals/operations.md#reboot-mode).",
   ],
   node_unknown: ["No node matches the name.", "List the nodes with `status`."],
-  not_dispatched: ["The bot couldn't start the workflow.", "Run `doctor`, then comment again."],
   nothing_to_continue: ["There is no unfinished operation.", "Check the nodes with `status`."],
   nothing_to_decide: [
-    "No plan on this commit was waiting when you commented.",
-    "Wait for the plan, and copy its approval line.",
+    "No matching plan was waiting for approval by comment.",
+    "Repeat the original command, and copy the approval line from its job summary.",
   ],
   operation_refused: [
     "The step isn't safe or possible in the cluster's current state.",
     "Fix the cause in the message, then run the command again.",
   ],
   operation_unsupported: [
-    "The command isn't available here, for example without the bot.",
+    "The command isn't available here, for example on GitHub.",
     "Use the alternative in the hint.",
   ],
   patch_failed: ["A patch can't be merged into the config.", "Fix the named line, and check the result with `render`."],
@@ -168,10 +160,13 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   quote_open: ["A quote isn't closed.", "Close it on the same line."],
   ref_refused: ["The workflow run isn't on the default branch.", "Start it from the default branch."],
-  request_expired: ["The command has expired or has already ended.", "Comment the command again."],
+  request_expired: [
+    "The workflow run wasn't started within 20 minutes after the comment or label.",
+    "Comment the command again.",
+  ],
   request_unknown: [
-    "The bot has no record of the command, or the record belongs to another workflow run.",
-    "Check `bot.appId`, and let the bot start the workflow.",
+    "The action can't confirm that this is the first run that the bot started for the comment or label.",
+    "Follow the hint, and post the command in a new comment.",
   ],
   rerun_refused: [
     "The run was started with *Re-run jobs*.",

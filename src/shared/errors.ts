@@ -9,7 +9,6 @@ export interface SourceLocation {
 
 /** Stable reason codes: part of the result JSON, so a code is never renamed. */
 export type ErrorCode =
-  | "approval_elsewhere"
   | "approval_missing"
   | "approval_unavailable"
   | "branch_outdated"
@@ -85,7 +84,6 @@ export type ErrorCode =
   | "too_many_requests"
   | "unreachable"
   | "waiting"
-  | "approval_ambiguous"
   | "already_decided"
   | "workflow_outdated";
 

@@ -4,21 +4,18 @@ import type { GateRow } from "./gate-row.ts";
 export const credentialCodes = {
   credential_role: {
     areas: ["access"],
-    text: "the talosconfig lacks the required role",
     severity: "error",
     when: "the talosconfig lacks the role that the command needs",
     fix: "Use a talosconfig with that role.",
   },
   credential_expiring: {
     areas: ["access"],
-    text: "the talosconfig's certificate is about to expire",
     severity: "warning",
     when: "its certificate expires in less than 30 days",
     fix: "[Renew it](../guides/renew.md).",
   },
   virtual_ip_endpoint: {
     areas: ["access"],
-    text: "the talosconfig's endpoint moves between nodes",
     severity: "warning in `health` and `doctor`",
     when: "one of its endpoints is the cluster's virtual IP",
     fix: "Use the addresses of the control plane nodes.",

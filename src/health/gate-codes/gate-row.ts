@@ -15,8 +15,6 @@ export interface GateCase {
 export interface GateRow extends GateCase {
   /** The lines of `health` that a finding marks. It may be empty if `health` never reports the code. */
   readonly areas: readonly Area[];
-  /** Says why a request was refused, in a phrase that follows a colon. */
-  readonly text: string;
   /** Further entries in the reference, if the code has several causes. */
   readonly otherCases?: readonly GateCase[];
 }

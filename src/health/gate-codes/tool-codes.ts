@@ -4,28 +4,24 @@ import type { GateRow } from "./gate-row.ts";
 export const toolCodes = {
   upgrader_at_work: {
     areas: ["Kubernetes"],
-    text: "another tool is upgrading a node",
     severity: "warning; an operation [waits](obstacles.md), unless it is a repair or a recovery",
     when: "tuppr or system-upgrade-controller is at work on any node",
     fix: "Let it finish. If it is stuck, [turn it off](../guides/from-tuppr.md#keep-both-for-a-while).",
   },
   upgrader_conflict: {
     areas: ["Kubernetes"],
-    text: "another tool also upgrades the nodes",
     severity: "warning for a command; error for a merge or a scheduled run",
     when: "one of these tools is active, selects a node, and manages the version that the plan changes there",
     fix: "Suspend or remove its object.",
   },
   upgrader_unreadable: {
     areas: ["Kubernetes"],
-    text: "the objects of other upgraders can't be read",
     severity: "error; warning in `health`, for a repair or a recovery, and with `--without-lock`",
     when: "Kubernetes answers, but not for the objects, Deployments or Jobs of these tools",
     fix: "Fix what Kubernetes reports.",
   },
   omni_managed: {
     areas: [],
-    text: "Omni manages the cluster",
     severity: "error",
     when: "a node is connected to a SideroLink server, such as Omni, which would undo the change. Read-only commands and `etcd snapshot` still work",
     fix: "Make the change in Omni.",
