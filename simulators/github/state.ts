@@ -32,6 +32,8 @@ export interface Repository {
   readonly environments: Map<string, Environment>;
   readonly deployments: Map<number, Deployment>;
   readonly runs: Map<number, WorkflowRun>;
+  /** How many runs each workflow file has had. */
+  readonly runCounts: Map<string, number>;
   readonly runners: Runner[];
   /** The release of the runner that GitHub offers. `url` is the folder of its archives. */
   runnerRelease: { readonly url: string; readonly sha256?: string };

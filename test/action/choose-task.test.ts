@@ -91,33 +91,16 @@ describe("chooseTask() for the bot's requests", () => {
   const bot = { login: "talos-chatops[bot]", id: 77, type: "Bot" };
 
   it("reads the request id and ignores other inputs", async () => {
-    const inputs = { "request-id": "4711", command: "reset a", "pull-request": "9", cluster: "other" };
-    expect(await chooseTask(dispatched(inputs, bot))).toEqual({ kind: "request", requestId: 4711, startedByBot: true });
-  });
-
-  it("detects a manual run", async () => {
-    expect(await chooseTask(dispatched({ "request-id": "4711" }))).toMatchObject({
-      kind: "request",
-      startedByBot: false,
-    });
-  });
-
-  it("keeps the request id in a handover", async () => {
-    const inputs = { "request-id": "4711", command: "continue", operation: "x" };
-    expect(await chooseTask(dispatched(inputs, bot))).toMatchObject({
-      kind: "request",
-      handedOver: { handOver: { operation: "x" } },
-      requestId: 4711,
-    });
+    const inputs = { "request-id": "4711", command: "reset a", "pull-request": "9", cluster: "other", operation: "x" };
+    expect(await chooseTask(dispatched(inputs, bot))).toEqual({ kind: "request", requestId: "4711" });
   });
 
   it.each<{ name: string; inputs: Record<string, string> }>([
     { name: "a word", inputs: { "request-id": "latest" } },
+    { name: "a second spelling of an ID", inputs: { "request-id": "04711" } },
     { name: "zero", inputs: { "request-id": "0" } },
     { name: "a number that is too large", inputs: { "request-id": "9".repeat(17) } },
     { name: "two numbers", inputs: { "request-id": "1 2", command: "reboot a" } },
-    { name: "a handover with a new command", inputs: { "request-id": "1", operation: "x", command: "reboot a" } },
-    { name: "an operation without a command", inputs: { "request-id": "1", operation: "x" } },
   ])("ignores $name", async ({ inputs }) => {
     expect(await chooseTask(dispatched(inputs, bot))).toMatchObject({ kind: "ignored" });
   });
@@ -189,8 +172,7 @@ describe("chooseTask()", () => {
       event: {
         id: "99",
         pullRequest: 7,
-        comment: { id: 99, position: 1 },
-        reactTo: 99,
+        commentId: 99,
         author: { login: "alice", id: 11 },
         lines: ["/talos diff a"],
       },

@@ -12,7 +12,7 @@ const environment = "talos-main";
 /** alice's operation has bob's approval, but its job ends in the queue. Returns the comments that the job `close` posts. */
 async function closeAfter(conclusion: "cancelled" | "failure"): Promise<readonly string[]> {
   const scene = await startRequestScene();
-  const { world, repository, issue, comment, request } = scene;
+  const { world, repository, issue, comment, sha } = scene;
   const run = startRun(world.state, repository, {
     path: "talos.yaml",
     event: "issue_comment",
@@ -31,7 +31,7 @@ async function closeAfter(conclusion: "cancelled" | "failure"): Promise<readonly
     command,
     cluster: "main",
     environment,
-    sha: request.sha,
+    sha,
     digest: "0".repeat(64),
     audience,
   };

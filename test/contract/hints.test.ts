@@ -3,7 +3,6 @@
 import { globSync } from "node:fs";
 import { expect, it } from "vitest";
 import { commandNames } from "../../src/chatops/command-table.ts";
-import { shortDigest } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { cliCommandTable, globalOptions } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
@@ -12,7 +11,7 @@ import { isConsentName } from "../../src/shared/consents.ts";
 import { looseFlags } from "../support/hint-flags.ts";
 import { textsIn } from "../support/source-texts.ts";
 
-const examples = ["m1", "v1.35.0", "os:admin", "1", shortDigest("0".repeat(64)), "extensions", "status"];
+const examples = ["m1", "v1.35.0", "os:admin", "1", "0".repeat(32), "extensions", "status"];
 const cliNames = cliCommandTable.map(({ name }) => name);
 const cliOptions = [...globalOptions, ...cliCommandTable.flatMap(({ options = [] }) => options)];
 const knownFlags = ["--help", ...cliOptions.flatMap(({ flags }) => flags.match(/--[a-z-]+/g) ?? [])];

@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { evaluateText } from "../../simulators/runner/evaluate-expression.ts";
 import { inputDefaults } from "../../src/action/job/inputs.ts";
 import { outputNames } from "../../src/action/job/outputs.ts";
-import { requestOfTitle } from "../../src/adapters/github/dispatch-workflow.ts";
+import { requestIdInTitle } from "../../src/chatops/request-id.ts";
 
 interface Job {
   readonly uses?: string;
@@ -76,11 +76,11 @@ describe("examples/workflows/bot.yaml", () => {
   });
 
   it.each([
-    { name: "of a request", inputs: { "request-id": "4711", command: "lock --reason request 5" }, request: 4711 },
+    { name: "of a request", inputs: { "request-id": "4711", command: "lock --reason request 5" }, request: "4711" },
     { name: "by hand", inputs: { "request-id": "", command: "reboot talos-m02" }, request: undefined },
   ])("has a title that lets the bot find its run: $name", ({ inputs, request }) => {
     const title = String(evaluateText(bot["run-name"] ?? "", { inputs }));
     expect(title).toContain(inputs.command);
-    expect(requestOfTitle(title)).toBe(request);
+    expect(requestIdInTitle(title)).toBe(request);
   });
 });

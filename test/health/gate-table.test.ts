@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { findingsIn, gateSubjects, gateTable } from "../../src/health/gate-codes/gate-table.ts";
-import { reasonText } from "../../src/report/request/reason-text.ts";
 
 test("gateSubjects has no code in two subjects", () => {
   expect(Object.values(gateSubjects).flatMap(Object.keys)).toEqual([...gateTable.keys()]);
@@ -13,8 +12,4 @@ test.each([
 ] as const)("findingsIn() gives $codes for $area", ({ area, codes }) => {
   const findings = [{ code: "probe_failed" }, { code: "kubernetes_skew" }] as const;
   expect(findingsIn(findings, area).map(({ code }) => code)).toEqual(codes);
-});
-
-test("reasonText() gives the text of a gate code's row, also if an error has the same code", () => {
-  expect([...gateTable].filter(([code, { text }]) => reasonText(code).text !== text)).toEqual([]);
 });

@@ -54,7 +54,7 @@ const confirmed = (kind: "join" | "replace" | "reset" | "shutdown", fields: Reco
         Object.assign({}, rest, { node }, isTyped ? { confirm: node } : { dryRun: true }),
     );
 
-const plan = fc.stringMatching(/^[0-9a-f]{32,64}$/);
+const plan = fc.stringMatching(/^[0-9a-f]{32}$/);
 
 export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
   command("help", {}, some(fc.constantFrom(...commandNames), "topic")),

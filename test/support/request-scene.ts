@@ -1,42 +1,27 @@
-/** A bot request and the workflow run that was started for it. There are no nodes. */
+/** A command on a pull request, and jobs of the action that run in this process. */
+
 import type { Comment, Issue } from "../../simulators/github/state.ts";
+import type { Connector } from "../../src/action/job/connector.ts";
 import type { Job } from "../../src/action/job/open-job.ts";
-import type { BotRequest } from "../../src/chatops/request-record.ts";
-import type { Clock } from "../../src/operations/ports/clock.ts";
+import { withSecretScope } from "../../src/diff/redaction/secret-scope.ts";
 import { startTestGitHub, type TestGitHub } from "./github.ts";
-import { type InstalledBot, installBot } from "./install-bot.ts";
 import { quietJob } from "./quiet-job.ts";
+import { portsOf } from "./world/operate-scene.ts";
+import { World } from "./world/world.ts";
 
 export interface RequestScene extends TestGitHub {
-  readonly bot: InstalledBot;
   readonly issue: Issue;
   /** "/talos reboot talos-m02", by alice. */
   readonly comment: Comment;
-  readonly request: BotRequest;
+  /** The head of the pull request. */
+  readonly sha: string;
   /** Replaces the settings on the default branch. */
   settle(settings: string): void;
-  /** The run that the bot started, with extra variables. */
+  /** Opens a job, with extra variables. */
   run(environment?: Readonly<Record<string, string>>): Job;
 }
 
 export const runId = 4242;
-
-/** A clock that advances only during sleep. */
-export function quickClock(
-  meanwhile: () => Promise<unknown> = async () => undefined,
-): Clock & { readonly slept: () => number } {
-  let now = Date.now();
-  let slept = 0;
-  return {
-    now: () => now,
-    sleep: async (ms) => {
-      now += ms;
-      slept += ms;
-      await meanwhile();
-    },
-    slept: () => slept,
-  };
-}
 
 const settings = `clusters:
   main:
@@ -50,14 +35,12 @@ const settings = `clusters:
 export async function startRequestScene(): Promise<RequestScene> {
   const test = await startTestGitHub();
   const { world, repository, server } = test;
-  const bot = installBot(test);
   const settle = (text: string) => void world.push(repository, "main", { ".github/talos-chatops.yaml": text });
-  settle(`${settings}${bot.settings}`);
-  world.push(repository, "change", { "talos/nodes/talos-m02.yaml.j2": "machine: {}\n" });
+  settle(`${settings}bot: { appId: 1, workflow: bot.yaml }\n`);
+  const sha = world.push(repository, "change", { "talos/nodes/talos-m02.yaml.j2": "machine: {}\n" });
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
   for (const login of ["alice", "bob"]) world.setRole(repository, login, "write");
   const comment = world.comment(issue, { author: "alice", body: "/talos reboot talos-m02" });
-  const request = await bot.bind(await bot.record(issue, comment), runId);
   const token = world.addWorkflowToken(repository, {
     contents: "read",
     pull_requests: "read",
@@ -66,7 +49,7 @@ export async function startRequestScene(): Promise<RequestScene> {
   }).value;
   return {
     ...test,
-    ...{ bot, issue, comment, request, settle },
+    ...{ issue, comment, sha, settle },
     run: (environment = {}) =>
       quietJob({
         "INPUT_GITHUB-TOKEN": token,
@@ -81,3 +64,18 @@ export async function startRequestScene(): Promise<RequestScene> {
 }
 
 export const clusterSettings = settings;
+
+const ignore = async () => undefined;
+
+/** Connects a job to an in-memory cluster. */
+export function inMemory(connector: Connector, world = new World({})) {
+  const ports = {
+    ...portsOf(world, world.process("job"), {}),
+    timeLimitSeconds: 3600,
+    audit: { readHistory: async () => [], saveEntry: ignore, removeEntry: ignore, postEvent: ignore },
+    notifier: { send: async () => [], holdSilences: async () => [], endSilences: async () => [] },
+  };
+  const withCluster: Connector["withCluster"] = (_cluster, _files, work) =>
+    withSecretScope((scope) => work(ports, scope));
+  return { connector: { ...connector, withCluster }, lock: ports.write.lock };
+}

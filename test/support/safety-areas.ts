@@ -20,12 +20,14 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     tests: ["test/operations/**/*.test.ts"],
   },
   approvals: {
-    guards: ["src/{action,bot}/**/*{approval,verify}*.ts"],
+    guards: ["src/{action,bot}/**/*{approval,verify,decide}*.ts"],
     sources: [
-      "src/chatops/{authorize-command,decide-approval,decide-permission}.ts",
+      "src/chatops/{authorize-command,decide-permission}.ts",
       "src/operations/{on-merge/verify-merge,rules/last-applied,rules/failed-changes,state/approval}.ts",
     ],
-    tests: ["test/{action/command,action/operate-phase,bot/commands,chatops,operations/on-merge}/**/*.test.ts"],
+    tests: [
+      "test/{action/command,action/operate-phase,action/plan-phase,bot,chatops,operations/on-merge}/**/*.test.ts",
+    ],
   },
   redaction: {
     sources: ["src/diff/redaction/**/*.ts"],

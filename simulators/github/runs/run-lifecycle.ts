@@ -24,7 +24,7 @@ export function startRun(state: State, repository: Repository, start: RunStart):
   const contexts = { inputs, github: { event_name: event, event: { inputs }, actor: actor.login, ref, sha } };
   const run: WorkflowRun = {
     id: state.nextId(),
-    number: [...repository.runs.values()].filter((other) => other.path === path).length + 1,
+    number: nextRunNumber(repository, path),
     attempt: 1,
     name: file?.name ?? path,
     title: file?.title(contexts) || start.title || (file?.name ?? path),
@@ -45,6 +45,13 @@ export function startRun(state: State, repository: Repository, start: RunStart):
   announceRun({ state, repository, run }, "requested");
   notifyChange(repository);
   return run;
+}
+
+/** The number of a deleted run isn't used again. */
+function nextRunNumber({ runCounts }: Repository, path: string): number {
+  const number = (runCounts.get(path) ?? 0) + 1;
+  runCounts.set(path, number);
+  return number;
 }
 
 function headOf(repository: Repository, ref: string): string {

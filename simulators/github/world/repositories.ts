@@ -83,6 +83,7 @@ function createRepository(
     environments: new Map(),
     deployments: new Map(),
     runs: new Map(),
+    runCounts: new Map(),
     runners: [],
     runnerRelease: { url: "https://releases.invalid", sha256: "0".repeat(64) },
     artifacts: new Map(),

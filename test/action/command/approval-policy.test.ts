@@ -8,26 +8,27 @@ import { World } from "../../support/world/world.ts";
 const unavailable = (reason: string) => ({ code: "approval_unavailable", message: expect.stringContaining(reason) });
 
 describe("choosePolicy()", () => {
-  async function choose(destroy: "cli" | "comment" | "environment", { hasBot = false } = {}) {
-    const { comment, request, bot, run } = await startRequestScene();
+  async function choose(destroy: "cli" | "comment" | "environment", { isComment = false } = {}) {
+    const { comment, run } = await startRequestScene();
     const event = { author: comment.user, lines: [] };
     const cluster = await openCommand(event, run().repository).clusterOf({ name: "help" });
 
     const approvals = { ...cluster.approvals, destroy };
-    const verified = hasBot ? { stored: request, appId: bot.app.id } : undefined;
-    return choosePolicy({ ...cluster, approvals }, "destroy", { ...event, request: verified });
+    return choosePolicy({ ...cluster, approvals }, "destroy", {
+      ...event,
+      id: isComment ? String(comment.id) : undefined,
+    });
   }
 
   it("refuses a command that is only for the CLI, although there is an environment", async () => {
     await expect(choose("cli")).rejects.toMatchObject(unavailable("only from the CLI"));
   });
 
-  it("takes approval by comment only for a request of the bot", async () => {
-    expect(await choose("comment", { hasBot: true })).toEqual({
+  it("takes approval by comment only for a comment or a label", async () => {
+    expect(await choose("comment", { isComment: true })).toEqual({
       kind: "comment",
-      checkUrl: expect.stringContaining("/runs/"),
     });
-    await expect(choose("comment")).rejects.toMatchObject(unavailable("commands given to the bot"));
+    await expect(choose("comment")).rejects.toMatchObject(unavailable("a comment or a label"));
   });
 
   it("refuses a change that needs a review if the cluster has no environment", async () => {
@@ -39,8 +40,11 @@ describe("choosePolicy()", () => {
     );
   });
 
-  it("doesn't let the bot replace an environment", async () => {
-    expect(await choose("environment", { hasBot: true })).toEqual({ kind: "environment", environment: "talos-main" });
+  it("doesn't let a comment replace an environment", async () => {
+    expect(await choose("environment", { isComment: true })).toEqual({
+      kind: "environment",
+      environment: "talos-main",
+    });
   });
 });
 

@@ -13,14 +13,14 @@ const patch = "talos/nodes/talos-m02.yaml.j2";
 /** Alice's reboot has paused on her pull request, a day after bob approved it. A test changes one thing. */
 async function paused() {
   const scene = await startRequestScene();
-  const { world, repository, issue, comment, request } = scene;
+  const { world, repository, issue, comment } = scene;
   const given = { at: Date.now() - dayMs, pullRequest: issue.number, requester: comment.user, approvedBy: ["bob"] };
   const approval = { ...given, kind: "command", rules: "environment environment talos-main" } as const;
   const facts: { record: OperationRecord; abortedAt?: number; hasEnded?: boolean; after?: readonly string[] } = {
     record: {
       ...{ version: 1, id: "1", command: "reboot all", cluster: "main", requester: "alice", startedAt: given.at },
       ...{ state: "paused", pausedFor: "waiting", digest: "", digestParts: {}, nodes: [] },
-      revision: request.record.headSha,
+      revision: scene.sha,
       approval,
     },
   };

@@ -12,7 +12,7 @@ describe("refuseLaterPush()", () => {
       author: comment.user,
       lines: [],
       pullRequest: issue.number,
-      comment: { id: comment.id, position: 1 },
+      commentId: comment.id,
     };
     const verify = () => refuse(openCommand(event, run().repository));
     for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
@@ -31,7 +31,7 @@ describe("refuseLaterPush()", () => {
       author: comment.user,
       lines: [],
       pullRequest: issue.number,
-      comment: { id: comment.id, position: 1 },
+      commentId: comment.id,
     };
     const timestamp = new Date(Date.parse(comment.createdAt) + delayMs).toISOString();
     for (const push of repository.activity) Object.assign(push, { timestamp });
@@ -50,7 +50,7 @@ describe("refuseLaterPush()", () => {
         author: comment.user,
         lines: [],
         pullRequest: issue.number,
-        comment: { id: comment.id, position: 1 },
+        commentId: comment.id,
       };
       world.mergePullRequest(issue, "alice", "squash");
       world.push(repository, "main", { "talos/earlier.yaml": "1" });
@@ -65,15 +65,12 @@ describe("refuseLaterPush()", () => {
     { path: "talos/a.yaml", code: "head_moved" },
     { path: "apps/a.yaml", code: undefined },
   ])("ends with $code if $path changes after a label on a merged pull request", async ({ path, code }) => {
-    const { bot, comment, issue, repository, run, world } = await startRequestScene();
+    const { comment, issue, repository, run, world } = await startRequestScene();
     world.mergePullRequest(issue, "alice", "squash");
     world.push(repository, "main", { "talos/earlier.yaml": "1" });
     for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
 
-    const origin = { kind: "label", label: "talos/sync", eventId: 1 } as const;
-    const requestedAt = issue.closedAt ?? "";
-    const request = { stored: await bot.record(issue, comment, { origin, requestedAt }), appId: bot.app.id };
-    const event = { author: comment.user, lines: [], pullRequest: issue.number, request };
+    const event = { author: comment.user, lines: [], pullRequest: issue.number, labeledAt: issue.closedAt ?? "" };
     world.push(repository, "main", { [path]: "1" });
 
     expect(await refuse(openCommand(event, run().repository)).catch((error) => error.code)).toBe(code);
@@ -81,8 +78,7 @@ describe("refuseLaterPush()", () => {
 
   it("refuses a comment that no longer exists", async () => {
     const { comment, issue, run } = await startRequestScene();
-    const deleted = { id: comment.id + 1000, position: 1 };
-    const event = { author: comment.user, lines: [], pullRequest: issue.number, comment: deleted };
+    const event = { author: comment.user, lines: [], pullRequest: issue.number, commentId: comment.id + 1000 };
 
     await expect(refuse(openCommand(event, run().repository))).rejects.toMatchObject({
       code: "comment_changed",

@@ -3,17 +3,13 @@ import { describe, expect, it, vi } from "vitest";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
-import type { Connector } from "../../../src/action/job/connector.ts";
 import { executeCommand, runOperatePhase } from "../../../src/action/operate-phase/run-operate-phase.ts";
 import { syncMerges } from "../../../src/action/operate-phase/sync-merges.ts";
 import { verifyOperation } from "../../../src/action/operate-phase/verify-operation.ts";
-import { withSecretScope } from "../../../src/diff/redaction/secret-scope.ts";
 import type { ClusterLock } from "../../../src/operations/ports/cluster-lock.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { calm } from "../../support/github.ts";
-import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
-import { portsOf } from "../../support/world/operate-scene.ts";
-import { World } from "../../support/world/world.ts";
+import { clusterSettings, inMemory, startRequestScene } from "../../support/request-scene.ts";
 
 const ignore = async () => undefined;
 const permissions = {
@@ -50,19 +46,6 @@ async function openOperateJob(change: Partial<PlannedOperation>, { settings = "o
   const event = { author: comment.user, lines: [operation.command] };
   const { connector, lock } = inMemory(job.connector);
   return { job: { ...job, connector }, operation, event, lock, world, repository, workflowRun };
-}
-
-function inMemory(connector: Connector) {
-  const world = new World({});
-  const ports = {
-    ...portsOf(world, world.process("job"), {}),
-    timeLimitSeconds: 3600,
-    audit: { readHistory: async () => [], saveEntry: ignore, removeEntry: ignore, postEvent: ignore },
-    notifier: { send: async () => [], holdSilences: async () => [], endSilences: async () => [] },
-  };
-  const withCluster: Connector["withCluster"] = (_cluster, _files, work) =>
-    withSecretScope((scope) => work(ports, scope));
-  return { connector: { ...connector, withCluster }, lock: ports.write.lock };
 }
 
 /** Lets the job find the lock held, and free a moment later. Returns its attempts to acquire the lock. */

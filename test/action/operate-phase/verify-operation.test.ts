@@ -11,10 +11,9 @@ const digest = "0".repeat(64);
 /** Plans a command on a pull request, for a cluster whose changes need no approval. */
 async function planned(command = reboot, { change = "none", keepsApproval = false } = {}) {
   const scene = await startRequestScene();
-  const { comment, issue, request, run } = scene;
+  const { comment, issue, sha, run } = scene;
   scene.settle(`${clusterSettings}    approvals: { change: ${change} }\n`);
 
-  const sha = request.record.headSha;
   const operation = { number: 1, command, cluster: "main", environment: "", sha, digest, keepsApproval };
   const event = { author: comment.user, lines: [command], pullRequest: issue.number };
   const variables = {};
@@ -87,7 +86,7 @@ describe("verifyOperation()", () => {
     },
   ])("refuses $name", async ({ code, happens }) => {
     const scene = await planned();
-    const event = { ...scene.event, comment: { id: scene.comment.id, position: 1 } };
+    const event = { ...scene.event, commentId: scene.comment.id };
     const { verifyAgain } = await verifyOperation(scene.operation, () => openCommand(event, scene.run().repository));
 
     happens(scene);
@@ -170,18 +169,17 @@ describe("verifyResume()", () => {
   });
 
   it("doesn't resume a destructive command for an approver who may not run it", async () => {
-    const { world, repository, issue, bot, request, event, sha, ...scene } = await planned("continue");
+    const { world, repository, issue, event, sha, ...scene } = await planned("continue");
     const verified = await scene.verify();
     scene.settle(`${clusterSettings}    approvals: { change: comment, destroy: comment }\n`);
     world.setRole(repository, "alice", "admin");
-    const approval = world.comment(issue, { author: "bob", body: `/talos approve ${digest.slice(0, 32)}` });
-    await bot.judge(request, approval, { digest });
+    const id = digest.slice(0, 32);
+    const said = world.comment(issue, { author: "bob", body: `/talos approve ${id}` });
+    const comment = { ...event, author: said.user, commentId: said.id };
+    const approval = { comment, planCommentId: 1, expectedId: async () => id };
 
     const resume = async (command: string) => {
-      const context = openCommand(
-        { ...event, request: { stored: request, appId: bot.app.id } },
-        scene.run().repository,
-      );
+      const context = openCommand({ ...event, id: "1", approval }, scene.run().repository);
       const cluster = await context.clusterOf(verified.command);
       const state = { kind: "free", record: { ...record, command, revision: sha } } as const;
       return verifyResume(state, { ...verified, context, cluster }, noMerges);

@@ -12,15 +12,18 @@ async function answer(line: string, cluster?: string) {
 
 describe("answerLine()", () => {
   it("answers `whoami`", async () => {
-    const { answers, outcome } = await answer("whoami");
-    expect(outcome).toBeUndefined();
-    expect(answers).toHaveLength(1);
+    expect((await answer("whoami")).answers).toEqual([expect.not.objectContaining({ kind: "error" })]);
   });
 
   it.each([
     {
       name: "two operations in one comment",
       lines: ["reboot talos-m01", "reboot talos-m02"],
+      code: "several_operations",
+    },
+    {
+      name: "an approval beside an operation",
+      lines: [`approve ${"0".repeat(32)}`, "reboot talos-m02"],
       code: "several_operations",
     },
     { name: "a command that names another commit", lines: ["reboot talos-m02 @0123abc"], code: "head_moved" },
@@ -30,11 +33,13 @@ describe("answerLine()", () => {
     const context = openCommand({ author: comment.user, lines, pullRequest: issue.number }, job.repository);
 
     for (const [index, line] of lines.entries()) {
-      expect((await answerLine(line, index + 1, context, job)).outcome).toMatchObject({ code });
+      expect((await answerLine(line, index + 1, context, job)).answers).toMatchObject([{ error: { code } }]);
     }
   });
 
   it("uses the cluster of a dispatch for a read-only command", async () => {
-    expect((await answer("schematic talos-m02", "other")).outcome).toMatchObject({ code: "cluster_unknown" });
+    expect((await answer("schematic talos-m02", "other")).answers).toMatchObject([
+      { error: { code: "cluster_unknown" } },
+    ]);
   });
 });

@@ -1,6 +1,6 @@
 /** Dispatching a workflow, finding its run, and removing a command label. */
 import { describe, expect, it } from "vitest";
-import { dispatchWorkflow, findRun, requestOfTitle } from "../../../src/adapters/github/dispatch-workflow.ts";
+import { dispatchWorkflow } from "../../../src/adapters/github/dispatch-workflow.ts";
 import { removeLabel } from "../../../src/adapters/github/pull-request.ts";
 import { calm } from "../../support/github.ts";
 import { startSingleCalls } from "../../support/single-calls.ts";
@@ -49,61 +49,6 @@ describe("dispatchWorkflow()", () => {
     api.post(path, detailed).reply(200, details);
     await expect(dispatchWorkflow(github, dispatch, calm)).rejects.toMatchObject({ code: "github_failed" });
     expect(await dispatchWorkflow(github, dispatch, calm)).toMatchObject({ runId: 88 });
-  });
-});
-
-describe("requestOfTitle()", () => {
-  it.each([
-    { title: "Talos reboot talos-m01 (request 4711)", id: 4711 },
-    { title: "request 4711", id: 4711 },
-    { title: "request 4711: reboot a", id: 4711 },
-    { title: "request 04711", id: undefined },
-    { title: "request 4711a", id: undefined },
-    { title: "prerequest 4711", id: undefined },
-    { title: "talos", id: undefined },
-  ])("finds $id in $title", ({ title, id }) => {
-    expect(requestOfTitle(title)).toBe(id);
-  });
-});
-
-describe("findRun()", () => {
-  const bot = { type: "Bot", login: "talos[bot]" };
-  const wanted = { workflow: "talos.yaml", branch: "main", requestId: 4711, startedBy: "talos[bot]" };
-  const run = (id: number, more: Readonly<Record<string, unknown>> = {}) => ({
-    id,
-    display_title: "reboot a (request 4711)",
-    head_branch: "main",
-    actor: bot,
-    status: "queued",
-    html_url: `https://github.test/${id}`,
-    ...more,
-  });
-
-  it("returns the oldest unfinished run that the App started", async () => {
-    const { api, github } = startSingleCalls();
-    const list = [
-      run(95),
-      run(93),
-      run(89, { head_branch: "change" }),
-      run(92, { actor: { type: "User", login: "mallory" } }),
-      run(88, { actor: { type: "Bot", login: "github-actions[bot]" } }),
-      run(91, { status: "completed" }),
-      run(90, { display_title: "reboot a (request 4712)" }),
-    ];
-    api
-      .get("/repos/acme/home-ops/actions/workflows/talos.yaml/runs")
-      .query({ event: "workflow_dispatch", branch: "main", per_page: "100" })
-      .reply(200, { total_count: list.length, workflow_runs: list });
-    expect(await findRun(github, wanted, calm)).toEqual({
-      runId: 93,
-      url: "https://github.test/93",
-    });
-  });
-
-  it("is undefined where there is no such workflow", async () => {
-    const { api, github } = startSingleCalls();
-    api.get(/runs/).reply(404, { message: "Not Found" });
-    expect(await findRun(github, wanted, calm)).toBeUndefined();
   });
 });
 

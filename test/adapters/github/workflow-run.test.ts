@@ -1,9 +1,6 @@
-/** The API calls for following a request: run, jobs, notes and pending deployments. */
 import { describe, expect, it } from "vitest";
-import { listRequestRuns } from "../../../src/adapters/github/dispatch-workflow.ts";
 import { readPendingDeployments } from "../../../src/adapters/github/environment.ts";
-import { cancelRun, listJobs, readRun, readRunNotes } from "../../../src/adapters/github/workflow-run.ts";
-import { formatRunNote, type RunNote, runNoteTitle } from "../../../src/chatops/run-note.ts";
+import { listJobs, readRun } from "../../../src/adapters/github/workflow-run.ts";
 import { calm } from "../../support/github.ts";
 import { startSingleCalls } from "../../support/single-calls.ts";
 
@@ -20,8 +17,8 @@ function run(more: Readonly<Record<string, unknown>> = {}) {
     status: "in_progress",
     conclusion: null,
     created_at: "2026-11-02T10:00:05Z",
-    run_attempt: 1,
-    actor: { login: "talos[bot]", type: "Bot" },
+    run_number: 3,
+    actor: { id: 5, login: "talos[bot]", type: "Bot" },
     ...more,
   };
 }
@@ -32,30 +29,13 @@ describe("readRun()", () => {
     api.get(`${repository}/actions/runs/7`).reply(200, run());
     expect(await readRun(github, 7, calm)).toEqual({
       id: 7,
-      attempts: 1,
       url: "https://github.test/acme/home-ops/actions/runs/7",
       title: "Talos reboot talos-m01 (request 4711)",
-      path: ".github/workflows/talos.yaml",
       event: "workflow_dispatch",
-      branch: "main",
       status: "in_progress",
-      conclusion: undefined,
       createdAt: "2026-11-02T10:00:05Z",
-      startedBy: { login: "talos[bot]", isBot: true },
-    });
-  });
-
-  it("returns the first attempt of a re-run", async () => {
-    const { api, github } = startSingleCalls();
-    api.get(`${repository}/actions/runs/7`).reply(200, run({ run_attempt: 3 }));
-    api
-      .get(`${repository}/actions/runs/7/attempts/1`)
-      .reply(200, run({ status: "completed", conclusion: "failure", path: ".github/workflows/talos.yaml@main" }));
-    expect(await readRun(github, 7, calm)).toMatchObject({
-      attempts: 3,
-      status: "completed",
-      conclusion: "failure",
-      path: ".github/workflows/talos.yaml",
+      number: 3,
+      actor: { id: 5, login: "talos[bot]", isBot: true },
     });
   });
 
@@ -118,72 +98,8 @@ describe("listJobs()", () => {
   });
 });
 
-const note: RunNote = { version: 1, request: 4711, phase: "plan", outcome: "planned", approval: "comment" };
-
-function annotation(message: string, title = runNoteTitle) {
-  return { title, message, annotation_level: "notice", path: ".github", start_line: 1, end_line: 1 };
-}
-
-describe("readRunNotes()", () => {
-  it.each([
-    { name: "before", told: [{ outcome: "succeeded" }, { outcome: "failed" }] },
-    { name: "after", told: [{ outcome: "failed" }, { outcome: "succeeded" }] },
-  ] as const)("trusts no note if a different one was added $name the job's", async ({ told }) => {
-    const { api, github } = startSingleCalls();
-    const app = { slug: "github-actions" };
-    api.get(`${repository}/check-runs/70`).reply(200, { app, output: { annotations_count: 3 } });
-    const words = told.map((word) => annotation(formatRunNote({ ...note, phase: "operate", ...word })));
-    api
-      .get(`${repository}/check-runs/70/annotations`)
-      .query({ per_page: 100 })
-      .reply(200, [annotation(formatRunNote(note)), ...words]);
-    expect(await readRunNotes(github, { jobs: [{ id: 70 }], request: 4711 }, calm)).toEqual([note]);
-  });
-
-  it("reads each note once, and only from GitHub Actions' check runs", async () => {
-    const { api, github } = startSingleCalls();
-    const output = { annotations_count: 5 };
-    api.get(`${repository}/check-runs/70`).reply(200, { app: { slug: "github-actions" }, output });
-    api
-      .get(`${repository}/check-runs/70/annotations`)
-      .query({ per_page: 100 })
-      .reply(200, [
-        annotation("Process completed with exit code 1."),
-        annotation(formatRunNote(note), "another action"),
-        annotation(formatRunNote({ ...note, request: 4712 })),
-        annotation(formatRunNote(note)),
-        annotation(formatRunNote(note)),
-      ]);
-    api.get(`${repository}/check-runs/71`).reply(200, { app: { slug: "other" }, output });
-    api
-      .get(`${repository}/check-runs/72`)
-      .reply(200, { app: { slug: "github-actions" }, output: { annotations_count: 0 } });
-    api.get(`${repository}/check-runs/73`).reply(404);
-    const jobs = [70, 71, 72, 73].map((id) => ({ id }));
-    expect(await readRunNotes(github, { jobs, request: 4711 }, calm)).toEqual([note]);
-    expect(api.pendingMocks()).toEqual([]);
-  });
-});
-
-describe("cancelRun()", () => {
-  it.each([202, 409, 404])("succeeds if GitHub answers %i", async (status) => {
-    const { api, github } = startSingleCalls();
-    api
-      .post(`${repository}/actions/runs/7/cancel`)
-      .times(status === 404 ? 5 : 1)
-      .reply(status, {});
-    await expect(cancelRun(github, 7, calm)).resolves.toBeUndefined();
-  });
-
-  it("fails without the permission", async () => {
-    const { api, github } = startSingleCalls();
-    api.post(`${repository}/actions/runs/7/cancel`).reply(403, {});
-    await expect(cancelRun(github, 7, calm)).rejects.toMatchObject({ code: "github_failed" });
-  });
-});
-
 describe("readPendingDeployments()", () => {
-  it("names people by login and teams by organisation", async () => {
+  it("names the environments", async () => {
     const { api, github } = startSingleCalls();
     api.get(`${repository}/actions/runs/7/pending_deployments`).reply(200, [
       {
@@ -197,43 +113,12 @@ describe("readPendingDeployments()", () => {
         ],
       },
     ]);
-    expect(await readPendingDeployments(github, 7, calm)).toEqual([
-      { environment: "talos-main", reviewers: ["bob", "acme/infra"], waitMinutes: 5 },
-    ]);
+    expect(await readPendingDeployments(github, 7, calm)).toEqual(["talos-main"]);
   });
 
   it("is empty if the token has no access", async () => {
     const { api, github } = startSingleCalls();
     api.get(`${repository}/actions/runs/7/pending_deployments`).reply(403);
     expect(await readPendingDeployments(github, 7, calm)).toEqual([]);
-  });
-});
-
-describe("listRequestRuns()", () => {
-  const wanted = { workflow: "talos.yaml", branch: "main", requestId: 4711 };
-  const place = `${repository}/actions/workflows/talos.yaml/runs`;
-  const query = { event: "workflow_dispatch", branch: "main", per_page: 100 };
-
-  it("lists the request's runs that bots started on the branch, including completed ones", async () => {
-    const { api, github } = startSingleCalls();
-    const runs = [
-      run({ id: 9, status: "completed" }),
-      run({ id: 8, display_title: "request 47110: /talos reboot talos-m01" }),
-      run({ id: 6, actor: { login: "mallory", type: "User" } }),
-      run({ id: 5, head_branch: "change" }),
-      run({ id: 4 }),
-    ];
-    api.get(place).query(query).reply(200, { total_count: runs.length, workflow_runs: runs });
-    const found = await listRequestRuns(github, wanted, calm);
-    expect(found.map(({ runId, startedBy, isOver }) => [runId, startedBy, isOver])).toEqual([
-      [4, "talos[bot]", false],
-      [9, "talos[bot]", true],
-    ]);
-  });
-
-  it("is empty for a missing workflow", async () => {
-    const { api, github } = startSingleCalls();
-    api.get(place).query(query).reply(404);
-    expect(await listRequestRuns(github, wanted, calm)).toEqual([]);
   });
 });

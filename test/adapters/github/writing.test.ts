@@ -5,7 +5,6 @@ import { addJob } from "../../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { readComment } from "../../../src/adapters/github/comments.ts";
 import { isAncestor, readLastPush } from "../../../src/adapters/github/commits.ts";
-import { createDeployment, setDeploymentStatus } from "../../../src/adapters/github/deployment.ts";
 import { dispatchWorkflow } from "../../../src/adapters/github/dispatch-workflow.ts";
 import { readDeploymentReviews, readEnvironment } from "../../../src/adapters/github/environment.ts";
 import { openLiveComment } from "../../../src/adapters/github/sticky-comment.ts";
@@ -32,7 +31,7 @@ describe("readComment()", () => {
     const { world, issue, github } = await start();
     const comment = world.comment(issue, { author: "alice", body: "/talos reboot a" });
     const { id, login } = world.addUser("alice");
-    expect(await readComment(github, comment.id, calm)).toEqual({
+    expect(await readComment(github, comment.id, calm)).toMatchObject({
       id: comment.id,
       body: "/talos reboot a",
       author: { id, login },
@@ -161,43 +160,6 @@ describe("dispatchWorkflow()", () => {
     await expect(
       dispatchWorkflow(github, { workflow: "talos.yaml", ref: "main", inputs: {} }, calm),
     ).rejects.toMatchObject({ code: "github_failed", hint: expect.stringContaining("actions: write") });
-  });
-});
-
-describe("createDeployment()", () => {
-  it("records the commit and the outcome", async () => {
-    const { repository, github, issue } = await start();
-    const sha = issue.pull?.headSha ?? "";
-    const payload = { operation: "20261123-upgrade" };
-    const id = await createDeployment(
-      github,
-      { sha, environment: "talos-main", description: "d".repeat(200), payload },
-      calm,
-    );
-    await setDeploymentStatus(
-      github,
-      id,
-      { state: "in_progress", description: "begun", logUrl: "https://x.test" },
-      calm,
-    );
-    await setDeploymentStatus(github, id, { state: "success", description: "s".repeat(200) }, calm);
-    expect([...repository.deployments.values()]).toMatchObject([
-      {
-        sha,
-        environment: "talos-main",
-        task: "talos",
-        payload,
-        statuses: [{ state: "in_progress", logUrl: "https://x.test" }, { state: "success" }],
-      },
-    ]);
-  });
-
-  it("records no second deployment if the answer is lost", async () => {
-    const { repository, github, issue, server } = await start();
-    const fields = { sha: issue.pull?.headSha ?? "", environment: "talos-main", description: "", payload: {} };
-    server.faults.add({ method: "POST", path: /deployments$/, fault: { kind: "drop-answer" } });
-    await expect(createDeployment(github, fields, calm)).rejects.toMatchObject({ code: "github_failed" });
-    expect(repository.deployments.size).toBe(1);
   });
 });
 

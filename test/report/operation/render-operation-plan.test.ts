@@ -30,7 +30,7 @@ describe("renderOperationPlan()", () => {
     {
       name: "waits for a comment",
       operation: operationPlan({
-        next: { kind: "comment-approval", checkUrl: "https://github.com/acme/home-ops/runs/7" },
+        next: { kind: "comment-approval" },
       }),
     },
     {

@@ -1,0 +1,198 @@
+/** Approval by comment, from the request to the operate job's checks. The cluster is in memory, and the plan is a reboot. */
+import { describe, expect, it } from "vitest";
+import type { Comment } from "../../../simulators/github/state.ts";
+import { approvalIdPrefix } from "../../../src/action/command/approval-id.ts";
+import { openCommand } from "../../../src/action/command/command-context.ts";
+import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
+import { readOperationEvent } from "../../../src/action/operate-phase/read-operation-event.ts";
+import { verifyOperation } from "../../../src/action/operate-phase/verify-operation.ts";
+import { answerLine } from "../../../src/action/plan-phase/answer-line.ts";
+import { statesIn } from "../../support/comment-facts.ts";
+import { allPermissions } from "../../support/github.ts";
+import { inMemory, startRequestScene } from "../../support/request-scene.ts";
+import { World } from "../../support/world/world.ts";
+
+const command = "reboot w1";
+const approvalsBy = (mode: string) => `clusters:
+  main:
+    environment: talos-main
+    approvals: { change: ${mode} }
+    config: { base: talos/base.yaml }
+    nodes:
+      m1: { address: 10.0.0.1, role: controlplane }
+      m2: { address: 10.0.0.2, role: controlplane }
+      m3: { address: 10.0.0.3, role: controlplane }
+      w1: { address: 10.0.0.4, role: worker }
+`;
+
+function talosconfigWith(key: string): string {
+  const pem = (kind: string) => btoa(`-----BEGIN ${kind}-----\n${btoa(key)}\n-----END ${kind}-----\n`);
+  const main = { endpoints: ["127.0.0.1"], crt: pem("CERTIFICATE"), key: pem("PRIVATE KEY") };
+  return JSON.stringify({ context: "main", contexts: { main } });
+}
+
+/** alice has requested a reboot, and the plan waits for a comment. bob and carol may approve it. */
+async function startPlan() {
+  const scene = await startRequestScene();
+  const { world, repository, issue } = scene;
+  scene.settle(approvalsBy("comment"));
+  world.setRole(repository, "carol", "write");
+  for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
+
+  const cluster = new World({});
+  const variables: Record<string, string> = {
+    "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, allPermissions).value,
+    INPUT_TALOSCONFIG: talosconfigWith("first key"),
+  };
+  const openJob = (more: Record<string, string> = {}) => {
+    const job = scene.run({ ...variables, ...more });
+    return { ...job, ...inMemory(job.connector, cluster) };
+  };
+
+  const say = (author: string, line: string) => world.comment(issue, { author, body: `/talos ${line}` });
+  const eventOf = ({ id, user, body }: Comment) => {
+    return { id: String(id), author: user, lines: [body], pullRequest: issue.number, commentId: id };
+  };
+  const answer = (comment: Comment) => {
+    const job = openJob();
+    return answerLine(comment.body, 1, openCommand(eventOf(comment), job.repository), job);
+  };
+  const operate = async (comment: Comment, operation: PlannedOperation | undefined) => {
+    const job = openJob({ INPUT_OPERATION: JSON.stringify(operation) });
+    const event = await readOperationEvent({ kind: "command", event: eventOf(comment) }, job);
+    return event && operation && verifyOperation(operation, () => openCommand(event, job.repository));
+  };
+
+  const request = say("alice", command);
+  const offered = await answer(request);
+  const id = /^\/talos approve (\w{32})$/m.exec(offered.summary ?? "")?.[1] ?? expect.fail(JSON.stringify(offered));
+  const plan = issue.comments.at(-1) ?? expect.fail("no plan was posted");
+  const approve = (author = "bob") => say(author, `approve ${id}`);
+  return { ...scene, variables, say, answer, operate, approve, request, offered, id, plan };
+}
+
+type Plan = Awaited<ReturnType<typeof startPlan>>;
+
+const refusal = (code: string) => ({ answers: [{ kind: "error", error: expect.objectContaining({ code }) }] });
+
+describe("/talos approve", () => {
+  it("schedules the requester's operation with the ID that only the job summary shows", async () => {
+    const { answer, approve, operate, offered, id, plan } = await startPlan();
+    expect(offered.operation).toBeUndefined();
+    expect(plan.body).not.toContain(id);
+
+    const approval = approve();
+    const { operation } = await answer(approval);
+    expect(operation).toMatchObject({ command: command, environment: "", audience: { people: ["alice", "bob"] } });
+    expect(await operate(approval, operation)).toMatchObject({
+      approvedBy: ["bob"],
+      context: { event: { author: { login: "alice" } } },
+    });
+  });
+
+  it("refuses the requester and users without permission, whose comments don't block a valid approval", async () => {
+    const { answer, approve, say } = await startPlan();
+    expect(await answer(approve("alice"))).toEqual(refusal("self_approval"));
+    expect(await answer(approve("mallory"))).toEqual(refusal("permission_denied"));
+    expect(await answer(say("mallory", "reject"))).toEqual(refusal("permission_denied"));
+    expect((await answer(approve())).operation).toBeDefined();
+  });
+
+  it("accepts only the first of two approvals whose runs overlap", async () => {
+    const { answer, approve } = await startPlan();
+    const results = await Promise.all([approve("bob"), approve("carol")].map(answer));
+    expect(results.map(({ operation }) => operation?.command)).toEqual([command, undefined]);
+  });
+
+  it.each(["approve", "reject"])("can't undo an earlier %s by deleting it and restoring the plan", async (name) => {
+    const { answer, approve, say, world, issue, id, plan } = await startPlan();
+    const { body } = plan;
+    const decision = say("carol", `${name} ${id}`);
+    await answer(decision);
+
+    world.deleteComment(decision);
+    expect(await answer(approve())).toEqual(refusal("nothing_to_decide"));
+    world.editComment(plan, body);
+    expect(await answer(approve())).toEqual(refusal("nothing_to_decide"));
+
+    // Every writer's workflow can post under the action's account.
+    const copy = world.comment(issue, { author: plan.user.login, body });
+    expect(await answer(say("bob", `approve ${approvalIdPrefix(copy.id)}${id.slice(8)}`))).toEqual(
+      refusal("plan_changed"),
+    );
+  });
+
+  it.each<[string, string, (plan: Plan) => unknown]>([
+    ["an edited request", "comment_changed", ({ world, request }) => world.editComment(request, request.body)],
+    ["a deleted request", "comment_changed", ({ world, request }) => world.deleteComment(request)],
+    ["an edited plan", "nothing_to_decide", ({ world, plan }) => world.editComment(plan, `${plan.body}\nHarmless.`)],
+    ["a rejection whose run hasn't started", "already_decided", ({ say }) => say("carol", "reject")],
+    ["a push", "head_moved", ({ world, repository }) => world.push(repository, "change", { "x.yaml": "1" })],
+    ["a demoted requester", "permission_denied", ({ world, repository }) => world.setRole(repository, "alice", "read")],
+    ["a switch to reviews", "plan_changed", ({ settle }) => settle(approvalsBy("environment"))],
+    ["a switch to no approval", "plan_changed", ({ settle }) => settle(approvalsBy("none"))],
+    ["a re-run", "rerun_refused", ({ variables }) => Object.assign(variables, { GITHUB_RUN_ATTEMPT: "2" })],
+    [
+      "an ID from another key",
+      "plan_changed",
+      ({ variables }) => Object.assign(variables, { INPUT_TALOSCONFIG: talosconfigWith("second key") }),
+    ],
+    [
+      "a plan that has changed",
+      "plan_changed",
+      ({ settle }) => settle(approvalsBy("comment").replace("10.0.0.4", "10.0.0.5")),
+    ],
+    [
+      "a plan from 25 hours ago",
+      "nothing_to_decide",
+      ({ plan }) => {
+        const at = new Date(Date.now() - 25 * 3_600_000).toISOString();
+        Object.assign(plan, { createdAt: at, updatedAt: at });
+      },
+    ],
+    [
+      "a job that can't mark the plan as used",
+      "github_failed",
+      ({ variables, world, repository }) => {
+        const { value } = world.addWorkflowToken(repository, { contents: "read", pull_requests: "read" });
+        Object.assign(variables, { "INPUT_GITHUB-TOKEN": value });
+      },
+    ],
+  ])("refuses %s with %s", async (_, code, change) => {
+    const plan = await startPlan();
+    await change(plan);
+    expect(await plan.answer(plan.approve())).toEqual(refusal(code));
+  });
+});
+
+describe("the operate job of an approval by comment", () => {
+  it.each<[string, string, (plan: Plan, approval: Comment, operation: object) => unknown]>([
+    ["an edited approval", "comment_changed", ({ world }, approval) => world.editComment(approval, approval.body)],
+    ["a deleted approval", "comment_changed", ({ world }, approval) => world.deleteComment(approval)],
+    ["a demoted approver", "permission_denied", ({ world, repository }) => world.setRole(repository, "bob", "read")],
+    ["another digest", "plan_changed", (_, __, operation) => Object.assign(operation, { digest: "f".repeat(64) })],
+    ["a switch to reviews", "plan_changed", ({ settle }) => settle(approvalsBy("environment"))],
+  ])("refuses %s with %s", async (_, code, change) => {
+    const plan = await startPlan();
+    const approval = plan.approve();
+    const { operation } = await plan.answer(approval);
+
+    change(plan, approval, operation ?? {});
+    await expect(plan.operate(approval, operation)).rejects.toMatchObject({ code });
+  });
+});
+
+describe("/talos reject", () => {
+  it.each(["alice", "bob"])("lets %s end the plan, and shows the reason", async (author) => {
+    const { answer, say, plan } = await startPlan();
+    expect(await answer(say(author, 'reject --reason "not today"'))).toMatchObject({ answers: [{ kind: "said" }] });
+    expect(statesIn(plan.body)).toEqual(["stopped"]);
+    expect(plan.body).toContain("not today");
+  });
+
+  it("leaves the plan of another cluster pending", async () => {
+    const { answer, approve, say } = await startPlan();
+    expect(await answer(say("bob", "reject --cluster staging"))).toEqual(refusal("nothing_to_decide"));
+    expect((await answer(approve())).operation).toBeDefined();
+  });
+});
