@@ -31,8 +31,11 @@ const senders: readonly Sender[] = [
     readOverview(github, { number: 1, settingsPath: "settings.yaml", files: [`${sha}:${file.path}`] }, options),
 ];
 
-// This file only passes on the queries of others.
-const files = globSync("src/**/*.ts", { exclude: ["src/adapters/github/connect-github.ts"] });
+// These files only pass on the queries of others, or describe their errors.
+const exclude = ["connect-github", "connect-toolkit", "describe-request"].map(
+  (name) => `src/adapters/github/${name}.ts`,
+);
+const files = globSync("src/**/*.ts", { exclude });
 const findings = await judgeQueries(files, senders);
 
 for (const finding of findings) console.error(finding);

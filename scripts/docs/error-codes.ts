@@ -86,7 +86,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   gate_refused: ["A built-in check has failed.", "Look up its code in [Built-in checks](gates.md)."],
   github_failed: [
     "A call to GitHub failed.",
-    "Check the [token's permissions](action-reference.md#token-permissions) and GitHub's status.",
+    "Read GitHub's reason in the message. If a permission is missing, add it to the [token's permissions](action-reference.md#token-permissions).",
   ],
   head_moved: [
     "The branch was pushed in the same second as the comment or later, or its head isn't the commit that you named.",

@@ -161,7 +161,8 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     const event = pullRequestEvent(scene.from, { issue, action: "opened" });
     const run = await scene.run(event, { permissions: { contents: "read", checks: "write" } });
     expect(run.exitCode).toBe(1);
-    expect(run.log).toContain("pull-requests: write");
+    expect(run.log).toContain("pull-requests: read");
+    expect(run.log).toMatch(/^GitHub API: GET \S+\/files .*403/m);
     expect(run.summary).toMatch(/mtu: "?1400/);
   });
 

@@ -1,12 +1,14 @@
 /** Snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
+
 import { addAbortListener } from "node:events";
 import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { StoreFullError, UnreadableFileError, UserError } from "../../shared/errors.ts";
-import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../shared/network.ts";
+import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../../shared/network.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
+import { describeResponse, quoteMessage } from "./describe-request.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 export interface ArtifactOptions {
@@ -76,7 +78,7 @@ async function upload(path: string, { signal }: Abortable): Promise<number> {
   const uploading = client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
   const { id } = await untilAborted(uploading, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw isOverQuota(error) ? full() : failed("upload", explainUploadError(error));
+    throw isOverQuota(error) ? full() : failed("upload", describeUploadError(error));
   });
 
   if (!id) throw failed("upload", "GitHub didn't accept it");
@@ -108,13 +110,11 @@ function full(): StoreFullError {
   );
 }
 
-/** Says why an upload failed. Never uses the error's message, because it can quote a signed URL. */
-function explainUploadError(error: unknown): string {
+/** Describes a failed upload. The package puts the call and the status in its message, except for errors of the storage. */
+function describeUploadError(error: unknown): string {
   if (!(error instanceof Error)) return "the transfer failed";
-  if (error.name === "GHESNotSupportedError") return "this runner has no artifact service";
-  if (error.name === "InvalidResponseError") return "GitHub didn't accept it";
-  if ("statusCode" in error && typeof error.statusCode === "number") return `GitHub responded with ${error.statusCode}`;
-  return "the transfer failed";
+  if (!("statusCode" in error) || typeof error.statusCode !== "number") return quoteMessage(error.message);
+  return describeResponse("PUT to the artifact storage", error.statusCode, error.message);
 }
 
 /** Fetches an artifact's content. Never shows the URL, because it can contain a signature. */
@@ -124,8 +124,10 @@ async function fetchContent(url: string, { signal }: Abortable): Promise<Respons
     throw failed("download", describeFailure(error, transferTimeoutMs));
   });
   if (response.status === 404) throw gone();
-  if (!response.ok) throw failed("download", `GitHub responded with ${response.status}`);
-  return response;
+  if (response.ok) return response;
+
+  const body = await readText(response, 65_536).catch(() => undefined);
+  throw failed("download", describeResponse("GET from the artifact storage", response.status, body));
 }
 
 const gone = () => new UnreadableFileError(failed("download", "it has expired or was deleted"));

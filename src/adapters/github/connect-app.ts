@@ -1,8 +1,7 @@
-import { UserError } from "../../shared/errors.ts";
 import type { AppCredentials } from "./app-credentials.ts";
 import { connectGitHub, type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import type { GitHubConnection } from "./github-connection.ts";
-import { awaitApi, ignoreStatus } from "./github-error.ts";
+import { awaitApi } from "./github-error.ts";
 
 /** Signs in as the App itself. The token is signed locally and lasts ten minutes. */
 export async function connectApp(
@@ -63,13 +62,7 @@ export async function convertManifest(
   const { rest, request } = await openApi(anonymous, options);
 
   const call = rest.apps.createFromManifest({ code, request: { ...request, retries: 0 } });
-  const response = await awaitApi(call.catch(ignoreStatus(404, 422)), "create the GitHub App");
-  if (response === undefined) {
-    throw new UserError("Cannot create the GitHub App: the code has expired or was already used", {
-      code: "input_invalid",
-      hint: "Start the setup again.",
-    });
-  }
+  const response = await awaitApi(call, "create the GitHub App");
 
   const { id: appId, slug = "", html_url: url, pem: privateKey, webhook_secret } = response.data;
   return { appId, slug, url, privateKey, webhookSecret: webhook_secret ?? undefined };

@@ -3,6 +3,7 @@
 import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import { Octokit } from "@octokit/rest";
+import { requestTimeoutMs } from "./describe-request.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 import { limitWrites } from "./limit-writes.ts";
 
@@ -10,7 +11,6 @@ const Client = Octokit.plugin(retry, throttling);
 
 export type RepositoryClient = InstanceType<typeof Client>;
 
-const requestTimeoutMs = 30_000;
 const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
 

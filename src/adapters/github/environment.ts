@@ -54,10 +54,11 @@ export async function readEnvironmentRules(
   if (found.kind !== "found") return found;
 
   const { policy, reviewers, ...rules } = found.value;
-  let branches: EnvironmentRules["branches"] | undefined = "all";
-  if (policy?.protected_branches) branches = "protected";
-  else if (policy) branches = await readPatterns(github, name, options);
-  if (branches === undefined) return { kind: "forbidden" };
+  const hasPatterns = policy && !policy.protected_branches;
+  const patterns = hasPatterns ? await readPatterns(github, name, options) : undefined;
+  if (patterns?.kind === "forbidden") return patterns;
+
+  const branches = patterns?.value ?? (policy ? "protected" : "all");
   return { kind: "found", value: { ...rules, reviewers: reviewers.map(reviewerName), branches } };
 }
 
@@ -76,13 +77,15 @@ async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCa
   });
 }
 
-/** Returns undefined if the token can't read them. An empty list would mean that no branch may deploy. */
+/** Reads the branch patterns. The environment is known to exist, so a 404 also counts as `forbidden`. */
 async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listDeploymentBranchPolicies({ ...repo, environment_name: name, per_page: 100 });
-  const found = await lookUp(call, `list the branches of the environment ${name}`, (data) => data.branch_policies);
-  if (found.kind !== "found") return undefined;
-  return found.value.map(({ name = "", type }) => (type === "tag" ? `tag ${name}` : name));
+  const found = await lookUp(call, `list the branches of the environment ${name}`, (data) =>
+    data.branch_policies.map(({ name = "", type }) => (type === "tag" ? `tag ${name}` : name)),
+  );
+  if (found.kind !== "missing") return found;
+  return { kind: "forbidden", reason: "the request for its branch policies returned 404" } as const;
 }
 
 /**

@@ -14,15 +14,26 @@ export async function queryRepository<Fields>(
   fields: readonly string[],
   options: GitHubCallOptions,
 ): Promise<Fields | undefined> {
-  const { repo } = await openApi(github, options);
-  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
-
   try {
-    return (await github.query?.<{ readonly repository: Fields | null }>(query, repo))?.repository ?? undefined;
+    return await sendRepositoryQuery<Fields>(github, fields, options);
   } catch {
     options.signal?.throwIfAborted();
     return undefined;
   }
+}
+
+/** Queries fields of the repository, and throws if any part of the query fails. */
+export async function sendRepositoryQuery<Fields>(
+  github: GitHub,
+  fields: readonly string[],
+  options: GitHubCallOptions,
+): Promise<Fields> {
+  const { repo } = await openApi(github, options);
+  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
+
+  const answer = await github.query?.<{ readonly repository: Fields | null }>(query, repo);
+  if (!answer?.repository) throw new Error("The GraphQL query returned no repository");
+  return answer.repository;
 }
 
 /** Reads one file, given as `<commit>:<path>`. Returns undefined if the query fails. */

@@ -1,6 +1,6 @@
-import { failedCall, type UserError } from "../../shared/errors.ts";
 import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
-import { queryRepository } from "./query-repository.ts";
+import { awaitApi } from "./github-error.ts";
+import { sendRepositoryQuery } from "./query-repository.ts";
 
 /** Returns a text for each commit that is the same whenever the paths have the same content. */
 export async function readContents(
@@ -15,20 +15,9 @@ export async function readContents(
       return `c${row}p${column}: object(expression: ${expression}) { oid }`;
     }),
   );
-  const answer = await queryRepository<Record<string, { readonly oid: string } | null>>(github, fields, options);
-  if (answer === undefined) throw contentsUnreadable();
+  const call = sendRepositoryQuery<Record<string, { readonly oid: string } | null>>(github, fields, options);
+  const answer = await awaitApi(call, "find out what the default branch's pushes have changed", "contents: read");
 
   const contentOf = (row: number) => paths.map((_, column) => answer[`c${row}p${column}`]?.oid).join();
   return new Map(commits.map((sha, row) => [sha, contentOf(row)]));
-}
-
-function contentsUnreadable(): UserError {
-  return failedCall(
-    "Cannot find out what the default branch's pushes have changed",
-    "GitHub's GraphQL API has failed",
-    {
-      code: "github_failed",
-      hint: "The next scheduled run tries again.",
-    },
-  );
 }

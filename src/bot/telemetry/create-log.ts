@@ -1,4 +1,5 @@
 import { type Logger, pino } from "pino";
+import { tokenPattern } from "../../adapters/github/describe-request.ts";
 import { createRedactor, type Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { LogLevel } from "../options/bot-options.ts";
 import { describeError } from "./describe-error.ts";
@@ -53,13 +54,13 @@ function wrap(logger: Pick<Logger<never>, "child" | "debug" | "error" | "info" |
   };
 }
 
-// JWTs and GitHub tokens: https://github.blog/engineering/behind-githubs-new-authentication-token-formats/
-const tokens = String.raw`\bgh[a-z]_[A-Za-z0-9_.-]{16,}|\bgithub_pat_\w{16,}|\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,}`;
-
 /** Redacts the secrets in their common encodings, and anything that looks like a token. */
 function createLineRedactor(secrets: readonly string[]): (line: string) => string {
   const known = [...new Set(secrets.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
-  const pattern = new RegExp([...known.map((form) => form.replace(/[^\w\s]/g, "\\$&")), tokens].join("|"), "g");
+  const pattern = new RegExp(
+    [...known.map((form) => form.replace(/[^\w\s]/g, "\\$&")), tokenPattern.source].join("|"),
+    "g",
+  );
   return (line) => line.replace(pattern, "***");
 }
 

@@ -1,3 +1,5 @@
+import { describeRequestError } from "../../adapters/github/describe-request.ts";
+import { failureStatus } from "../../adapters/github/github-error.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import { ProxyError } from "../../shared/proxy/proxy-error.ts";
@@ -8,7 +10,7 @@ export interface DescribedError {
   readonly hint?: string;
   /** The error's class. */
   readonly kind: string;
-  /** GitHub's HTTP status. */
+  /** GitHub's HTTP status, if a response arrived. */
   readonly status?: number;
   readonly frames?: readonly string[];
   readonly cause?: DescribedError;
@@ -20,7 +22,7 @@ const maxFrames = 12;
 /**
  * Converts an error and its causes to fields for the log.
  *
- * Only a `UserError` or a `ProxyError` is logged with its message. Other messages may quote untrusted text or secrets.
+ * Only a `UserError`, a `ProxyError` or a failed GitHub request is logged with a message. Other messages may contain secrets.
  */
 export function describeError(error: unknown, redactor: Pick<Redactor, "text">, depth = 0): DescribedError {
   if (!(error instanceof Error)) return { kind: typeof error };
@@ -29,14 +31,14 @@ export function describeError(error: unknown, redactor: Pick<Redactor, "text">, 
   const showsCause = error.cause !== undefined && depth < maxCauses;
   const cause = showsCause ? describeError(error.cause, redactor, depth + 1) : undefined;
   const kind = /^\w{1,64}$/.test(error.name) ? error.name : "Error";
-  if (!(error instanceof UserError)) return { kind, status: statusOf(error), frames: framesOf(error), cause };
+  if (!(error instanceof UserError)) {
+    const request = describeRequestError(error);
+    const message = request && redactor.text(request);
+    return { kind, status: failureStatus(error), frames: framesOf(error), message, cause };
+  }
 
   const hint = error.hint === undefined ? undefined : redactor.text(error.hint);
   return { code: error.code, message: redactor.text(error.message), hint, kind, cause };
-}
-
-function statusOf(error: Error): number | undefined {
-  return "status" in error && typeof error.status === "number" ? error.status : undefined;
 }
 
 /** Lists the top stack frames. The stack starts with the message, which can contain lines that look like frames. */

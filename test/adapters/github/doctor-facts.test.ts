@@ -91,7 +91,7 @@ describe("readEnvironmentRules()", () => {
     { status: 403, kind: "forbidden" },
   ])("reports $kind", async ({ status, kind }) => {
     api().get(`${home}/environments/x`).reply(status, {});
-    expect(await readEnvironmentRules(github(), "x", calm)).toEqual({ kind });
+    expect(await readEnvironmentRules(github(), "x", calm)).toMatchObject({ kind });
   });
 
   test.each([403, 404])("doesn't know the rules if the list of branches answers %i", async (status) => {
@@ -102,7 +102,7 @@ describe("readEnvironmentRules()", () => {
       .get(`${path}/deployment-branch-policies`)
       .query(true)
       .reply(status, {});
-    expect(await readEnvironmentRules(github(), "x", calm)).toEqual({ kind: "forbidden" });
+    expect(await readEnvironmentRules(github(), "x", calm)).toMatchObject({ kind: "forbidden" });
   });
 
   test("fails on a rate limit", async () => {
@@ -146,7 +146,7 @@ describe("listRunners()", () => {
 
   test("reports that the token has no access", async () => {
     api().get(mine).query(query).reply(403, {});
-    expect(await listRunners(github(), calm)).toEqual({ kind: "forbidden" });
+    expect(await listRunners(github(), calm)).toMatchObject({ kind: "forbidden" });
   });
 });
 

@@ -160,7 +160,7 @@ describe("dispatchWorkflow()", () => {
     const github = connect({ contents: "read" });
     await expect(
       dispatchWorkflow(github, { workflow: "talos.yaml", ref: "main", inputs: {} }, calm),
-    ).rejects.toMatchObject({ code: "github_failed", hint: expect.stringContaining("actions: write") });
+    ).rejects.toMatchObject({ code: "github_failed", message: expect.stringContaining("actions: write") });
   });
 });
 

@@ -134,7 +134,8 @@ describe("checkEnvironment()", () => {
 
   test("reports a missing or unreadable environment", async () => {
     const cluster = await clusterOf("");
-    const judge = (kind: "missing" | "forbidden") => checkEnvironment(cluster, "x", { ...known, lookup: { kind } });
+    const judge = (kind: "missing" | "forbidden") =>
+      checkEnvironment(cluster, "x", { ...known, lookup: { kind, reason: "403" } });
     expect(codesOf(judge("missing"))).toEqual(["error environment_missing"]);
     expect(codesOf(judge("forbidden"))).toEqual(["unknown environment_unknown"]);
   });
@@ -174,7 +175,7 @@ describe("checkRunners()", () => {
   });
 
   test.each(["forbidden", "missing"] as const)("reports runners as unknown if the list is %s", (kind) => {
-    expect(codesOf(checkRunners({ kind }, wanted))).toEqual(["unknown runners_unknown"]);
+    expect(codesOf(checkRunners({ kind, reason: "403" }, wanted))).toEqual(["unknown runners_unknown"]);
   });
 });
 
@@ -183,7 +184,7 @@ describe("checkDefaults()", () => {
     const judge = (writes: boolean) => codesOf(checkDefaults({ kind: "found", value: { writes } }));
     expect(judge(false)).toEqual(["ok defaults_read"]);
     expect(judge(true)).toEqual(["warning defaults_write"]);
-    expect(codesOf(checkDefaults({ kind: "forbidden" }))).toEqual(["unknown defaults_unknown"]);
+    expect(codesOf(checkDefaults({ kind: "forbidden", reason: "403" }))).toEqual(["unknown defaults_unknown"]);
   });
 });
 
