@@ -1,19 +1,11 @@
 import { planRenewal } from "../renew/plan-renewal.ts";
-import { applySteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
+import { applySteps, formatSteps } from "../setup/run-steps.ts";
 import { readSetupState } from "../setup/setup-state.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
 
 /** Renews the talosconfig after one confirmation. Exits with 2 if a step is left for the user. */
 export async function run(call: CommandCall): Promise<ExitCode> {
-  try {
-    return await renew(call);
-  } catch (error) {
-    throw withUserTokenHint(error);
-  }
-}
-
-async function renew(call: CommandCall): Promise<ExitCode> {
   const { options, output } = call;
   const steps = await planRenewal(call, await readSetupState(call, "renew"));
   const { changes = [], todo = [] } = Object.groupBy(steps, ({ apply }) => (apply ? "changes" : "todo"));

@@ -9,7 +9,7 @@ import { type Finding, renderFindings } from "../doctor/finding.ts";
 import { openGitHub } from "../doctor/open-github.ts";
 import { describeSetup } from "../setup/describe-setup.ts";
 import { planSetup, type SetupPlan } from "../setup/plan-setup.ts";
-import { applySteps, confirmSteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
+import { applySteps, confirmSteps, formatSteps } from "../setup/run-steps.ts";
 import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -19,21 +19,17 @@ import { examine } from "./doctor.ts";
 
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
-  try {
-    const state = await readSetupState(call, "setup");
-    const plan = await planSetup(call, state, planTakeBack);
-    const changes = plan.steps.filter(({ apply }) => apply);
+  const state = await readSetupState(call, "setup");
+  const plan = await planSetup(call, state, planTakeBack);
+  const changes = plan.steps.filter(({ apply }) => apply);
 
-    call.output.say(describeSetup(call, state, plan));
-    call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
-    if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
+  call.output.say(describeSetup(call, state, plan));
+  call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
+  if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
 
-    return call.options.flag("dryRun")
-      ? report(call, [...plan.steps, ...plan.afterMerge], {})
-      : await checkSetup(call, state, plan);
-  } catch (error) {
-    throw withUserTokenHint(error);
-  }
+  return call.options.flag("dryRun")
+    ? report(call, [...plan.steps, ...plan.afterMerge], {})
+    : await checkSetup(call, state, plan);
 }
 
 /** The findings of `doctor` that a question or a step has covered. */

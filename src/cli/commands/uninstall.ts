@@ -1,7 +1,7 @@
 /** Shows what talos-chatops has left in GitHub, the clusters and the nodes, asks once, then removes it. */
 
 import { removeAnswers } from "../setup/answers.ts";
-import { applySteps, confirmSteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
+import { applySteps, confirmSteps, formatSteps } from "../setup/run-steps.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { formatCommandLine } from "../uninstall/format-command-line.ts";
@@ -11,16 +11,12 @@ import { readUninstallState, type UninstallState } from "../uninstall/uninstall-
 
 /** Plans the removal, and applies it after one confirmation. Exits with 2 if it couldn't read everything. */
 export async function run(call: CommandCall): Promise<ExitCode> {
+  const state = await readUninstallState(call);
+  const clusters = await openClusters(call, state);
   try {
-    const state = await readUninstallState(call);
-    const clusters = await openClusters(call, state);
-    try {
-      return await uninstall(call, state, await planUninstall(call, state, clusters));
-    } finally {
-      clusters.close();
-    }
-  } catch (error) {
-    throw withUserTokenHint(error);
+    return await uninstall(call, state, await planUninstall(call, state, clusters));
+  } finally {
+    clusters.close();
   }
 }
 

@@ -41,7 +41,9 @@ function isEnough(granted: string | undefined, needed: string): boolean {
 
 /** Checks that the App is installed and active, with its current permissions, on selected repositories only. */
 export function* checkInstallation(lookup: Lookup<Installation>, app: App, repository: string): Findings {
-  if (lookup.kind !== "found") {
+  if (lookup.kind === "forbidden")
+    return yield error("github_failed", `Cannot read the installation: ${lookup.reason}`);
+  if (lookup.kind === "missing") {
     const fix = `Install it at ${app.url}/installations/new`;
     return yield error("installation_missing", `${app.slug} is not installed on ${repository}`, fix);
   }

@@ -19,8 +19,8 @@ export function checkEnvironment(cluster: Cluster, environment: string, facts: E
     return [error("environment_missing", message, `${settingsPage}, New environment: ${environment}.`)];
   }
   if (lookup.kind === "forbidden") {
-    const message = `The token can't read the protection rules of ${environment}`;
-    return [unknown("environment_unknown", message, "Use a token with Actions: read.")];
+    const message = `The token can't read the protection rules of ${environment}: ${lookup.reason}`;
+    return [unknown("environment_unknown", message)];
   }
 
   const rules = lookup.value;

@@ -1,5 +1,5 @@
 import type { RegisteredRunner, Runners } from "../../adapters/github/actions-settings.ts";
-import type { Lookup } from "../../adapters/github/github-error.ts";
+import { type Lookup, withReason } from "../../adapters/github/github-error.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning, error } = findingsOf("runners");
@@ -11,7 +11,7 @@ const minimumVersion = "2.329.0";
 export function* checkRunners(lookup: Lookup<Runners>, required: readonly (readonly string[])[]): Findings {
   if (lookup.kind !== "found") {
     const fix = "Use a token with Administration: read, or open Settings, Actions, Runners.";
-    return yield unknown("runners_unknown", "The token can't list the runners", fix);
+    return yield unknown("runners_unknown", withReason("The token can't list the runners", lookup), fix);
   }
 
   const { runners, complete } = lookup.value;
@@ -76,7 +76,11 @@ export function checkForkApproval(policy: Lookup<string>): Finding {
   const risk = "A pull request from a fork can run its own workflow on your self-hosted runners";
 
   if (policy.kind !== "found")
-    return unknown("forks_unknown", `${risk}. This token can't see whether that needs approval`, hint);
+    return unknown(
+      "forks_unknown",
+      withReason(`${risk}. This token can't see whether that needs approval`, policy),
+      hint,
+    );
   if (policy.value !== "all_external_contributors") return error("forks_unapproved", `${risk}, without approval`, hint);
   return ok("forks_need_approval", "Workflows from forks need approval. Read them first: they can use your runners");
 }

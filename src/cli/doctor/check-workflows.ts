@@ -1,5 +1,5 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
-import type { Lookup } from "../../adapters/github/github-error.ts";
+import { type Lookup, withReason } from "../../adapters/github/github-error.ts";
 import { isOurs, isSelfHosted, type Workflow } from "../../adapters/github/read-workflow.ts";
 import type { BotSettings, Cluster } from "../../desired/cluster/cluster.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
@@ -126,7 +126,11 @@ function* checkJobs({ path, version, shortJobs, setsPermissions }: Workflow): Fi
 export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
   const fix = 'Choose "Read repository contents and packages permissions" in Settings, Actions, General.';
   if (lookup.kind !== "found") {
-    return yield unknown("defaults_unknown", "The token can't read the default workflow permissions", fix);
+    return yield unknown(
+      "defaults_unknown",
+      withReason("The token can't read the default workflow permissions", lookup),
+      fix,
+    );
   }
 
   if (lookup.value.writes) yield warning("defaults_write", "Workflows get write access by default", fix);
@@ -138,7 +142,7 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
   if (disabled.kind !== "found") {
     return yield unknown(
       "disabled_unknown",
-      "The token can't see disabled workflows",
+      withReason("The token can't see disabled workflows", disabled),
       "Use a token with Actions: read.",
     );
   }

@@ -4,7 +4,7 @@ import { type BranchRules, readBranchRules } from "../../adapters/github/branch-
 import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/configure-repository.ts";
 import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
-import type { Lookup } from "../../adapters/github/github-error.ts";
+import { type Lookup, withReason } from "../../adapters/github/github-error.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { reviewedEnvironment } from "../../desired/cluster/approval-mode.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
@@ -141,7 +141,11 @@ function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, 
 
 function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {
   if (listed.kind !== "found")
-    return unknown("secrets_unknown", "The token can't list the secrets", "Use a repository admin's token.");
+    return unknown(
+      "secrets_unknown",
+      withReason("The token can't list the secrets", listed),
+      "Use a repository admin's token.",
+    );
 
   const credentials = ["TALOSCONFIG", "TALOS_SNAPSHOT_KEY", ...workflows.flatMap(({ secrets }) => secrets)];
   const exposed = listed.value.filter((name) => credentials.includes(name));
@@ -161,9 +165,7 @@ async function examineEnvironment(github: GitHub, name: string, subject: Subject
   if (lookup.kind === "missing")
     return [error("environment_missing", `There is no environment ${name} for the secrets`, runSetup)];
 
-  return [
-    unknown("environment_unknown", `The token can't read the rules of ${name}`, "Use a token with Actions: read."),
-  ];
+  return [unknown("environment_unknown", `The token can't read the rules of ${name}: ${lookup.reason}`)];
 }
 
 function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: string): Findings {

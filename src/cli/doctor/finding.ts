@@ -42,11 +42,8 @@ export async function tryCheck(area: Area, work: () => Promise<Findings>): Promi
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 
-    // The original hint is about a workflow's token.
-    const hint =
-      error.code === "github_failed" ? "Check that the token is valid and can read this repository." : error.hint;
     const place = error.location?.line === undefined ? "" : ` (line ${error.location.line})`;
-    return [findingsOf(area).error(error.code, `${error.message}${place}`, hint)];
+    return [findingsOf(area).error(error.code, `${error.message}${place}`, error.hint)];
   }
 }
 

@@ -4,7 +4,7 @@ import { setTimeout } from "node:timers/promises";
 import { type AppCredentials, readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { readApp, readInstallation, readWebhook } from "../../adapters/github/app-state.ts";
 import { type AppHome, connectApp, readAppHome, updateWebhook } from "../../adapters/github/connect-app.ts";
-import { failureStatus } from "../../adapters/github/github-error.ts";
+import { failureReason, failureStatus } from "../../adapters/github/github-error.ts";
 import { appFileOf, createAppFolder, readAppFile, writeAppFile } from "../../adapters/workspace/app-file.ts";
 import type { AppKind } from "../../shared/app-needs.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -134,14 +134,14 @@ function signIn({ call, apiUrl, home }: AppSetup, credentials: AppCredentials) {
 }
 
 /** Tells whether a call as the App failed because its key, or the App itself, was deleted. */
-export function isKeyRejected(error: unknown): boolean {
+export function isKeyRejected(error: unknown): error is UserError {
   return error instanceof UserError && [401, 404].includes(failureStatus(error.cause) ?? 0);
 }
 
-function keyRejected(path: string, cause: unknown): UserError {
-  return new UserError(`Nothing was changed: GitHub rejected the App's key in ${path}`, {
+function keyRejected(path: string, cause: UserError): UserError {
+  return new UserError(`Nothing was changed: GitHub rejected the App's key in ${path}: ${failureReason(cause.cause)}`, {
     code: "credential_invalid",
-    hint: "Put a valid key into that file. If you deleted the App, delete the file too.",
+    hint: "If you revoked the key, put a new one into that file. If you deleted the App, delete the file too.",
     cause,
   });
 }

@@ -2,7 +2,7 @@
 
 import { allowBranch, protectEnvironment } from "../../adapters/github/configure-repository.ts";
 import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
-import { failureStatus } from "../../adapters/github/github-error.ts";
+import { failureReason, failureStatus } from "../../adapters/github/github-error.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
 import { reviewedEnvironment } from "../../desired/cluster/approval-mode.ts";
@@ -112,7 +112,7 @@ async function planReviewers(call: CommandCall, remote: RemoteState, name: strin
     const kept = await protectEnvironment(remote.github, protection, call).catch((error: unknown) => {
       const needsEnterprise =
         !remote.branch.isPublic && error instanceof UserError && failureStatus(error.cause) === 422;
-      throw needsEnterprise ? reviewersUnavailable(name) : error;
+      throw needsEnterprise ? reviewersUnavailable(name, failureReason(error.cause)) : error;
     });
 
     const dropped = names.filter((_, index) => !kept.some((id) => id === reviewers[index]?.id));
@@ -136,10 +136,10 @@ async function findReviewer(call: CommandCall, { github }: RemoteState, name: st
   });
 }
 
-function reviewersUnavailable(name: string): UserError {
-  return new UserError(`Cannot set the reviewers of ${name}: a private repository needs GitHub Enterprise for them`, {
+function reviewersUnavailable(name: string, reason = "the repository is private"): UserError {
+  return new UserError(`Cannot set the reviewers of ${name}: ${reason}`, {
     code: "approval_unavailable",
-    hint: "If you work alone, use --reviewers none. For a second person, use --reviewers comment (docs/guides/bot.md).",
+    hint: "Required reviewers in a private repository need GitHub Enterprise. If you work alone, use --reviewers none. For a second person, use --reviewers comment (docs/guides/bot.md).",
   });
 }
 

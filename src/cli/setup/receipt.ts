@@ -3,6 +3,7 @@
  *
  * GitHub has no place for a mark on a secret or an environment. So the receipt is a repository variable, with one line for each.
  */
+import type { Lookup } from "../../adapters/github/github-error.ts";
 import { readVariable, writeVariable } from "../../adapters/github/variables.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { RemoteState, SetupState } from "./setup-state.ts";
@@ -14,7 +15,12 @@ export const receiptVariable = "TALOS_CHATOPS_CREATED";
 export async function readReceipt(call: CommandCall, { github }: RemoteState): Promise<readonly string[] | undefined> {
   const found = await readVariable(github, receiptVariable, call);
   if (found.kind === "forbidden") return undefined;
-  return found.kind === "found" ? found.value.split(/\r?\n/).filter(Boolean) : [];
+  return receiptLines(found);
+}
+
+/** Splits the variable into the lines of the receipt. A missing variable has no lines. */
+export function receiptLines(found: Lookup<string> | undefined): readonly string[] {
+  return found?.kind === "found" ? found.value.split(/\r?\n/).filter(Boolean) : [];
 }
 
 /** Replaces the receipt. Without lines, it deletes the variable. */

@@ -1,8 +1,6 @@
 /** Shows and applies the steps of `setup` and `uninstall`. */
 
-import { isRefused } from "../../adapters/github/github-error.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
-import { UserError } from "../../shared/errors.ts";
 import { plural } from "../../shared/plain-text.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { confirm } from "../terminal/confirm.ts";
@@ -72,13 +70,4 @@ export async function applySteps(call: CommandCall, command: string, steps: read
     }
   }
   call.output.say(`done: ${plural(joinAlike(steps).length, "step")}`);
-}
-
-/** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */
-export function withUserTokenHint(error: unknown): unknown {
-  if (!(error instanceof UserError) || error.code !== "github_failed" || !isRefused(error)) return error;
-
-  const hint =
-    "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
-  return new UserError(error.message, { code: error.code, hint, cause: error.cause });
 }

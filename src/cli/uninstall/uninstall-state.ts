@@ -1,13 +1,15 @@
 /** What `uninstall` reads before it plans: the workflows, the settings and the receipt. */
+
 import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
 import { readWorkflows, type Workflow } from "../../adapters/github/read-workflow.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import { readVariable } from "../../adapters/github/variables.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
-import { readReceipt, receiptVariable } from "../setup/receipt.ts";
+import { receiptLines, receiptVariable } from "../setup/receipt.ts";
 import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
 
@@ -27,14 +29,12 @@ export async function readUninstallState(call: CommandCall): Promise<UninstallSt
   const state = await readSetupState(call, "uninstall");
   const { remote, files } = state;
 
-  const receipt = remote ? await readReceipt(call, remote) : [];
-  if (receipt === undefined) {
-    throw new UserError(`Nothing was changed: the token can't read the variable ${receiptVariable}`, {
-      code: "github_failed",
-      hint: "Use a repository admin's token with the scopes repo and workflow.",
-    });
+  const variable = remote && (await readVariable(remote.github, receiptVariable, call));
+  if (variable?.kind === "forbidden") {
+    throw new UserError(`Nothing was changed: ${variable.reason}`, { code: "github_failed" });
   }
 
+  const receipt = receiptLines(variable);
   const clusterFiles = await findClusterFiles(call, state);
   const activeWorkflows = await readWorkflows(files, call);
   return { ...state, activeWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };

@@ -434,11 +434,12 @@ describe("talos-chatops setup", () => {
     expect(writes().at(-1)?.path).toBe("/repos/acme/lab/environments/talos-main");
   });
 
-  test("names the scope that the token lacks, and does the rest in the next run", async () => {
+  test("reports GitHub's reason for a refusal, and does the rest in the next run", async () => {
     const { setup, token } = await start();
     const GITHUB_TOKEN = token({ ...adminPermissions, workflows: "read" });
     await expect(setup("--reviewers me --yes", { GITHUB_TOKEN })).rejects.toMatchObject({
-      hint: expect.stringContaining("-s workflow"),
+      message: expect.stringMatching(/POST \S+ returned 403: .*workflows/),
+      hint: undefined,
     });
     expect(listsIn(await setup("--reviewers me --yes"))[0]).toEqual([
       expect.stringContaining("backup key"),
