@@ -22,11 +22,35 @@ sign_in() {
   printf %s.%s "$text" "$signature"
 }
 
-# Calls GitHub, and prints one field of the answer. The token isn't an argument of curl, because those are public.
+# Calls GitHub, and prints one field of the response. On failure, it logs the request, the status and GitHub's message.
+# The token isn't an argument of curl, because other processes can read arguments.
+# GitHub redirects requests for a renamed repository. With -X, curl keeps the method, and it never sends the
+# Authorization header to another host: https://curl.se/docs/manpage.html#-L
 call() {
-  local token=$1 path=$2 field=$3
-  shift 3
-  printf 'Authorization: Bearer %s' "$token" | curl -fsS -m 60 -H @- "$@" "$GITHUB_API_URL$path" | jq -er ".$field"
+  local token=$1 method=$2 path=$3 field=$4 response status body
+  if ! response=$(printf 'Authorization: Bearer %s' "$token" | curl -sS -m 60 -H @- -X "$method" -w '%{http_code}' \
+    -L --max-redirs 5 --proto-redir "=${GITHUB_API_URL%%:*}" "$GITHUB_API_URL$path"); then
+    echo "$method $path failed" >&2
+    return 1
+  fi
+
+  status=${response: -3} body=${response%???}
+  if [[ $status != 2* ]]; then
+    echo "$method $path returned $status: $(quote_message <<<"${body//"$token"/***}")" >&2
+    return 1
+  fi
+  if [[ -z $body ]] || ! jq -er ".$field" <<<"$body" 2>/dev/null; then
+    echo "$method $path returned $status, but the response has no .$field" >&2
+    return 1
+  fi
+}
+
+# Prints the message and the errors of a response as one short line, without tokens or control characters.
+quote_message() {
+  jq -Rrs '
+    def detail: if type == "object" then .message // ([.resource, .field, .code | strings] | join(" ")) else . end;
+    ((try (fromjson | [.message, ([.errors] | flatten[] | detail) | strings] | join(": "))) // .)[:2000]
+    | gsub("\\b(gh[a-z]_|github_pat_|eyJ)[\\w.-]{16,}"; "***") | gsub("[^!-~]+"; " ") | .[:300]'
 }
 
 # Gets the release of the runner that GitHub offers to this repository, because an outdated runner gets no jobs after 30 days.
@@ -34,7 +58,7 @@ call() {
 update_runner() {
   local architecture offer checksum
   architecture=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
-  offer=$(call "$1" "/repos/$REPOSITORY/actions/runners/downloads" \
+  offer=$(call "$1" GET "/repos/$REPOSITORY/actions/runners/downloads" \
     "[] | select(.os == \"linux\" and .architecture == \"$architecture\")") || return
   checksum=$(jq -er .sha256_checksum <<<"$offer") || return
   if grep -qsxF "$checksum" "$releases/current/checksum"; then return; fi
@@ -93,10 +117,10 @@ watch_runner() {
 }
 
 app_token=$(sign_in)
-installation=$(call "$app_token" "/repos/$REPOSITORY/installation" id)
-token=$(call "$app_token" "/app/installations/$installation/access_tokens" token -X POST)
-url=$(call "$token" "/repos/$REPOSITORY" html_url)
-registration=$(call "$token" "/repos/$REPOSITORY/actions/runners/registration-token" token -X POST)
+installation=$(call "$app_token" GET "/repos/$REPOSITORY/installation" id)
+token=$(call "$app_token" POST "/app/installations/$installation/access_tokens" token)
+url=$(call "$token" GET "/repos/$REPOSITORY" html_url)
+registration=$(call "$token" POST "/repos/$REPOSITORY/actions/runners/registration-token" token)
 
 update_runner "$token" || echo "Cannot update GitHub's runner, so the previous release starts" >&2
 programs=$releases/current
