@@ -9,6 +9,9 @@ services:
     image: ghcr.io/actions/actions-runner:2.338.2
     command: [bash, /start-runner.sh, /home/runner, /releases]
     env_file: ${TALOS_CHATOPS_KEYS:-.}/runner.env
+    environment:
+      # GitHub's image enables this, which logs thousands of tracing lines for each job.
+      ACTIONS_RUNNER_PRINT_LOG_TO_STDOUT: "0"
     volumes:
       - ./start-runner.sh:/start-runner.sh:ro
       # Keeps the downloaded runner. Only root can write here. The volume has no name, so no two runners share it.
@@ -23,10 +26,15 @@ services:
       - /runner:exec,uid=1001,gid=1001,mode=755
       - /tmp:exec,mode=1777
     cap_drop: [ALL]
-    cap_add: [KILL, SETGID, SETUID]
+    # DAC_OVERRIDE lets root read the script if only the clone's owner has access, as is common on a NAS.
+    # Jobs don't run as root, so they have none of these capabilities.
+    cap_add: [DAC_OVERRIDE, KILL, SETGID, SETUID]
     # Without this, a job could use the image's sudo.
     security_opt: [no-new-privileges:true]
     # The files in /runner and /tmp count as memory.
     mem_limit: 4g
     pids_limit: 1024
+    logging:
+      driver: json-file
+      options: { max-size: 10m, max-file: "3" }
     restart: unless-stopped

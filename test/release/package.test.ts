@@ -29,7 +29,16 @@ const nodes = findPrograms("node")
 const quiet = (code: number, text: string) => ({ code, stdout: expect.stringContaining(text), stderr: "" });
 
 beforeAll(async () => {
-  for (const path of ["package.json", "README.md", "LICENSE", ".gitignore", "deploy", "src/cli", "scripts"]) {
+  for (const path of [
+    "package.json",
+    "README.md",
+    "LICENSE",
+    ".gitignore",
+    ".dockerignore",
+    "deploy",
+    "src/cli",
+    "scripts",
+  ]) {
     await cp(path, join(folder, "clone", path), { recursive: true });
   }
   await cp(bundles, join(folder, "clone/dist"), { recursive: true });
@@ -56,8 +65,18 @@ describe("the npm package", () => {
   test("has only the files that a user needs, and no dependencies", async () => {
     const paths = Object.keys(readFolder(join(modules, "talos-chatops")));
     expect(new Set(paths.map((path) => path.split("/", 2).join("/")))).toEqual(
-      new Set(["LICENSE", "README.md", "package.json", "deploy/compose", "dist/bot", "dist/cli", "src/cli"]),
+      new Set([
+        "LICENSE",
+        "README.md",
+        "package.json",
+        "deploy/Dockerfile",
+        "deploy/compose",
+        "dist/bot",
+        "dist/cli",
+        "src/cli",
+      ]),
     );
+    expect(await readdir(join(modules, "talos-chatops"))).toContain(".dockerignore");
     expect(await readdir(modules)).toEqual([".bin", ".package-lock.json", "talos-chatops"]);
   });
 

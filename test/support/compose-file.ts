@@ -15,11 +15,20 @@ export const services = { ...servicesOf("compose.yaml"), ...servicesOf("runner.y
  * @param output of `setup --compose`, which ends with the command that starts the services
  */
 export async function readService(name: "bot" | "runner", output: string) {
-  const { command, env_file, volumes } = services[name];
+  const { env_file, build } = services[name];
+  const { command, volumes } = build ? readImage(build) : services[name];
   const keys = /^ +TALOS_CHATOPS_KEYS=(\S+) docker compose /m.exec(output)?.[1];
   const [source, target] = volumes[0].split(":");
   const onHost = (word: string) => word.replace(target, resolve(folder, source));
 
   const words: readonly string[] = command.map(onHost);
   return { words, environment: await readAppFile(env_file.replace(/\$\{TALOS_CHATOPS_KEYS:-\.\}/, keys)) };
+}
+
+/** Reads the command from the bot's Dockerfile, and describes the copied bundle as if it were a volume. */
+function readImage({ context, dockerfile }: { readonly context: string; readonly dockerfile: string }) {
+  const text = readFileSync(resolve(folder, context, dockerfile), "utf8");
+  const [, source, target] = /^COPY --chmod=\d+ (\S+) (\S+)$/m.exec(text) ?? [];
+  const args = JSON.parse(/^CMD (.*)$/m.exec(text)?.[1] ?? "");
+  return { command: ["node", ...args], volumes: [`${context}/${source}:${target}`] };
 }

@@ -1,4 +1,5 @@
 /** deploy/compose, without Docker. test/journeys/readme.test.ts runs the bot's service. */
+
 import { execFile } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
 import { chmod, readdir, readFile, rm, stat, symlink, utimes } from "node:fs/promises";
@@ -8,6 +9,7 @@ import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
 import { readService, services } from "../../support/compose-file.ts";
 import { cloneExample } from "../../support/setup-scene.ts";
+import { startStubApi } from "../../support/stub-api.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 /** Prepares the runner's command, with stand-ins for GitHub's runner and for `setpriv`, which needs root. */
@@ -50,7 +52,8 @@ async function prepareRunner(files: Readonly<Record<string, string>> = {}) {
     /** Starts the container again with empty memory, and returns the release that ran. */
     restart: async () =>
       (await promisify(execFile)(program, args, { cwd: await temporaryFolder(), env })).stdout.split("\n")[0],
-    run: () => promisify(execFile)(program, args, { cwd, env: { ...env, WORKER: `./${worker}` } }),
+    run: (overrides = {}) =>
+      promisify(execFile)(program, args, { cwd, env: { ...env, ...overrides, WORKER: `./${worker}` } }),
   };
 }
 
@@ -72,11 +75,32 @@ describe("compose.yaml", () => {
     const service = services[name];
     expect(service).toMatchObject({ read_only: true, cap_drop: ["ALL"], security_opt: ["no-new-privileges:true"] });
     expect(service.env_file).toMatch(new RegExp(`/${name}\\.env$`));
-    expect(service.volumes.filter((volume: string) => volume !== "/releases")).toEqual([
-      expect.stringMatching(/^(\.\.\/\.\.\/dist\/bot|\.\/start-runner\.sh):.*:ro$/),
-    ]);
-    expect(["ports", "build", "privileged", "network_mode", "pid"].filter((key) => key in service)).toEqual([]);
+    expect(service.volumes).toEqual({ runner: ["./start-runner.sh:/start-runner.sh:ro", "/releases"] }[name]);
+    expect(["ports", "privileged", "network_mode", "pid"].filter((key) => key in service)).toEqual([]);
     expect(service).toMatchObject({ mem_limit: expect.any(String), pids_limit: expect.any(Number) });
+  });
+
+  test.each(["bot", "runner"])("limits the size of the %s's log", (name) => {
+    expect(services[name].logging).toMatchObject({ driver: "json-file", options: { "max-size": "10m" } });
+  });
+
+  test("rebuilds the bot on every start, from a context without keys", async () => {
+    const { build, pull_policy } = services["bot"];
+    const ignored = await readFile(join("deploy/compose", build.context, ".dockerignore"), "utf8");
+
+    expect(pull_policy).toBe("build");
+    expect(ignored.match(/^[^#\n].*/gm)).toEqual(["*", "!dist/bot", "!LICENSE"]);
+  });
+
+  test("doesn't let the runner's jobs connect to the bot", () => {
+    expect(services["bot"].environment.HOST).toBe("127.0.0.1");
+  });
+
+  test("lets the runner read a script that another user owns, and disables tracing", () => {
+    expect(services["runner"]).toMatchObject({
+      cap_add: ["DAC_OVERRIDE", "KILL", "SETGID", "SETUID"],
+      environment: { ACTIONS_RUNNER_PRINT_LOG_TO_STDOUT: "0" },
+    });
   });
 
   test("doesn't run the runner's script as process 1, which no process in its container can kill", () => {
@@ -155,6 +179,47 @@ describe("start-runner.sh", () => {
   ])("leaves a runner alone that $what", async ({ script }) => {
     const { run } = await prepareRunner({ "run.sh": `#!/bin/sh\n${script}\necho done\n` });
     expect((await run()).stdout).toBe("done\n");
+  });
+
+  test.each([301, 307])("follows a %i after a rename, with the same method and token", async (status) => {
+    const { run, cwd } = await prepareRunner();
+    const requests: string[] = [];
+    const GITHUB_API_URL = await startStubApi(({ method, url = "", headers }) => {
+      requests.push(`${method} ${url} ${headers.authorization}`);
+      const location = url.replace("/repos/acme/lab", "/repositories/1");
+      const body = { id: 1, token: "granted", html_url: "https://github.com/acme/renamed" };
+      return location === url ? { status: 200, body } : { status, headers: { location }, body: { message: "Moved" } };
+    });
+    await run({ GITHUB_API_URL });
+
+    expect(requests).toContain("POST /repositories/1/actions/runners/registration-token Bearer granted");
+    expect(await readFile(join(cwd, "registered"), "utf8")).toContain("--url https://github.com/acme/renamed ");
+  });
+
+  test("doesn't send the token to another host", async () => {
+    const { run } = await prepareRunner();
+    const other = await startStubApi(({ headers }) => ({ status: 401, body: `got ${headers.authorization}` }));
+    const location = other.replace("127.0.0.1", "localhost");
+    const GITHUB_API_URL = await startStubApi(() => ({ status: 307, headers: { location }, body: "" }));
+
+    await expect(run({ GITHUB_API_URL })).rejects.toMatchObject({ stderr: expect.stringContaining("got undefined") });
+  });
+
+  test.each([
+    {
+      status: 422,
+      body: {
+        message: `No\n\u001bghs_${"a".repeat(36)}`,
+        errors: ["one", { message: "two" }, { field: "name", code: "invalid" }],
+      },
+      logged: "422: No ***: one: two: name invalid",
+    },
+    { status: 502, body: "x".repeat(999), logged: `502: ${"x".repeat(300)}` },
+    { status: 200, body: { token: "private" }, logged: "200, but the response has no .id" },
+  ])("logs why it can't use a response with the status $status", async ({ logged, ...response }) => {
+    const { run } = await prepareRunner();
+    const stderr = expect.stringContaining(`GET /repos/acme/lab/installation returned ${logged}\n`);
+    await expect(run({ GITHUB_API_URL: await startStubApi(() => response) })).rejects.toMatchObject({ stderr });
   });
 
   test("starts no runner if the App was uninstalled", async () => {
