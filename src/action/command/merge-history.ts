@@ -121,7 +121,7 @@ async function readReviewers(
   if (environment === undefined) return undefined;
 
   const protection = await readEnvironment(github, environment, { signal });
-  if (protection.kind === "unknown") throw environmentUnreadable(environment);
+  if (protection.kind === "forbidden") throw environmentUnreadable(protection.reason);
   if (protection.kind === "missing") return undefined;
 
   // A workflow's own token can't read the members of a team.

@@ -44,8 +44,8 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const { apiUrl, serverUrl, repo, payload } = context;
   const name = `${repo.owner}/${repo.repo}`;
   // These aren't warnings, because some failures are expected, such as a 404 for a label that was already removed.
-  const logFailure = (description: string) => log.info(`GitHub API: ${description}`);
-  const connect = (token: string) => connectToolkit({ token, apiUrl, repository: name, log }, logFailure);
+  const onFailure = (description: string) => log.info(`GitHub API: ${description}`);
+  const connect = (token: string) => connectToolkit({ token, apiUrl, repository: name, log, onFailure });
   const github = connect(inputs.token);
   const teams = inputs.teamToken === undefined ? undefined : connect(inputs.teamToken);
   const run = readCurrentRun({ context, environment });

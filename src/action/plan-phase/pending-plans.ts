@@ -58,7 +58,8 @@ async function listEarlierComments({ event, repository }: CommandContext): Promi
   const isCurrent = (comments: readonly ReadComment[]) => comments.some(({ id }) => id === commentId);
 
   const comments = await awaitVisible(repository.github, list, isCurrent, repository);
-  return isCurrent(comments) ? comments.filter(({ id }) => id < commentId) : [];
+  if (!isCurrent(comments)) return [];
+  return comments.filter(({ id, createdAt }) => id < commentId && Date.parse(createdAt) >= Date.parse(since));
 }
 
 /** Checks whether a decision is about this plan. `reject` without an ID is about every plan. */

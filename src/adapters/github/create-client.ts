@@ -3,8 +3,9 @@
 import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import { Octokit } from "@octokit/rest";
-import { requestTimeoutMs } from "./describe-request.ts";
+import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from "./describe-request.ts";
 import type { GitHubConnection } from "./github-connection.ts";
+import { failureStatus } from "./github-error.ts";
 import { limitWrites } from "./limit-writes.ts";
 
 const Client = Octokit.plugin(retry, throttling);
@@ -16,7 +17,21 @@ const maxLimitRetries = 2;
 
 /** Creates an Octokit client with timeouts, retries and rate limit handling. */
 export function createClient(connection: GitHubConnection): RepositoryClient {
-  return new Client({ auth: connection.token, ...clientOptions(connection) });
+  const client = new Client({ auth: connection.token, ...clientOptions(connection) });
+  reportFailures(client, connection);
+  return client;
+}
+
+/** Passes each failed REST or GraphQL request of a client to the connection's `onFailure`. */
+export function reportFailures({ hook }: Pick<Octokit, "hook">, { onFailure }: GitHubConnection): void {
+  hook.after("request", ({ data, status }, { url }) => {
+    if (url.endsWith("/graphql") && data?.errors) onFailure?.(describeGraphqlErrors(data), status);
+  });
+  hook.error("request", (error) => {
+    const description = describeRequestError(error);
+    if (description !== undefined) onFailure?.(description, failureStatus(error));
+    throw error;
+  });
 }
 
 /** Creates an Octokit client that neither retries nor waits. */

@@ -16,7 +16,7 @@ export type EnvironmentProtection =
   /** GitHub creates a missing environment on first use, without any protection. */
   | { readonly kind: "missing" }
   /** The token can't read it. */
-  | { readonly kind: "unknown" };
+  | { readonly kind: "forbidden"; readonly reason: string };
 
 /** Reads whether an environment has reviewers and limits its branches. */
 export async function readEnvironment(
@@ -25,7 +25,7 @@ export async function readEnvironment(
   options: GitHubCallOptions,
 ): Promise<EnvironmentProtection> {
   const found = await lookUpEnvironment(github, name, options);
-  if (found.kind !== "found") return { kind: found.kind === "missing" ? "missing" : "unknown" };
+  if (found.kind !== "found") return found;
 
   const { reviewers, preventsSelfReview, policy } = found.value;
   const userIds = reviewers.flatMap((reviewer) => ("login" in reviewer ? reviewer.id : []));
@@ -94,22 +94,22 @@ export interface DeploymentReview {
 }
 
 /**
- * Lists who approved or rejected a run's deployments to the environment (default: any).
+ * Lists who approved or rejected a run's deployments to the environment.
  *
- * @returns no reviews if an admin bypassed the rule, undefined if the token can't read them
+ * @returns no reviews if an admin bypassed the rule
  */
 export async function readDeploymentReviews(
   github: GitHub,
-  { runId, environment }: { readonly runId: number; readonly environment?: string },
+  { runId, environment }: { readonly runId: number; readonly environment: string },
   options: GitHubCallOptions,
-): Promise<readonly DeploymentReview[] | undefined> {
+): Promise<readonly DeploymentReview[]> {
   const { rest, repo } = await openApi(github, options);
-  const call = rest.actions.getReviewsForRun({ ...repo, run_id: runId }).catch(ignoreStatus(403, 404));
+  const call = rest.actions.getReviewsForRun({ ...repo, run_id: runId });
   const response = await awaitApi(call, "look up who approved the run", "actions: read");
 
-  const matches = ({ name }: { name?: string }) => name?.toLowerCase() === environment?.toLowerCase();
-  return response?.data
-    .filter(({ environments }) => environment === undefined || environments.some(matches))
+  const matches = ({ name }: { name?: string }) => name?.toLowerCase() === environment.toLowerCase();
+  return response.data
+    .filter(({ environments }) => environments.some(matches))
     .flatMap(({ state, user: { login, id } }) =>
       state === "approved" || state === "rejected" ? { state, login, id } : [],
     );
@@ -122,7 +122,7 @@ export function awaitDeploymentReviews(
   options: GitHubCallOptions,
 ) {
   const read = () => readDeploymentReviews(github, deployment, options);
-  return awaitVisible(github, read, (reviews = []) => reviews.length > 0, options);
+  return awaitVisible(github, read, (reviews) => reviews.length > 0, options);
 }
 
 /**

@@ -10,6 +10,8 @@ export interface GitHubConnection {
   /** `owner/name` */
   readonly repository: string;
   readonly log: GitHubLog;
+  /** Receives every failed request, including those whose caller tolerates the failure. */
+  readonly onFailure?: (description: string, status: number | undefined) => void;
   /** Delay before the first retry (default: 1,000). Later retries wait 4 and 9 times as long. */
   readonly retryUnitMs?: number;
   /** Limit the writes per minute, and wait for rate limits (default: true). */

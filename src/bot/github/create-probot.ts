@@ -2,7 +2,8 @@ import { pino } from "pino";
 import { Probot, ProbotOctokit } from "probot";
 import packageJson from "../../../package.json" with { type: "json" };
 import { fetchWithin } from "../../adapters/github/create-client.ts";
-import { failureStatus } from "../../adapters/github/github-error.ts";
+import { requestTimeoutMs } from "../../adapters/github/describe-request.ts";
+import { failureReason, failureStatus } from "../../adapters/github/github-error.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotOptions } from "../options/bot-options.ts";
@@ -52,8 +53,6 @@ function throttleId({ auth }: ClientOptions): string {
   return auth?.installationId === undefined ? "app" : `installation-${auth.installationId}`;
 }
 
-const requestTimeoutMs = 30_000;
-
 function countedFetch(metrics: Pick<Metrics, "apiBudget" | "apiRequest">): typeof fetch {
   const send = fetchWithin(requestTimeoutMs);
   return async (input, init) => {
@@ -96,18 +95,14 @@ export async function authenticateApp(
       break;
     } catch (error) {
       signal.throwIfAborted();
-      if (failureStatus(error) === 401 || failureStatus(error) === 404) throw keyRejected(error);
+      if (failureStatus(error) === 401 || failureStatus(error) === 404) throw keyRejected(failureReason(error));
       log.failure("cannot sign in as the App; retrying", error, { pauseMs });
     }
     await clock.sleep(pauseMs, signal);
   }
-  throw keyRejected();
+  throw keyRejected("GitHub returned an App whose ID differs from APP_ID");
 }
 
-function keyRejected(cause?: unknown): UserError {
-  return new UserError("Cannot sign in as the App: GitHub rejected the private key", {
-    code: "credential_invalid",
-    hint: "Check APP_ID, PRIVATE_KEY, GHE_HOST and this machine's clock.",
-    cause,
-  });
+function keyRejected(reason: string): UserError {
+  return new UserError(`Cannot sign in as the App: ${reason}`, { code: "credential_invalid" });
 }

@@ -35,7 +35,7 @@ export async function openGitHub(call: CommandCall, root: string): Promise<GitHu
   const { output } = call;
   const { repository, apiUrl } = await findRepository(call, root);
   const log = { warn: (message: string) => output.say(`note: ${message}`) };
-  const connection = { apiUrl, repository: repository ?? "", log, paced: false };
+  const connection = { apiUrl, repository: repository ?? "", log, onFailure: noteRefusals(log.warn), paced: false };
 
   const token = (await readToken(call)) ?? (repository && (await readGhToken(call, root, apiUrl)));
   const credentials = await readAppKey(call, repository);
@@ -46,6 +46,16 @@ export async function openGitHub(call: CommandCall, root: string): Promise<GitHu
     github: repository === undefined || token === undefined ? undefined : connectGitHub({ ...connection, token }),
     app: credentials && (await connectApp(credentials, connection)),
     byToken: (value) => connectGitHub({ ...connection, token: value }),
+  };
+}
+
+/** Reports each distinct 403 once. `setup` and `doctor` tolerate many of them, such as by leaving a step to the user. */
+function noteRefusals(note: (message: string) => void) {
+  const noted = new Set<string>();
+  return (description: string, status: number | undefined) => {
+    if (status !== 403 || noted.has(description)) return;
+    noted.add(description);
+    note(description);
   };
 }
 

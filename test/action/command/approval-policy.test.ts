@@ -65,6 +65,8 @@ describe("requireReviewers()", () => {
     world.addEnvironment(repository, "open", { reviewers: [] });
     const job = run({ "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, { contents: "read" }).value });
 
-    await expect(requireReviewers("open", "change", job.repository)).rejects.toMatchObject(unavailable("can't read"));
+    await expect(requireReviewers("open", "change", job.repository)).rejects.toMatchObject(
+      unavailable("returned 403: Resource not accessible"),
+    );
   });
 });

@@ -86,8 +86,6 @@ describe("requireApproval() for a request that waits for an environment", () => 
       checks: "read",
       pull_requests: "read",
     });
-    expect(await verify(scene, environment, { runId: reviewed(scene, ["bob"]), token })).toEqual(
-      "approval_unavailable",
-    );
+    expect(await verify(scene, environment, { runId: reviewed(scene, ["bob"]), token })).toEqual("github_failed");
   });
 });

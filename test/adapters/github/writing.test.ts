@@ -68,9 +68,12 @@ describe("readEnvironment()", () => {
     expect(await readEnvironment(github, "nowhere", calm)).toEqual({ kind: "missing" });
   });
 
-  it("is unknown if the token has no access", async () => {
+  it("returns GitHub's reason if the token has no access", async () => {
     const { connect } = await startTestGitHub();
-    expect(await readEnvironment(connect({ contents: "read" }), "talos-main", calm)).toEqual({ kind: "unknown" });
+    expect(await readEnvironment(connect({ contents: "read" }), "talos-main", calm)).toEqual({
+      kind: "forbidden",
+      reason: expect.stringContaining("returned 403"),
+    });
   });
 });
 
@@ -93,7 +96,7 @@ describe("readDeploymentReviews()", () => {
       { state: "approved", login: "bob", id: bob.id },
     ]);
     expect(await readDeploymentReviews(github, { ...wanted, environment: "other" }, calm)).toEqual([]);
-    expect(await readDeploymentReviews(github, { ...wanted, runId: 1 }, calm)).toBeUndefined();
+    await expect(readDeploymentReviews(github, { ...wanted, runId: 1 }, calm)).rejects.toThrow("returned 404");
   });
 });
 
