@@ -1,23 +1,15 @@
 /** The main path, end to end: a comment upgrades a node, through the real bot, workflows and action. */
 
 import { describe, expect, it } from "vitest";
-import type { CheckRun, Comment, Repository } from "../simulators/github/state.ts";
-import { statesIn } from "./support/comment-facts.ts";
-import { startWhole, type WholeScene } from "./support/whole-scene.ts";
+import type { Comment, Repository } from "../simulators/github/state.ts";
+import { approvalBy, statesIn } from "./support/comment-facts.ts";
+import { startWhole } from "./support/whole-scene.ts";
 
 const bot = "talos-chatops[bot]";
+const action = "github-actions[bot]";
 const reactions = ({ reactions: all }: Comment) => all.map(({ content, user }) => `${user.login} ${content}`);
 
-/** The statuses that the bot set on the check run, in order. */
-function statusesOf({ server }: WholeScene, { id, externalId }: CheckRun): readonly unknown[] {
-  const told = server.requests
-    .filter(({ method, path }) => (method === "POST" || method === "PATCH") && path.includes("/check-runs"))
-    .map(({ body, path }) => ({ path, ...JSON.parse(body) }))
-    .filter(({ external_id: key, path }) => key === externalId || path.endsWith(`/check-runs/${id}`));
-  const statuses = told.map(({ status }) => status).filter((status) => status !== undefined);
-  return statuses.filter((status, index) => status !== statuses[index - 1]);
-}
-
+/** GitHub records a deployment for the job that uses the environment. */
 const deploymentsOf = ({ deployments }: Repository) =>
   [...deployments.values()].map(({ environment, statuses }) => `${environment} ${statuses.at(-1)?.state}`);
 
@@ -27,31 +19,24 @@ describe("/talos upgrade talos-m02", () => {
     const { machine } = scene.cluster.node("talos-m02");
     const boot = machine.bootId;
     const comment = scene.say("/talos upgrade talos-m02");
-    const request = await scene.requestOf(comment);
-    expect(request.check).toMatchObject({ name: "talos upgrade talos-m02", headSha: scene.issue.pull?.headSha });
-    const run = await scene.inReview(request);
-    await scene.until(() => request.check.output.title?.includes("bob"));
-    expect(reactions(comment)).toEqual([`${bot} eyes`]);
+    const run = await scene.inReview(comment);
+    expect(reactions(comment)).toContain(`${bot} eyes`);
     const [plan] = scene.answersTo(comment);
     expect(statesIn(plan)).toEqual(["needs-approval"]);
     expect(machine.bootId).toBe(boot);
-    await scene.approve(request);
-    expect(await scene.concluded(request)).toBe("success");
+    await scene.approve(comment);
+    expect(await scene.concluded(comment)).toBe("success");
     await scene.settled();
     expect(machine.bootId).not.toBe(boot);
     expect(machine).toMatchObject({ version: "v1.11.5", isUp: true, unschedulable: false });
 
-    const { output } = request.check;
-    expect(statusesOf(scene, request.check)).toEqual(["queued", "in_progress", "completed"]);
-    expect(output.summary).toContain("**bob**");
-    expect(output.summary).toContain(`/acme/home-ops/actions/runs/${run.id}`);
-    expect(new Set(deploymentsOf(scene.repository))).toEqual(new Set(["talos-main success"]));
-    expect(reactions(comment)).toEqual(["eyes", "rocket", "+1"].map((content) => `${bot} ${content}`));
-    expect(await scene.notesOf(request)).toMatchObject([
-      { phase: "plan", outcome: "planned", approval: "environment" },
-      { phase: "operate", outcome: "succeeded" },
-    ]);
-    expect(scene.runsOf(request)).toHaveLength(1);
+    const answers = scene.answersTo(comment);
+    expect(statesIn(answers)).toEqual(["done 1/1"]);
+    expect(answers[0]).toContain(approvalBy("bob"));
+    expect(answers[0]).toContain(`/acme/home-ops/actions/runs/${run.id}`);
+    expect(deploymentsOf(scene.repository)).toEqual(["talos-main success"]);
+    expect(reactions(comment)).toEqual([`${bot} eyes`, `${action} eyes`, `${action} rocket`, `${action} +1`]);
+    expect(scene.runsOf(comment)).toHaveLength(1);
     scene.expectNoSecrets();
   });
 });

@@ -41,6 +41,13 @@ export function mentionIn(comment = ""): string {
   return /^@.*/m.exec(comment)?.[0] ?? "";
 }
 
+/** Returns the `/talos approve <ID>` line at the end of a plan's job summary. Throws if the summary has none. */
+export function approvalCommandIn(summary = ""): string {
+  const command = summary.match(/^\/talos approve \S+$/gm)?.at(-1);
+  if (command === undefined) throw new Error(`the job summary has no approval ID:\n${summary}`);
+  return command;
+}
+
 /** Matches the id of an operation. */
 export const operationId = /\d{8}-\d{6}-[a-z]/;
 

@@ -67,9 +67,9 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
     // The workflow answers by itself, as it does without the bot.
     comment: () => scene.bot.stop().then(() => pull.say("/talos upgrade talos-m02", runner)),
     async label() {
-      world.addLabel(pull.issue, "talos/upgrade/talos-m02", "alice");
-      await scene.until(() => scene.requests().length > 0);
-      for (const request of scene.requests()) await scene.approve(request).then(() => scene.concluded(request));
+      const request = scene.label("talos/upgrade/talos-m02", { on: pull.issue });
+      await scene.approve(request);
+      await scene.concluded(request);
       await scene.settled();
     },
     merge: () => pull.plan().then(() => pull.merge("squash", runner)),

@@ -13,14 +13,11 @@ import {
   startPlayground,
 } from "../../playground/start-playground.ts";
 import type { WorkflowRun } from "../../simulators/github/runs/run-state.ts";
-import type { CheckRun, Comment, Issue, Repository } from "../../simulators/github/state.ts";
-import { listJobs, readRunNotes } from "../../src/adapters/github/workflow-run.ts";
-import { parseRecord, type RequestRecord } from "../../src/chatops/request-record.ts";
-import type { RunNote } from "../../src/chatops/run-note.ts";
+import type { Comment, Issue, Repository } from "../../simulators/github/state.ts";
 import { atEnd } from "./at-end.ts";
 import { busyBotMs, isBotIdle } from "./bot-metrics.ts";
 import { bundles } from "./bundles.ts";
-import { calm, connectTo } from "./github.ts";
+import { approvalCommandIn } from "./comment-facts.ts";
 import { type WatchOptions, watchCluster } from "./watch-cluster.ts";
 import { checkDeliveries } from "./webhook-schemas.ts";
 
@@ -31,6 +28,8 @@ export interface WholeOptions
 export interface WholeScene extends Playground {
   /** Posts a comment. Default: as alice, on the first pull request. */
   say(body: string, options?: { readonly author?: string; readonly on?: Issue }): Comment;
+  /** Adds a label. Default: as alice, on the first pull request. */
+  label(name: string, options?: { readonly author?: string; readonly on?: Issue }): WholeRequest;
   /** Opens another pull request, whose last push was a while ago. */
   openPull(branch: string, files: Readonly<Record<string, string>>, options?: { readonly head?: Repository }): Issue;
   /** Changes the settings of the default branch. */
@@ -39,20 +38,14 @@ export interface WholeScene extends Playground {
   until(condition: () => boolean | undefined): Promise<void>;
   /** Waits until all deliveries, bot tasks and jobs are done or waiting for a person. */
   settled(): Promise<void>;
-  /** All requests, including duplicates, oldest first. */
-  requests(): readonly WholeRequest[];
-  /** The current state of a comment's requests, in command order. */
-  requestsOf(comment: Comment): readonly WholeRequest[];
-  /** Waits for a comment's only request. */
-  requestOf(comment: Comment): Promise<WholeRequest>;
-  /** Waits until a request is concluded, and returns the result. */
+  /** Waits until all runs of a request are complete, and returns the conclusion of the last run. */
   concluded(request: WholeRequest): Promise<string | null>;
   /** Returns the request's run once it waits for an environment. */
   inReview(request: WholeRequest): Promise<WorkflowRun>;
   /** Waits for the request's run, approves it and returns it. */
   approve(request: WholeRequest, person?: string): Promise<WorkflowRun>;
-  /** The notes that a request's runs sent to the bot, oldest first. */
-  notesOf(request: WholeRequest): Promise<readonly RunNote[]>;
+  /** Waits for the request's plan, and returns the `/talos approve` line from its job summary. */
+  approvalCommandFor(request: WholeRequest): Promise<string>;
   /** Runs that name the request. */
   runsOf(request: WholeRequest): readonly WorkflowRun[];
   /** The replies from the bot and the action since a comment. */
@@ -63,9 +56,9 @@ export interface WholeScene extends Playground {
   expectNoSecrets(): void;
 }
 
+/** A comment, or the result of `label`. */
 export interface WholeRequest {
-  readonly check: CheckRun;
-  readonly record: RequestRecord;
+  readonly id: number | `label-${number}`;
 }
 
 const settings = ".github/talos-chatops.yaml";
@@ -87,14 +80,12 @@ export async function startWhole({ violations = [], ...options }: WholeOptions =
 type Actions = Omit<WholeScene, keyof Playground>;
 
 function createActions(playground: Playground): Actions {
-  const { app, issue, repository, server, world } = playground;
-  const observer = connectTo({ world, server, repository }, { actions: "read", checks: "read" });
+  const { issue, repository, runner, world } = playground;
   const until: Actions["until"] = (condition) => waitFor(condition, playground);
-  const requests = () => [...repository.checkRuns.values()].filter((check) => check.app === app).flatMap(readRequest);
-  const requestsOf: Actions["requestsOf"] = ({ id }) =>
-    requests().filter(({ record: { origin } }) => origin.kind === "comment" && origin.commentId === id);
-  const runsOf: Actions["runsOf"] = ({ check }) =>
-    [...repository.runs.values()].filter(({ title }) => title.startsWith(`request ${check.id}:`));
+  const runsOf: Actions["runsOf"] = ({ id }) =>
+    [...repository.runs.values()].filter(({ title }) => title.startsWith(`request ${id}:`));
+  const isComplete = (request: WholeRequest) =>
+    runsOf(request).length > 0 && runsOf(request).every(({ status }) => status === "completed");
   const answersTo: Actions["answersTo"] = (comment) => {
     const thread = [...repository.issues.values()].find(({ comments }) => comments.includes(comment));
     const since = (thread?.comments ?? []).filter(({ id, user }) => id > comment.id && user.type === "Bot");
@@ -103,18 +94,21 @@ function createActions(playground: Playground): Actions {
   const inReview: Actions["inReview"] = async (request) => {
     // After a handover, the earlier run has already been reviewed.
     const waiting = () => runsOf(request).find(({ status }) => status === "waiting");
-    await until(() => waiting() !== undefined || request.check.status === "completed");
+    await until(() => waiting() !== undefined || isComplete(request));
     const run = waiting();
     if (run === undefined) throw new Error(`no run waits for a review\n${describe(playground)}`);
     return run;
   };
   return {
     until,
-    requests,
-    requestsOf,
     runsOf,
     inReview,
     say: (body, { author = "alice", on = issue } = {}) => world.comment(on, { author, body }),
+    label(name, { author = "alice", on = issue } = {}) {
+      world.addLabel(on, name, author);
+      const { id } = on.events.at(-1) ?? expect.fail("the label has no event");
+      return { id: `label-${id}` };
+    },
     openPull(branch, files, { head = repository } = {}) {
       world.push(head, branch, files, { author: "alice" });
       letTimePass(head);
@@ -125,15 +119,9 @@ function createActions(playground: Playground): Actions {
       world.push(repository, "main", { [settings]: edit(text ?? "") });
     },
     settled: () => untilSettled(playground),
-    async requestOf(comment) {
-      await until(() => requestsOf(comment).length > 0);
-      const [request] = requestsOf(comment);
-      if (request === undefined) throw new Error("the request is gone again");
-      return request;
-    },
-    async concluded({ check }) {
-      await until(() => check.status === "completed");
-      return check.conclusion;
+    async concluded(request) {
+      await until(() => isComplete(request));
+      return runsOf(request).at(-1)?.conclusion ?? null;
     },
     async approve(request, person = "bob") {
       const run = await inReview(request);
@@ -142,12 +130,11 @@ function createActions(playground: Playground): Actions {
       }
       return run;
     },
-    async notesOf(request) {
-      const notes = runsOf(request).map(async ({ id }) => {
-        const jobs = await listJobs(observer, id, calm);
-        return readRunNotes(observer, { jobs, request: request.check.id }, calm);
-      });
-      return (await Promise.all(notes)).flat();
+    async approvalCommandFor(request) {
+      const planJob = () =>
+        runner.finished.find(({ job, runId }) => job === "plan" && runId === runsOf(request)[0]?.id);
+      await until(() => planJob() !== undefined);
+      return approvalCommandIn(planJob()?.step?.summary);
     },
     answersTo,
     async answered(comment) {
@@ -156,11 +143,6 @@ function createActions(playground: Playground): Actions {
     },
     expectNoSecrets: () => expectNoSecrets(playground),
   };
-}
-
-function readRequest(check: CheckRun): readonly WholeRequest[] {
-  const record = parseRecord(check.output.text);
-  return record === undefined ? [] : [{ check, record }];
 }
 
 const longestMs = 200_000;
@@ -191,15 +173,11 @@ async function untilSettled(playground: Playground): Promise<void> {
 
 /** Describes the current state for a timeout error. */
 function describe({ bot, issue, repository, runner }: Playground): string {
-  const checks = [...repository.checkRuns.values()].map(
-    ({ app, conclusion, id, name, output, status }) =>
-      `${app.slug} ${id} ${name}: ${status} ${conclusion ?? ""} ${output.title ?? ""}`,
-  );
   const runs = [...repository.runs.values()].map(
     ({ conclusion, id, status, title }) => `${id} ${title}: ${status} ${conclusion}`,
   );
   const comments = issue.comments.map(({ body, user }) => `${user.login}: ${body.slice(0, 300)}`);
-  return [...checks, ...runs, ...runner.problems, ...comments, ...bot.log.slice(-15)].join("\n");
+  return [...runs, ...runner.problems, ...comments, ...bot.log.slice(-15)].join("\n");
 }
 
 function expectNoSecrets(playground: Playground): void {
@@ -209,7 +187,6 @@ function expectNoSecrets(playground: Playground): void {
     ...bot.log,
     ...issue.comments.map(({ body }) => body),
     ...[...repository.checkRuns.values()].map(({ output }) => JSON.stringify(output)),
-    ...[...repository.deployments.values()].map((deployment) => JSON.stringify(deployment)),
     ...runner.finished.map(
       ({ step }) => `${step?.log} ${step?.summary} ${JSON.stringify(step?.outputs)} ${step?.post?.log}`,
     ),
