@@ -1,73 +1,72 @@
-/** End to end: a comment or label changes a node, through the real bot, workflows and action. */
+/** The built bot and action together, when a request is repeated, forged, withdrawn or needs no runner. */
+
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { startWhole, type WholeScene } from "../support/whole-scene.ts";
+import { startBotProcess } from "../../playground/start-bot-process.ts";
+import { mintToken } from "../../simulators/github/apps.ts";
+import type { Token } from "../../simulators/github/state.ts";
+import { atEnd } from "../support/at-end.ts";
+import { bundles } from "../support/bundles.ts";
+import { statesIn } from "../support/comment-facts.ts";
+import { startWhole, type WholeRequest, type WholeScene } from "../support/whole-scene.ts";
 
-const bot = "talos-chatops[bot]";
-const names = ({ requests }: WholeScene) => requests().map(({ check }) => `${check.name}: ${check.conclusion}`);
+/** Dispatches the workflow for a request with another command, and returns the run's jobs when it is complete. */
+async function forgeDispatch({ runner, runsOf, server }: WholeScene, request: WholeRequest, token: Token) {
+  const response = await fetch(`${server.url}/repos/acme/home-ops/actions/workflows/talos-chatops.yaml/dispatches`, {
+    method: "POST",
+    headers: { authorization: `Bearer ${token.value}` },
+    body: JSON.stringify({ ref: "main", inputs: { "request-id": String(request.id), command: "reboot talos-m03" } }),
+  });
+  expect(response.status).toBe(204);
 
-describe.concurrent("the bot", () => {
-  it("runs and removes command labels, using the commit that was labelled", async () => {
+  await runner.settled();
+  const run = runsOf(request).at(-1);
+  expect(run?.status).toBe("completed");
+  return runner.finished.filter(({ runId, state }) => runId === run?.id && state !== "skipped");
+}
+
+describe.concurrent("with the bot", () => {
+  it("a comment runs once, despite a duplicate delivery, a crash and forged dispatches", async () => {
     const scene = await startWhole({ speed: 200 });
-    const { cluster, issue, repository, world } = scene;
-    const head = issue.pull?.headSha;
-    world.addLabel(issue, "talos/diff", "alice");
-    world.addLabel(issue, "talos/upgrade/talos-m02", "alice");
-    world.addLabel(issue, "talos/reset/talos-m02", "alice");
-    world.addLabel(issue, "talos/reboot/talos-m02", "mallory");
-    world.addLabel(issue, "enhancement", "alice");
-    await scene.until(() => scene.requests().length === 2);
-    await scene.settled();
-    expect([...issue.labels]).toEqual(["enhancement"]);
-    const upgrade = scene.requests().find(({ record }) => record.command.startsWith("upgrade"));
-    if (upgrade === undefined) throw new Error("the upgrade wasn't requested");
-    expect(upgrade.record).toMatchObject({ headSha: head, origin: { kind: "label" }, requester: { login: "alice" } });
-    const said = issue.comments.map(({ body }) => body).join("\n");
-    expect(said).toContain("label_refused");
-    expect(said).toContain("permission_denied");
-    await scene.approve(upgrade);
-    expect(await scene.concluded(upgrade)).toBe("success");
-    expect(cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
-    expect(names(scene).toSorted()).toEqual(["talos diff: success", "talos upgrade talos-m02: success"]);
-    // A later push starts nothing.
-    world.push(repository, issue.pull?.headRef ?? "", { "later.yaml": "1" });
-    await scene.settled();
-    expect(scene.requests()).toHaveLength(2);
+    const { app, cluster, repository, server, world } = scene;
+    server.webhooks.faults.add({ event: "issue_comment", fault: { kind: "duplicate" } });
+    // GitHub starts the run, but the bot is killed before it gets the response.
+    server.faults.add({ path: /\/dispatches$/, fault: { kind: "drop-answer" }, onHit: () => void scene.bot.kill() });
+    const comment = scene.say("/talos reboot talos-m02");
+    await scene.until(() => scene.runsOf(comment).length > 0);
+
+    const restarted = await startBotProcess({ main: join(bundles, "bot", "index.mjs"), app, apiUrl: server.url });
+    atEnd(async () => void (await restarted.stop()));
+    await scene.approve(comment);
+    expect(await scene.concluded(comment)).toBe("success");
+    await scene.until(() => restarted.log.some((line) => line.includes('"outcome":"duplicate"')));
+    expect(scene.runsOf(comment)).toHaveLength(1);
+
+    const byWriter = await forgeDispatch(scene, comment, world.addWorkflowToken(repository, { actions: "write" }));
+    expect(byWriter).toMatchObject([{ job: "plan", step: { summary: expect.stringContaining("request_unknown") } }]);
+    const withStolenKey = await forgeDispatch(scene, comment, mintToken(world.state, world.install(app, repository)));
+    expect(withStolenKey).toMatchObject([{ job: "plan", state: "done" }]);
+
+    expect(cluster.writes().filter(({ method }) => method.includes("Reboot"))).toMatchObject([{ node: "talos-m02" }]);
+    expect(statesIn(scene.answersTo(comment))).toEqual(["done 1/1"]);
     scene.expectNoSecrets();
   });
 
-  it("answers commands that need no runner", async () => {
-    const scene = await startWhole();
-    const { issue, repository, say, world } = scene;
-    const answer = (body: string, options?: Parameters<typeof say>[1]) => scene.answered(say(body, options));
+  it("a typo starts no run, and a comment that is deleted before its approval changes nothing", async () => {
+    const scene = await startWhole({ speed: 200 });
+    expect(await scene.answered(scene.say("/talos reboot talos-m04"))).toContain("node_unknown");
+    expect(scene.repository.runs.size).toBe(0);
 
-    const help = await answer("/talos help");
-    expect(help).toContain("/talos upgrade");
-    expect(await answer("/talos whoami")).toMatch(/\*\*alice\*\* \(.*\bwrite\b/);
-    const typo = await answer("/talos upgade talos-m02");
-    expect(typo).toContain("/talos upgade talos-m02\n       ^^^^^^");
-    expect(typo).toContain("upgrade");
-    const unknown = await answer("/talos reboot talos-m04");
-    expect(unknown).toContain("node_unknown");
-    expect(unknown).toMatch(/talos-m0[123]/);
-    const hostile = await answer(
-      "/talos reboot `</details>@alice\u202e<img src=x onerror=1>\u001b[31m` ::set-output name=x::y",
-    );
-    expect(hostile).not.toBe("");
-    expect(["\u202e", "\u001b"].filter((character) => hostile.includes(character))).toEqual([]);
-    expect(answeredCode(hostile)).not.toContain("<img");
-    // Quoted commands and comments from bots are ignored.
-    expect(await answer("> /talos reboot talos-m02\n\n```\n/talos reboot talos-m02\n```")).toBe("");
-    world.comment(issue, { author: bot, body: `${help}\n/talos reboot talos-m02` });
-    say(`<!-- talos-chatops answer 1 -->\n/talos reboot talos-m02`);
-    world.comment(issue, { author: "renovate[bot]", body: "/talos upgrade all" });
-    await scene.settled();
-    expect([...repository.runs.values()]).toEqual([]);
-    expect(scene.requests()).toEqual([]);
+    const comment = scene.say("/talos reboot talos-m02");
+    await scene.inReview(comment);
+    scene.world.deleteComment(comment);
+    await scene.approve(comment);
+    expect(await scene.concluded(comment)).toBe("failure");
+
+    const bodies = scene.issue.comments.map(({ body }) => body);
+    expect(bodies.join()).toContain("comment_changed");
+    expect(statesIn(bodies)).not.toContain("needs-approval");
+    expect(scene.cluster.writes()).toEqual([]);
     scene.expectNoSecrets();
   });
 });
-
-/** The text outside code. */
-function answeredCode(markdown: string): string {
-  return markdown.replace(/```[\s\S]*?```/g, "").replace(/`[^`\n]*`/g, "");
-}

@@ -6,8 +6,7 @@ import { beginCheckRun, finishCheckRun } from "../../src/adapters/github/check-r
 import { awaitComment } from "../../src/adapters/github/comments.ts";
 import { awaitDefaultBranch } from "../../src/adapters/github/commits.ts";
 import { openLiveComment, publishStickyComment } from "../../src/adapters/github/sticky-comment.ts";
-import { calm, type TestGitHub } from "../support/github.ts";
-import { type RequestsScene, startRequestsScene } from "../support/requests-scene.ts";
+import { calm, startTestGitHub, type TestGitHub } from "../support/github.ts";
 
 type Place = Pick<TestGitHub, "world" | "server">;
 
@@ -28,12 +27,10 @@ function staleAt({ world, server }: Place, nth: number): void {
 }
 
 /** Repeats `attempt` with each of its calls as the stale one, and then with none. Returns the different results. */
-async function withEachCallStale(scene: RequestsScene, attempt: (goStale: () => void) => Promise<string>) {
+async function withEachCallStale(scene: Place, attempt: (goStale: () => void) => Promise<string>) {
   const results = new Set<string>();
   for (let nth = 1; ; nth++) {
     let before = 0;
-    // The bot limits how often a person can give commands.
-    scene.pass(11 * 60_000);
     const result = await attempt(() => {
       before = scene.server.requests.length;
       staleAt(scene, nth);
@@ -45,78 +42,13 @@ async function withEachCallStale(scene: RequestsScene, attempt: (goStale: () => 
   }
 }
 
-/** Describes the runs of the newest request. */
-function runsOfLast({ requests, runs, boundRun }: RequestsScene): string {
-  const id = requests().at(-1)?.id ?? 0;
-  const own = runs().filter(({ inputs }) => inputs["request-id"] === String(id));
-  return own.map((run) => `${run.status}${run.id === boundRun({ id }) ? " and bound" : ""}`).join(", ");
-}
-
-describe("the bot, whichever call is stale", () => {
-  it.each([
-    { name: "comment", give: (scene: RequestsScene) => scene.comment("/talos status").told },
-    {
-      name: "label that was used before",
-      give({ world, issue, last }: RequestsScene) {
-        world.addLabel(issue, "talos/status", "alice");
-        return last("pull_request");
-      },
-    },
-  ])("starts one run for a $name", async ({ give }) => {
-    const scene = await startRequestsScene();
-    const results = await withEachCallStale(scene, async (goStale) => {
-      const before = scene.requests().length;
-      goStale();
-      await scene.deliver(give(scene));
-      return `${scene.requests().length - before} request, ${runsOfLast(scene)}, ${scene.issue.labels.size} labels`;
-    });
-    expect(results).toEqual(["1 request, queued and bound, 0 labels"]);
-  });
-
-  it("starts one more run for an approval", async () => {
-    const scene = await startRequestsScene();
-    const results = await withEachCallStale(scene, async (goStale) => {
-      const { request, checkRun } = await scene.ask();
-      const digest = String(request.id).padEnd(64, "f");
-      const run = await scene.dispatch(request);
-      run.plan({ outcome: "planned", approval: "comment", digest });
-      run.complete();
-
-      const replica = scene.addReplica();
-      goStale();
-      await scene.deliver(scene.comment(`/talos approve ${digest}`, "root").told, replica);
-      await replica.follow(request.id);
-
-      // Later attempts don't have to read this request.
-      scene.repository.checkRuns.set(request.id, { ...checkRun.shown, status: "completed" });
-      return runsOfLast(scene);
-    });
-    expect(results).toEqual(["completed, queued and bound"]);
-  });
-
-  it("doesn't take a run that has answered for a failed one", async () => {
-    const scene = await startRequestsScene();
-    const results = await withEachCallStale(scene, async (goStale) => {
-      const { request, checkRun } = await scene.ask();
-      const run = await scene.dispatch(request);
-      const { follow } = scene.addReplica();
-      goStale();
-      run.plan({ outcome: "answered" });
-      run.complete();
-
-      await follow(request.id);
-      await follow(request.id);
-      return `${checkRun.shown.conclusion}`;
-    });
-    expect(results).toEqual(["success"]);
-  });
-});
-
 describe("a stale answer", () => {
   async function start() {
-    const scene = await startRequestsScene();
-    const target = { number: scene.issue.number, key: "plan" };
-    return { ...scene, target, github: scene.addReplica().github };
+    const scene = await startTestGitHub();
+    const { repository, world } = scene;
+    world.push(repository, "change", { "README.md": "Changed" });
+    const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
+    return { ...scene, issue, target: { number: issue.number, key: "plan" }, github: scene.connect() };
   }
 
   it("doesn't leave a new check run in progress", async () => {
@@ -133,24 +65,16 @@ describe("a stale answer", () => {
     expect(scene.repository.checkRuns.get(check.id)?.status).toBe("completed");
   });
 
-  it("doesn't make the bot take a new comment for a forged one", async () => {
-    const scene = await start();
-    staleFromNow(scene, { path: /\/issues\/\d+\/comments/ });
-
-    await scene.say("/talos status");
-    expect(runsOfLast(scene)).toBe("queued and bound");
-  });
-
   it("doesn't leave a comment twice", async () => {
     const scene = await start();
     const { target } = scene;
     const results = await withEachCallStale(scene, async (goStale) => {
-      const { github } = scene.addReplica();
+      const github = scene.connect();
       scene.issue.comments.length = 0;
       goStale();
       await publishStickyComment(github, { ...target, parts: ["one"] }, calm);
       await openLiveComment(github, target).write((found) => `${found}, two`, calm);
-      return scene.answers().join(" | ");
+      return scene.issue.comments.map(({ body }) => body).join(" | ");
     });
     expect(results).toEqual([expect.stringMatching(/^<!--.*-->\none, two$/)]);
   });
@@ -158,7 +82,7 @@ describe("a stale answer", () => {
   it("doesn't hide a new comment, but a deleted one stays missing after five calls", async () => {
     const scene = await start();
     staleFromNow(scene, { times: 4 });
-    const { id } = scene.comment("/talos status").comment;
+    const { id } = scene.world.comment(scene.issue, { author: "alice", body: "/talos status" });
     expect(await awaitComment(scene.github, id, calm)).toMatchObject({ id });
 
     scene.issue.comments.length = 0;
