@@ -7,33 +7,22 @@ url: https://github.com/OWNER/talos-chatops
 public: false
 
 default_permissions:
-  # starts the workflow and reads its runs, jobs and environments
+  # starts the workflow and reads its runs and jobs
   actions: write
-  # stores requests and approvals as check runs
-  checks: write
-  # reads the settings and each branch's push history
+  # reads the settings
   contents: read
-  # receives the reviews of an environment
-  deployments: read
-  # receives comments, replies on the dashboard, and reads who added a label
+  # reads comments, replies on the dashboard, and reads who added a label
   issues: write
-  # checks team membership for permission rules
+  # checks team membership for permission rules; only in an organization
   members: read
   # reads a person's repository role; every App needs it
   metadata: read
   # posts replies and removes command labels
   pull_requests: write
 
+# Only for an App with a webhook, which is optional. GitHub rejects a manifest that has events but no webhook URL.
 default_events:
-  # a re-run was requested; the bot refuses it
-  - check_run
-  # a reviewer has approved or rejected a run
-  - deployment_review
   # commands
   - issue_comment
   # labels that are commands
   - pull_request
-  # a job was queued, needs a review, or ended
-  - workflow_job
-  # a run started or ended
-  - workflow_run

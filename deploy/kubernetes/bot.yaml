@@ -9,8 +9,8 @@ metadata:
     app.kubernetes.io/name: talos-chatops-bot
     app.kubernetes.io/instance: talos-chatops-bot
 spec:
-  # Any number of replicas is safe, because all state is on GitHub.
-  replicas: 2
+  # One replica is enough: after a restart, the bot picks up the commands of the last 15 minutes. More replicas are safe.
+  replicas: 1
   selector:
     matchLabels: *labels
   strategy:

@@ -9,5 +9,5 @@ stringData:
   APP_ID: ""
   # base64 -w0 < app.private-key.pem
   PRIVATE_KEY: ""
-  # openssl rand -hex 32; the bot refuses this placeholder
-  WEBHOOK_SECRET: replace-me
+  # Only needed if the App has a webhook. Generate it with: openssl rand -hex 32
+  # WEBHOOK_SECRET: replace-me

@@ -70,7 +70,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
         description: "a bucket's URL, artifact or none (default: artifact at the first setup)",
       },
       { flags: "--bot <app>", description: "new to register an App, an App's ID, or none (default: the current one)" },
-      { flags: "--bot-url <url>", description: "the bot's public URL for webhooks (default: it fetches its events)" },
+      { flags: "--bot-url <url>", description: "the bot's public URL for webhooks (default: it only polls GitHub)" },
       { flags: "--compose", description: "prepare a runner, and the bot if you have one, for Docker Compose" },
       { flags: "--action <owner/name@ref>", description: "the talos-chatops that workflows use (default: this one)" },
       { flags: "--no-secrets", description: "create no secrets, because you add them yourself" },

@@ -217,6 +217,9 @@ function usageError(message: string, hint: string): UserError {
 }
 
 function onlyInComments({ name, risk }: ChatCommandSpec): string {
-  const why = risk === "approval" ? "It needs the bot" : "In the CLI, the talosconfig's role decides what you can do";
+  const why =
+    risk === "approval"
+      ? "It applies to a plan that was posted there"
+      : "In the CLI, the talosconfig's role decides what you can do";
   return `Use ${name} in a pull request comment. ${why}.`;
 }

@@ -26,9 +26,9 @@ export const permissionNeeds: readonly PermissionNeed[] = [
   {
     name: "issues",
     access: "write",
-    why: "receives comments, replies on the dashboard, and reads who added a label",
+    why: "reads comments, replies on the dashboard, and reads who added a label",
   },
-  { name: "members", access: "read", why: "checks team membership for permission rules" },
+  { name: "members", access: "read", why: "checks team membership for permission rules; only in an organization" },
   { name: "metadata", access: "read", why: "reads a person's repository role; every App needs it" },
   {
     name: "pull_requests",
@@ -37,6 +37,7 @@ export const permissionNeeds: readonly PermissionNeed[] = [
   },
 ];
 
+/** Only an App with a webhook subscribes to events. The bot also finds comments and labels by polling. */
 export const eventNeeds: readonly EventNeed[] = [
   { name: "issue_comment", why: "commands" },
   { name: "pull_request", why: "labels that are commands" },
@@ -44,15 +45,9 @@ export const eventNeeds: readonly EventNeed[] = [
 
 export const webhookPath = "/api/github/webhooks";
 
-/**
- * The webhook URL of a bot without a public address. Names in `.invalid` never resolve (RFC 6761), so nobody receives
- * the deliveries. GitHub logs them as failed, with their payloads, and the bot fetches them from that log.
- */
-export const unreachableWebhook = "https://talos-chatops.invalid/";
-
-/** Tells whether a webhook URL is one that nobody receives. */
-export function isUnreachable(url = ""): boolean {
-  return URL.parse(url)?.hostname.endsWith(".invalid") === true;
+/** Returns the permissions that apply to an account. Only organizations have members. */
+export function permissionsFor(needs: readonly PermissionNeed[], account: { readonly isOrganization: boolean }) {
+  return needs.filter(({ name }) => account.isOrganization || name !== "members");
 }
 
 /** An App that `setup` can register. */
@@ -63,8 +58,6 @@ export interface AppKind {
   readonly description: string;
   readonly permissions: readonly PermissionNeed[];
   readonly events: readonly EventNeed[];
-  /** The default. Undefined for an App without a webhook. */
-  readonly webhookUrl?: string;
 }
 
 export const botApp: AppKind = {
@@ -73,7 +66,6 @@ export const botApp: AppKind = {
   description: "Manages Talos Linux clusters from pull request comments and labels.",
   permissions: permissionNeeds,
   events: eventNeeds,
-  webhookUrl: unreachableWebhook,
 };
 
 /** For deploy/compose. It is an App of its own, because the bot must not be able to change the repository's protection. */

@@ -71,13 +71,14 @@ describe(".env.example", () => {
     expect(lines.map(({ name }) => name).toSorted()).toEqual(optionTable.map(({ name }) => name).toSorted());
   });
 
-  test("has a placeholder that the bot refuses, as does the example Secret", () => {
-    const [secret] = readObjects(`${folder}/secret.example.yaml`);
+  test("needs no webhook secret, and has a placeholder that the bot refuses, as does the example Secret", () => {
+    const secret = readFileSync(`${folder}/secret.example.yaml`, "utf8");
     const PRIVATE_KEY = generateKeyPairSync("rsa", { modulusLength: 2048 })
       .privateKey.export({ type: "pkcs8", format: "pem" })
       .toString();
     const placeholder = lines.find(({ name }) => name === "WEBHOOK_SECRET")?.value;
-    expect(secret).toMatchObject({ stringData: { WEBHOOK_SECRET: placeholder } });
+    expect(secret).toContain(`# WEBHOOK_SECRET: ${placeholder}\n`);
+    expect(text).toContain("\n#WEBHOOK_SECRET=");
     const environment = { APP_ID: "7", PRIVATE_KEY, WEBHOOK_SECRET: placeholder };
     const noFile = () => {
       throw new Error("no file");
@@ -86,6 +87,7 @@ describe(".env.example", () => {
       kind: "problems",
       problems: [{ name: "WEBHOOK_SECRET" }],
     });
+    expect(readOptions({ APP_ID: "7", PRIVATE_KEY }, noFile)).toMatchObject({ kind: "options" });
     const secretOf64 = { WEBHOOK_SECRET: "0123456789abcdef".repeat(4) };
     expect(readOptions({ ...environment, ...secretOf64 }, noFile)).toMatchObject({ kind: "options" });
   });

@@ -21,7 +21,7 @@ const podSpec = {
 const annotations = { "example.com/team": "platform" };
 const values = {
   ...podSpec,
-  replicas: 1,
+  replicas: 2,
   podAnnotations: annotations,
   env: { HOST: "::", LOG_LEVEL: "debug", PORT: "8080" },
   ingress: { enabled: true, className: "nginx", annotations },

@@ -1,4 +1,5 @@
-replicas: 2
+# One replica is enough: after a restart, the bot picks up the commands of the last 15 minutes. More replicas are safe.
+replicas: 1
 
 image:
   repository: ghcr.io/OWNER/talos-chatops-bot
@@ -7,7 +8,8 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# A Secret with APP_ID, PRIVATE_KEY and WEBHOOK_SECRET: kubectl create secret generic talos-chatops-bot --from-env-file=bot.env
+# A Secret with APP_ID and PRIVATE_KEY, and with WEBHOOK_SECRET if the App has a webhook:
+#   kubectl create secret generic talos-chatops-bot --from-env-file=bot.env
 # The chart doesn't create it, because values end up in Git and in Helm's release records.
 # After you change it, `helm upgrade` restarts the pods.
 existingSecret: talos-chatops-bot
@@ -43,6 +45,7 @@ networkPolicy:
         - { port: 3128, protocol: TCP } # HTTP proxies
         - { port: 8080, protocol: TCP }
 
+# Only needed if the App has a webhook. The bot polls GitHub in either case.
 ingress:
   enabled: false
   className: ""

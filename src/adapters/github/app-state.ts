@@ -1,8 +1,7 @@
-/** Reads an App's permissions, installation and webhook status with the App's own token. */
+/** Reads an App's permissions, installation and webhook settings with the App's own token. */
 
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi, type Lookup, lookUp } from "./github-error.ts";
-import { listDeliveries } from "./webhook-deliveries.ts";
+import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
 
 export interface Grants {
   readonly permissions: Readonly<Record<string, string>>;
@@ -12,7 +11,10 @@ export interface Grants {
 export interface App extends Grants {
   readonly id: number;
   readonly slug: string;
+  /** The public page, from which the App is installed. */
   readonly url: string;
+  /** The page on which the owner changes the App. */
+  readonly settingsUrl: string;
 }
 
 export interface Installation extends Grants {
@@ -25,18 +27,10 @@ export interface Installation extends Grants {
 }
 
 export interface Webhook {
-  /** Empty if no webhook is set. */
   readonly url: string;
   readonly hasSecret: boolean;
   readonly sendsJson: boolean;
   readonly verifiesTls: boolean;
-}
-
-export interface Deliveries {
-  /** Excludes redeliveries. */
-  readonly count: number;
-  /** Deliveries with no successful attempt. */
-  readonly failed: readonly { readonly event: string; readonly status: number }[];
 }
 
 /** Reads the App that is signed in, with the permissions and events that it asks for. */
@@ -45,8 +39,11 @@ export async function readApp(app: GitHub, options: GitHubCallOptions): Promise<
   const { data } = await awaitApi(rest.apps.getAuthenticated({ request }), "read the GitHub App");
   if (data === null) throw new Error("GitHub returned no App for a valid key");
 
-  const { id, slug = "", html_url: url, events } = data;
-  return { id, slug, url, permissions: accessLevels(data.permissions), events };
+  const { id, slug = "", html_url: url, events, owner } = data;
+  const isOrganization = owner && "type" in owner && owner.type === "Organization";
+  const account = isOrganization ? `/organizations/${owner.login}` : "";
+  const settingsUrl = new URL(`${account}/settings/apps/${slug}`, url).href;
+  return { id, slug, url, settingsUrl, permissions: accessLevels(data.permissions), events };
 }
 
 /** Reads the App's installation on this repository, with what it was granted. */
@@ -63,31 +60,19 @@ export async function readInstallation(app: GitHub, options: GitHubCallOptions):
   }));
 }
 
-/** Reads the settings of the App's webhook. */
-export async function readWebhook(app: GitHub, options: GitHubCallOptions): Promise<Webhook> {
+/** Reads the settings of the App's webhook. Returns undefined if the App has none, which GitHub reports with 404. */
+export async function readWebhook(app: GitHub, options: GitHubCallOptions): Promise<Webhook | undefined> {
   const { rest, request } = await openApi(app, options);
-  const { data } = await awaitApi(rest.apps.getWebhookConfigForApp({ request }), "read the App's webhook");
+  const call = rest.apps.getWebhookConfigForApp({ request }).catch(ignoreStatus(404));
+  const data = (await awaitApi(call, "read the App's webhook"))?.data;
+  if (!data?.url) return undefined;
+
   return {
-    url: data.url ?? "",
+    url: data.url,
     hasSecret: Boolean(data.secret),
     sendsJson: data.content_type === "json",
     verifiesTls: String(data.insecure_ssl ?? "0") === "0",
   };
-}
-
-/** Summarizes the latest 100 attempts. GitHub keeps them for three days. */
-export async function readDeliveries(
-  app: GitHub,
-  options: GitHubCallOptions & { readonly since: Date },
-): Promise<Deliveries> {
-  const { attempts } = await listDeliveries(await app.octokit(), undefined, options);
-  const recent = attempts.filter(({ at }) => at >= options.since.getTime());
-  const deliveries = [...Map.groupBy(recent, ({ guid }) => guid).values()];
-
-  const failed = deliveries
-    .filter((all) => !all.some(({ status }) => status >= 200 && status < 400))
-    .flatMap(([newest]) => (newest ? [{ event: newest.event, status: newest.status }] : []));
-  return { count: deliveries.length, failed };
 }
 
 /** Creates a read-only token for this repository. It expires after an hour. */

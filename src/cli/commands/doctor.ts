@@ -45,7 +45,7 @@ export async function examine(
 ): Promise<readonly Finding[]> {
   const { signal, output } = call;
   output.progress("checking the App");
-  const app = await examineApp(clients, { signal, now: new Date() });
+  const app = await examineApp(clients, { signal });
   const github = clients.github ?? app.github;
 
   output.progress("checking the settings");

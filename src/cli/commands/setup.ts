@@ -5,6 +5,7 @@
  */
 
 import { logLine } from "../../report/text/terminal.ts";
+import { howToConfirmBot } from "../doctor/check-app.ts";
 import { type Finding, renderFindings } from "../doctor/finding.ts";
 import { openGitHub } from "../doctor/open-github.ts";
 import { describeSetup } from "../setup/describe-setup.ts";
@@ -38,13 +39,13 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
 /** The findings of `doctor` that a question or a step has covered. */
 const saidAlready =
-  /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|deliveries_\w+)$/;
+  /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|bot_unknown)$/;
 
 /** Runs `doctor` as if the pull request were merged, and shows what it finds wrong. */
 async function checkSetup(
   call: CommandCall,
   { local }: SetupState,
-  { steps, access, checksRunner, proposal, afterMerge }: SetupPlan,
+  { steps, settings, access, checksRunner, proposal, afterMerge }: SetupPlan,
 ): Promise<ExitCode> {
   const { output } = call;
   const start = access?.start;
@@ -64,7 +65,8 @@ async function checkSetup(
     title: `Merge ${proposed.url}`,
     manual: checksRunner ? "A comment there then says whether the runner is ready." : "",
   };
-  const last = [fix, start && { ...start, manual: "" }, merge].filter((step) => !!step);
+  const confirmBot = access && settings.bot && { title: "Confirm that the bot is running", manual: howToConfirmBot };
+  const last = [fix, start && { ...start, manual: "" }, merge, confirmBot].filter((step) => !!step);
   report(call, [...steps, ...last, ...afterMerge], { pullRequest: proposed?.url, findings, start });
   return problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }

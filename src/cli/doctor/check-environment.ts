@@ -52,7 +52,8 @@ function checkReviewers(
 
   const message = `Nobody can approve changes to the cluster ${name}: ${environment} has no required reviewers`;
   if (!isPrivate) return [error("reviewers_missing", message, `${page}, and add at least two required reviewers.`)];
-  const fix = "Run talos-chatops setup with --reviewers none, or with --reviewers comment to approve through the bot.";
+  const fix =
+    "Run talos-chatops setup with --reviewers none, or with --reviewers comment so that a second person approves by comment.";
   return [error("reviewers_unavailable", `${message}. Private repositories need GitHub Enterprise for them`, fix)];
 }
 

@@ -14,7 +14,7 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
   yield ok("settings_valid", `${path} is valid: ${facts.join(", ")}`);
 
   for (const cluster of clusters) {
-    yield* checkApprovals(cluster, bot !== undefined);
+    yield* checkApprovals(cluster);
     yield* checkSyncRules(cluster);
   }
 
@@ -34,21 +34,13 @@ function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {
   return approvals.change === "none" && approvals.destroy === "cli";
 }
 
-function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: boolean): Findings {
+function* checkApprovals({ name, approvals, environment }: Cluster): Findings {
   const modes = Object.values(approvals);
   if (modes.includes("environment") && environment === undefined) {
     const fix = `Add \`environment: talos-${name}\` to the cluster, or set its \`approvals\` to \`comment\`.`;
     yield error(
       "environment_unnamed",
       `The cluster ${name} needs approval by environment reviewers, but has no environment`,
-      fix,
-    );
-  }
-  if (modes.includes("comment") && !hasBot) {
-    const fix = "Add `bot: { appId: <App ID> }`, or set `approvals` to `environment`.";
-    yield error(
-      "comment_without_bot",
-      `The cluster ${name} needs approval by comment, but the settings have no bot`,
       fix,
     );
   }

@@ -80,7 +80,7 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
   const title = runName.replaceAll(requestInput, "");
   const namesRequest = title !== runName && /\brequest\b/.test(title);
   if (!namesRequest) {
-    const message = `The bot can't find the runs of ${path}: their titles don't name the request`;
+    const message = `The action will refuse the bot's requests: the run titles of ${path} lack the request ID`;
     yield error("run_name_missing", message, copy("run-name"));
   }
   if (!uses.some(isOurs)) yield error("action_missing", `${path} doesn't use talos-chatops`, copy("jobs"));
@@ -103,7 +103,7 @@ function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: bool
     yield error("pull_request_runner", message, "Delete it, and run talos-chatops setup.");
   }
   if (hasBot && triggers.includes("issue_comment")) {
-    const message = `Both ${path} and the bot answer comments: every command would run twice`;
+    const message = `Both ${path} and the bot answer comments: every command would start two workflow runs`;
     yield error("workflow_conflict", message, "Remove the workflow or its `issue_comment` trigger.");
   }
 }

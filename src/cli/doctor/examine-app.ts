@@ -1,14 +1,7 @@
 /** Reads the bot's GitHub App with its private key. */
-import {
-  createReadingToken,
-  readApp,
-  readDeliveries,
-  readInstallation,
-  readWebhook,
-} from "../../adapters/github/app-state.ts";
+import { createReadingToken, readApp, readInstallation, readWebhook } from "../../adapters/github/app-state.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
-import { isUnreachable } from "../../shared/app-needs.ts";
-import { checkApp, checkDeliveries, checkInstallation, checkWebhook } from "./check-app.ts";
+import { botUnknown, checkApp, checkInstallation, checkWebhook } from "./check-app.ts";
 import { type Finding, findingsOf, tryCheck } from "./finding.ts";
 import type { GitHubClients } from "./open-github.ts";
 
@@ -18,14 +11,6 @@ export interface ExaminedApp {
   readonly github: GitHub | undefined;
 }
 
-/** All deliveries fail then, so they don't show whether the bot is running. */
-const fetchesEvents = findingsOf("app").ok(
-  "webhook_polled",
-  "The App needs no public address: the bot fetches its events",
-);
-
-const dayMs = 86_400_000;
-
 /**
  * Checks the App's installation. The other checks of the App run when `findings` is called.
  *
@@ -33,18 +18,20 @@ const dayMs = 86_400_000;
  */
 export async function examineApp(
   { app: github, byToken, repository }: GitHubClients,
-  { signal, now }: { readonly signal: AbortSignal; readonly now: Date },
+  { signal }: { readonly signal: AbortSignal },
 ): Promise<ExaminedApp> {
   if (github === undefined) {
     const hint = "If you use the bot, set APP_ID and PRIVATE_KEY_PATH to its values.";
     const skipped = findingsOf("app").unknown("app_skipped", "The App was not checked: there is no private key", hint);
-    return { findings: async () => [skipped], github: undefined };
+    return { findings: async (settingsApp) => (settingsApp ? [skipped, botUnknown] : [skipped]), github: undefined };
   }
 
   let installed: GitHub | undefined;
+  let isOrganization = false;
   const installationFindings = await tryCheck("app", async () => {
     if (repository === undefined) return [];
     const found = await readInstallation(github, { signal });
+    isOrganization = found.kind === "found" && !found.value.isPersonal;
     if (found.kind === "found" && !found.value.suspended) {
       installed = byToken(await createReadingToken(github, found.value, { signal }));
     }
@@ -55,12 +42,9 @@ export async function examineApp(
     if (installationFindings.some(({ code }) => code === "github_failed")) return installationFindings;
     const appFindings = await tryCheck("app", async () => {
       const [state, webhook] = await Promise.all([readApp(github, { signal }), readWebhook(github, { signal })]);
-      if (isUnreachable(webhook.url)) return [...checkApp(state, settingsApp), fetchesEvents];
-
-      const deliveries = await readDeliveries(github, { signal, since: new Date(now.getTime() - dayMs) });
-      return [...checkApp(state, settingsApp), ...checkWebhook(webhook, state), ...checkDeliveries(deliveries, state)];
+      return [...checkApp(state, settingsApp, { isOrganization }), ...(webhook ? checkWebhook(webhook, state) : [])];
     });
-    return [...installationFindings, ...appFindings];
+    return [...installationFindings, ...appFindings, botUnknown];
   };
   return { findings, github: installed };
 }

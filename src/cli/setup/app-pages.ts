@@ -7,7 +7,7 @@ import { publisher } from "../../shared/publisher.ts";
 export function startPage(form: {
   readonly kind: AppKind;
   readonly action: string;
-  readonly manifest: object;
+  readonly manifest: ReturnType<typeof appManifest>;
   readonly target: string;
 }): string {
   const rows = form.kind.permissions.map(
@@ -18,7 +18,7 @@ export function startPage(form: {
     `<p>GitHub will ask you to name the App and to create it on <b>${text(form.target)}</b>, and then to install it.
 Its private key is saved on this machine, and never shown. Afterwards, go back to your terminal.</p>
 <table><tr><th>permission</th><th>access</th><th>why</th></tr>${rows.join("")}</table>
-<p>Events: ${form.kind.events.map(({ name }) => `<code>${name}</code>`).join(", ") || "none"}.</p>
+<p>Events: ${form.manifest.default_events?.map((name) => `<code>${name}</code>`).join(", ") || "none"}.</p>
 <form action="${text(form.action)}" method="post">
 <input type="hidden" name="manifest" value="${text(JSON.stringify(form.manifest))}">
 <button type="submit">Create the App on GitHub</button></form>`,
@@ -76,6 +76,7 @@ export function appManifest({ kind, name, webhookUrl, redirectUrl }: AppManifest
     hook_attributes: webhookUrl === undefined ? undefined : { url: webhookUrl, active: true },
     redirect_url: redirectUrl,
     default_permissions: Object.fromEntries(kind.permissions.map(({ name, access }) => [name, access])),
-    default_events: kind.events.map(({ name }) => name),
+    // GitHub rejects events without a webhook: "Hook url cannot be blank".
+    default_events: webhookUrl === undefined ? undefined : kind.events.map(({ name }) => name),
   };
 }

@@ -199,7 +199,7 @@ export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Prom
 }
 
 /** Chooses the bot's App ID, `new` for an App that `setup` registers, or undefined for no bot. It asks no question. */
-export async function chooseBot(dialog: Dialog, preset: number | "new" | undefined) {
+export async function chooseBot(dialog: Dialog, preset: number | undefined) {
   const answer = await choose(dialog, {
     flag: "bot",
     preset: String(preset ?? "none"),

@@ -81,9 +81,12 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
   if (isChosen) return you;
 
-  // Nor do they say `comment`. Without reviewers, only that answer creates both the ruleset and the bot's labels.
+  // If this clone has saved the answers, a cluster without one has kept the default.
+  if ([...state.answers.keys()].some((key) => key.startsWith("reviewers "))) return "none";
+
+  // The settings don't say `comment` yet either. Without reviewers, only that answer creates the ruleset.
   const receipt = (state.remote && (await readReceipt(call, state.remote))) ?? [];
-  return [`ruleset ${rulesetName}`, "label talos/diff"].every((line) => receipt.includes(line)) ? "comment" : "none";
+  return receipt.includes(`ruleset ${rulesetName}`) ? "comment" : "none";
 }
 
 function editApprovals({ name, approvals, environment }: Cluster, { kind }: Approvers, document: Document): void {
@@ -199,11 +202,9 @@ function bucketAt(url: string) {
   return { url, region: /\bs3\.([a-z0-9-]+)\.amazonaws\.com/.exec(url)?.[1] };
 }
 
-/** Only the bot takes approvals by comment, so those get a new App if there is none. */
-async function editBot({ call, state, clusters, document }: Editing): Promise<BotPlan> {
-  const needsBot = clusters.some(({ name }) => document.getIn(["clusters", name, "approvals", "change"]) === "comment");
+async function editBot({ call, state, document }: Editing): Promise<BotPlan> {
   const current = Number(document.getIn(["bot", "appId"])) || undefined;
-  const bot = await planBot(call, state, current ?? (needsBot ? "new" : undefined));
+  const bot = await planBot(call, state, current);
 
   if (bot.appId === undefined) document.delete("bot");
   else document.setIn(["bot", "appId"], bot.appId);

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { type AppCredentials, readAppCredentials } from "../../adapters/github/app-credentials.ts";
-import { readApp, readInstallation, readWebhook } from "../../adapters/github/app-state.ts";
+import { type App, readApp, readInstallation, readWebhook } from "../../adapters/github/app-state.ts";
 import { type AppHome, connectApp, readAppHome, updateWebhook } from "../../adapters/github/connect-app.ts";
 import { failureStatus } from "../../adapters/github/github-error.ts";
 import { appFileOf, createAppFolder, readAppFile, writeAppFile } from "../../adapters/workspace/app-file.ts";
@@ -15,7 +15,7 @@ import type { SetupStep } from "./setup-step.ts";
 
 export interface DesiredApp {
   readonly kind: AppKind;
-  /** Default: an App that exists keeps its URL, and a new one gets that of its kind. */
+  /** Default: an App that exists keeps its URL, and a new one gets no webhook. */
   readonly webhookUrl?: string;
   /** What a new App's environment file gets besides the credentials. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -62,7 +62,7 @@ export async function planApp(call: CommandCall, { remote, clients }: SetupState
 }
 
 function planNewApp(setup: AppSetup): AppPlan {
-  const { call, apiUrl, home, path, kind, webhookUrl = kind.webhookUrl } = setup;
+  const { call, apiUrl, home, path, kind, webhookUrl } = setup;
   let app: RegisteredApp | undefined;
 
   const apply = async () => {
@@ -108,7 +108,10 @@ async function planSavedApp(setup: AppSetup, saved: AppCredentials): Promise<rea
   });
 
   const steps: SetupStep[] = [];
-  if (url !== undefined && url !== (await readWebhook(github, call)).url) {
+  const webhook = url === undefined ? undefined : await readWebhook(github, call);
+  if (url !== undefined && webhook === undefined) {
+    steps.push(planEnablingWebhook(setup, app, url));
+  } else if (url !== undefined && url !== webhook?.url) {
     const apply = async () => updateWebhook(await signIn(setup, saved), { url }, call);
     steps.push({ title: `Send the events of ${app.slug} to ${new URL(url).host}`, manual, apply });
   }
@@ -117,6 +120,19 @@ async function planSavedApp(setup: AppSetup, saved: AppCredentials): Promise<rea
     steps.push({ title: `Install ${app.slug} on ${home.repository} in your browser`, manual, apply });
   }
   return steps;
+}
+
+/** Returns the manual step that enables a webhook. GitHub's API can only change a webhook that is already active. */
+function planEnablingWebhook({ kind, path }: AppSetup, { slug, settingsUrl }: App, url: string): SetupStep {
+  const events = kind.events.map(({ name }) => name.replaceAll("_", " ")).join(" and ");
+  return {
+    title: `Enable the webhook of ${slug}, which GitHub's API can't do`,
+    details: [
+      `Generate a secret with \`openssl rand -hex 32\`, set it as WEBHOOK_SECRET in ${path}, and restart the bot.`,
+      `Open ${settingsUrl} and select Active under Webhook. Enter the URL ${url} and the secret, and save.`,
+    ],
+    manual: `Under Permissions & events, subscribe to the events ${events}, and save.`,
+  };
 }
 
 async function waitForInstallation(setup: AppSetup, credentials: AppCredentials, appUrl: string): Promise<void> {

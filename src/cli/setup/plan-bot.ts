@@ -18,18 +18,14 @@ export interface BotPlan {
 const pendingAppId = 999_999_999;
 
 /** Plans what the bot's App lacks. `--bot new` reuses an App that an earlier run registered. */
-export async function planBot(
-  call: CommandCall,
-  state: SetupState,
-  preset: number | "new" | undefined,
-): Promise<BotPlan> {
+export async function planBot(call: CommandCall, state: SetupState, preset: number | undefined): Promise<BotPlan> {
   const chosen = await chooseBot({ call, state }, preset);
   const webhookUrl = readWebhookUrl(call);
   if (chosen !== "new" && !(await hasKey(call, state, chosen))) {
     if (webhookUrl === undefined) return { appId: chosen };
     throw new UserError("Cannot use --bot-url: setup hasn't saved the App's key on this machine", {
       code: "input_invalid",
-      hint: "Set the webhook URL on the App's page, or register an App with --bot new.",
+      hint: "Enable the webhook in the App's settings on GitHub, or register an App with --bot new.",
     });
   }
 
@@ -62,6 +58,6 @@ async function hasKey(call: CommandCall, state: SetupState, appId: number | unde
 }
 
 function describeEvents(webhookUrl: string | undefined): string {
-  if (webhookUrl === undefined) return "The bot needs no public address.";
+  if (webhookUrl === undefined) return "The bot polls GitHub, so it needs no public address.";
   return `GitHub sends its events to ${new URL(webhookUrl).host}.`;
 }

@@ -139,7 +139,7 @@ async function findReviewer(call: CommandCall, { github }: RemoteState, name: st
 function reviewersUnavailable(name: string): UserError {
   return new UserError(`Cannot set the reviewers of ${name}: a private repository needs GitHub Enterprise for them`, {
     code: "approval_unavailable",
-    hint: "If you work alone, use --reviewers none. For a second person, use --reviewers comment (docs/guides/bot.md).",
+    hint: "If you work alone, use --reviewers none. For a second person, use --reviewers comment.",
   });
 }
 

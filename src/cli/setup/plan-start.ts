@@ -28,7 +28,7 @@ export async function planStart(
     if (bot === undefined) return { steps: [] };
 
     const command = `node ${quoteIfNeeded(join(packageRoot, "dist/bot/index.mjs"))} ${quoteIfNeeded(bot.path)}`;
-    // The bot of an earlier run may be running anywhere, and only one may run.
+    // The bot of an earlier run may already be running on another machine.
     const title =
       bot.appId() === undefined
         ? "Start the bot, and keep it running"

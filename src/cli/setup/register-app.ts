@@ -11,7 +11,7 @@ import type { AddressInfo } from "node:net";
 import { finished } from "node:stream";
 import type { AppCredentials } from "../../adapters/github/app-credentials.ts";
 import { type AppHome, connectApp, convertManifest, updateWebhook } from "../../adapters/github/connect-app.ts";
-import type { AppKind } from "../../shared/app-needs.ts";
+import { type AppKind, permissionsFor } from "../../shared/app-needs.ts";
 import { appManifest, refusedPage, startPage } from "./app-pages.ts";
 
 export interface NewApp {
@@ -39,7 +39,8 @@ export interface RegisterOptions {
 
 /** Serves the setup page on loopback until the App is created. It doesn't wait for the installation. */
 export async function registerApp(app: NewApp, options: RegisterOptions): Promise<RegisteredApp> {
-  const { kind, name, webhookUrl, home } = app;
+  const { name, webhookUrl, home } = app;
+  const kind = { ...app.kind, permissions: permissionsFor(app.kind.permissions, home) };
   const state = randomBytes(32).toString("base64url");
   const server = createServer();
 

@@ -5,13 +5,7 @@ import {
   readForkApproval,
   readWorkflowPermissions,
 } from "../../../src/adapters/github/actions-settings.ts";
-import {
-  createReadingToken,
-  readApp,
-  readDeliveries,
-  readInstallation,
-  readWebhook,
-} from "../../../src/adapters/github/app-state.ts";
+import { createReadingToken, readApp, readInstallation, readWebhook } from "../../../src/adapters/github/app-state.ts";
 import { connectApp } from "../../../src/adapters/github/connect-app.ts";
 import { connectGitHub } from "../../../src/adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../../src/adapters/github/environment.ts";
@@ -185,7 +179,8 @@ describe("calls with the App's own token", () => {
     api()
       .get("/api/v3/app")
       .reply(200, { id: 7, slug: "bot", html_url: url, permissions, events: ["issue_comment"] });
-    const read = { id: 7, slug: "bot", url, permissions, events: ["issue_comment"] };
+    const settingsUrl = new URL("/settings/apps/bot", url).href;
+    const read = { id: 7, slug: "bot", url, settingsUrl, permissions, events: ["issue_comment"] };
     expect(await readApp(await app(), calm)).toEqual(read);
   });
 
@@ -224,26 +219,16 @@ describe("calls with the App's own token", () => {
       .get("/api/v3/app/hook/config")
       .reply(200, { url: "https://bot.example.com/", content_type: "json", secret: "********", insecure_ssl: "0" })
       .get("/api/v3/app/hook/config")
-      .reply(200, { content_type: "form", insecure_ssl: "1" });
+      .reply(200, { url: "http://bot/", content_type: "form", insecure_ssl: "1" });
     const good = { url: "https://bot.example.com/", hasSecret: true, sendsJson: true, verifiesTls: true };
     expect(await readWebhook(await app(), calm)).toEqual(good);
-    const bad = { url: "", hasSecret: false, sendsJson: false, verifiesTls: false };
+    const bad = { url: "http://bot/", hasSecret: false, sendsJson: false, verifiesTls: false };
     expect(await readWebhook(await app(), calm)).toEqual(bad);
   });
 
-  test("readDeliveries() counts a delivery as successful if any attempt was", async () => {
-    const since = new Date("2026-11-22T12:00:00Z");
-    const attempts = [
-      { guid: "a", delivered_at: "2026-11-23T11:00:00Z", status_code: 202, event: "issue_comment" },
-      { guid: "b", delivered_at: "2026-11-23T10:59:00Z", status_code: 503, event: "workflow_run" },
-      { guid: "a", delivered_at: "2026-11-23T10:58:00Z", status_code: 0, event: "issue_comment" },
-      { guid: "c", delivered_at: "2026-11-20T10:58:00Z", status_code: 500, event: "issue_comment" },
-    ].map((attempt, id) => ({ id, ...attempt }));
-    api().get("/api/v3/app/hook/deliveries").query({ per_page: 100 }).reply(200, attempts);
-    expect(await readDeliveries(await app(), { ...calm, since })).toEqual({
-      count: 2,
-      failed: [{ event: "workflow_run", status: 503 }],
-    });
+  test.each([404, 200])("readWebhook() finds no webhook in a %i without a URL", async (status) => {
+    api().get("/api/v3/app/hook/config").reply(status, {});
+    expect(await readWebhook(await app(), calm)).toBeUndefined();
   });
 
   test("createReadingToken() requests read access to one repository", async () => {

@@ -4,7 +4,7 @@ import { isOurs, readWorkflow, type Workflow } from "../../../src/adapters/githu
 import { checkWorkflows } from "../../../src/cli/doctor/check-workflows.ts";
 import { workflowVersion } from "../../../src/shared/workflow-version.ts";
 
-const bot = { appId: 7, workflow: "talos-chatops.yaml", expiresSeconds: 3600 };
+const bot = { appId: 7, workflow: "talos-chatops.yaml" };
 const path = ".github/workflows/talos-chatops.yaml";
 const pin = "0123456789abcdef0123456789abcdef01234567";
 

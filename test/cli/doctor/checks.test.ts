@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { RegisteredRunner } from "../../../src/adapters/github/actions-settings.ts";
-import type { App, Deliveries, Installation, Webhook } from "../../../src/adapters/github/app-state.ts";
+import type { App, Installation, Webhook } from "../../../src/adapters/github/app-state.ts";
 import type { EnvironmentRules } from "../../../src/adapters/github/environment.ts";
-import { checkApp, checkDeliveries, checkInstallation, checkWebhook } from "../../../src/cli/doctor/check-app.ts";
+import { checkApp, checkInstallation, checkWebhook } from "../../../src/cli/doctor/check-app.ts";
 import type { EnvironmentFacts } from "../../../src/cli/doctor/check-environment.ts";
 import { checkEnvironment } from "../../../src/cli/doctor/check-environment.ts";
 import { checkRunners } from "../../../src/cli/doctor/check-runners.ts";
@@ -35,7 +35,7 @@ describe("checkSettings()", () => {
     { rest: "    environment: talos-main\n", gives: [] },
     { rest: "", gives: ["error environment_unnamed"] },
     { rest: "    approvals: { change: comment, destroy: comment }\n", gives: [] },
-    { rest: "    approvals: { change: comment, destroy: comment }\n", bot: "", gives: ["error comment_without_bot"] },
+    { rest: "    approvals: { change: comment, destroy: comment }\n", bot: "", gives: [] },
     { rest: "    approvals: { change: none, destroy: comment }\n", gives: ["warning approval_none"] },
   ])("gives $gives for $rest", async ({ rest, bot, gives }) => {
     expect(codesOf(checkSettings(await settingsOf(rest, bot)))).toEqual(["ok settings_valid", ...gives]);
@@ -191,35 +191,42 @@ const grants = {
   permissions: Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access as string])),
   events: eventNeeds.map(({ name }) => name),
 };
-const app: App = { id: 7, slug: "talos-chatops", url: "https://github.com/apps/talos-chatops", ...grants };
+const app: App = {
+  id: 7,
+  slug: "talos-chatops",
+  url: "https://github.com/apps/talos-chatops",
+  settingsUrl: "https://github.com/settings/apps/talos-chatops",
+  ...grants,
+};
+const organization = { isOrganization: true };
 
 describe("checkApp()", () => {
   test("accepts exactly the required permissions", () => {
-    expect(codesOf(checkApp(app, 7))).toEqual(["ok app_ok"]);
-    expect(codesOf(checkApp(app, undefined))).toEqual(["ok app_ok"]);
+    expect(codesOf(checkApp(app, 7, organization))).toEqual(["ok app_ok"]);
+    expect(codesOf(checkApp(app, undefined, organization))).toEqual(["ok app_ok"]);
   });
 
   test("reports an App that doesn't match the settings", () => {
-    expect(codesOf(checkApp(app, 8))).toEqual(["error app_mismatch", "ok app_ok"]);
+    expect(codesOf(checkApp(app, 8, organization))).toEqual(["error app_mismatch", "ok app_ok"]);
   });
 
   test.each(permissionNeeds)("reports the missing permission $name", ({ name, access }) => {
     const { [name]: _, ...permissions } = grants.permissions;
-    expect(codesOf(checkApp({ ...app, permissions }, 7))).toEqual(["error app_permission"]);
+    expect(codesOf(checkApp({ ...app, permissions }, 7, organization))).toEqual(["error app_permission"]);
     const less = { ...permissions, ...(access === "write" && { [name]: "read" }) };
-    expect(codesOf(checkApp({ ...app, permissions: less }, 7))).toEqual(["error app_permission"]);
+    expect(codesOf(checkApp({ ...app, permissions: less }, 7, organization))).toEqual(["error app_permission"]);
   });
 
-  test.each(eventNeeds)("reports the missing event $name", ({ name }) => {
-    const events = grants.events.filter((event) => event !== name);
-    expect(codesOf(checkApp({ ...app, events }, 7))).toEqual(["error app_event"]);
+  test("doesn't require the permission members on a personal account", () => {
+    const { members: _, ...permissions } = grants.permissions;
+    expect(codesOf(checkApp({ ...app, permissions }, 7, { isOrganization: false }))).toEqual(["ok app_ok"]);
   });
 
   test.each<Record<string, string>>([{ administration: "read" }, { contents: "write" }])(
     "warns about the unneeded permission %j",
     (more) => {
       const permissions = { ...grants.permissions, ...more };
-      expect(codesOf(checkApp({ ...app, permissions }, 7))).toEqual(["warning app_excess"]);
+      expect(codesOf(checkApp({ ...app, permissions }, 7, organization))).toEqual(["warning app_excess"]);
     },
   );
 });
@@ -236,7 +243,7 @@ describe("checkInstallation()", () => {
     },
     {
       what: "permissions that nobody accepted",
-      given: { permissions: { ...grants.permissions, checks: "read" } },
+      given: { permissions: { ...grants.permissions, actions: "read" } },
       gives: ["ok installation_found", "error installation_outdated"],
     },
   ])("checks $what", ({ given, gives }) => {
@@ -260,7 +267,7 @@ describe("checkWebhook()", () => {
   };
   test.each<{ given: Partial<Webhook>; gives: string[] }>([
     { given: {}, gives: ["ok webhook_ok"] },
-    { given: { url: "" }, gives: ["error webhook_missing"] },
+    { given: { url: "bot" }, gives: ["error webhook_invalid"] },
     { given: { url: "http://bot.example.com/" }, gives: ["error webhook_plain"] },
     { given: { verifiesTls: false }, gives: ["error webhook_unverified"] },
     { given: { hasSecret: false }, gives: ["error webhook_secret"] },
@@ -270,17 +277,10 @@ describe("checkWebhook()", () => {
     expect(codesOf(findings)).toEqual(gives);
     expect(JSON.stringify(findings)).not.toContain("secret-path");
   });
-});
 
-describe("checkDeliveries()", () => {
-  const failure = { event: "issue_comment", status: 503 };
-  test.each<{ deliveries: Deliveries; gives: string }>([
-    { deliveries: { count: 0, failed: [] }, gives: "unknown deliveries_none" },
-    { deliveries: { count: 5, failed: [] }, gives: "ok deliveries_ok" },
-    { deliveries: { count: 5, failed: [failure] }, gives: "warning deliveries_failed" },
-    { deliveries: { count: 1, failed: [failure] }, gives: "error deliveries_failing" },
-  ])("gives $gives", ({ deliveries, gives }) => {
-    expect(codesOf(checkDeliveries(deliveries, app))).toEqual([gives]);
+  test.each(eventNeeds)("reports the missing event $name", ({ name }) => {
+    const events = grants.events.filter((event) => event !== name);
+    expect(codesOf(checkWebhook(webhook, { ...app, events }))).toEqual(["error app_event"]);
   });
 });
 

@@ -24,7 +24,7 @@ async function startSetUp() {
     events: eventNeeds.map(({ name }) => name),
   });
   world.install(app, repository);
-  app.webhookUrl = "https://bot.example.com/api/github/webhooks";
+  app.webhookUrl = "https://bot.example.invalid/api/github/webhooks";
   world.addEnvironment(repository, "talos-main", {
     reviewers: [world.addUser("ann"), world.addUser("bob")],
     preventsSelfReview: true,
@@ -50,9 +50,6 @@ async function startSetUp() {
   const byApp = { ...base, APP_ID: String(app.id), PRIVATE_KEY_PATH: key };
   const doctor = async (environment: Record<string, string>, ...args: readonly string[]) => {
     const given = ["doctor", "--root", root, "--repository", "acme/home-ops", "--offline", "--json", ...args];
-    // Nothing listens on this port.
-    await server.webhooks.settled();
-    app.deliveries.splice(0);
     const run = await callCli(given, { environment });
     const result = JSON.parse(run.stdout);
     const codes: readonly string[] = (result.findings ?? []).map(
@@ -96,12 +93,22 @@ describe("talos-chatops doctor", () => {
       "app: ok installation_found",
       "app: ok app_ok",
       "app: ok webhook_ok",
-      "app: unknown deliveries_none",
+      "app: unknown bot_unknown",
       // there is no talosconfig on this machine
       "talosconfig: error talosconfig_invalid",
     ]);
     expect(stderr).toBe("");
     expect(result).toMatchObject({ version: 1, kind: "doctor", repository: "acme/home-ops", ok: false });
+  });
+
+  test("requires no events without a webhook, and doesn't claim that the bot is running", async () => {
+    const { app, byApp, doctor } = await startSetUp();
+    Object.assign(app, { isWebhookActive: false, events: [] });
+
+    const { codes, stdout } = await doctor(byApp);
+    const ofApp = codes.filter((line) => line.startsWith("app:"));
+    expect(ofApp).toEqual(["app: ok installation_found", "app: ok app_ok", "app: unknown bot_unknown"]);
+    expect(stdout).toContain("/talos help");
   });
 
   test("shows each problem with its fix, and no secret", async () => {

@@ -1,6 +1,7 @@
 /** What `setup` does while its pull request isn't merged. */
 import { describe, expect, test } from "vitest";
 import type { Repository } from "../../../simulators/github/state.ts";
+import { removeAnswers } from "../../../src/cli/setup/answers.ts";
 import { cloneExample, textsOf } from "../../support/setup-scene.ts";
 import { files, owners, settings, setUp } from "./protection-scene.ts";
 
@@ -42,16 +43,20 @@ test("a second run before the first merge proposes the same reviewers, code owne
   expect(repository.rulesets).toHaveLength(1);
 });
 
-test("a second run before the first merge keeps the approval by comment, and its ruleset", async () => {
-  const unnamed = files[settings].replace(/^ +environment: talos-main.*\n/m, "");
-  const { repository, setup, merge } = await cloneExample({ [settings]: unnamed });
-  await setup("--reviewers comment --yes");
-  const first = textsOf(repository, openPulls(repository)[0]?.pull?.headRef);
+test.each(["the same", "another"])(
+  "a second run in %s clone keeps the approval by comment, and its ruleset",
+  async (clone) => {
+    const unnamed = files[settings].replace(/^ +environment: talos-main.*\n/m, "");
+    const { repository, root, setup, merge } = await cloneExample({ [settings]: unnamed });
+    await setup("--reviewers comment --yes");
+    if (clone === "another") await removeAnswers(root);
+    const first = textsOf(repository, openPulls(repository)[0]?.pull?.headRef);
 
-  await setup("--yes", key);
-  expect(repository.rulesets).toHaveLength(1);
-  expect(merge()).toEqual(first);
-});
+    await setup("--yes", key);
+    expect(repository.rulesets).toHaveLength(1);
+    expect(merge()).toEqual(first);
+  },
+);
 
 describe("a second run", () => {
   const flags = "--runner tailscale --on-merge sync --window 02:00-05:00 --backups none --phone ntfy --renovate merge";

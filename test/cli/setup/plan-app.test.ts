@@ -3,9 +3,9 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { appFileOf, readAppFile } from "../../../src/adapters/workspace/app-file.ts";
-import { unreachableWebhook } from "../../../src/shared/app-needs.ts";
 import { createInBrowser, findSetupPage, installInBrowser } from "../../support/register-in-browser.ts";
 import { cloneExample } from "../../support/setup-scene.ts";
+import { listsIn } from "../../support/shown-steps.ts";
 
 async function start() {
   const scene = await cloneExample();
@@ -25,15 +25,22 @@ describe("talos-chatops setup --bot new", () => {
 
     const [app] = apps();
     const saved = await readAppFile(path);
-    expect(app).toMatchObject({ slug: expect.stringMatching(/^talos-chatops-acme-/), webhookUrl: unreachableWebhook });
-    expect(saved).toMatchObject({ APP_ID: String(app?.id), WEBHOOK_SECRET: app?.webhookSecret });
+    expect(app).toMatchObject({
+      slug: expect.stringMatching(/^talos-chatops-acme-/),
+      isWebhookActive: false,
+      events: [],
+    });
+    expect(saved).toMatchObject({ APP_ID: String(app?.id) });
+    expect(saved).not.toHaveProperty("WEBHOOK_SECRET");
     expect(settings().bot).toEqual({ appId: app?.id });
     expect(repository.environments.get("talos-main")?.adminsMayBypass).toBe(false);
     expect(text).toMatch(new RegExp(`\n +node \\S+/dist/bot/index.mjs ${path}\n`));
-    expect(await doctor()).toContain("fetches its events");
+    expect(text).toMatch(/\/pull\/1\n.*`\/talos help`/s);
+    expect(text).not.toContain("bot_unknown");
+    expect(await doctor()).toContain("bot_unknown");
 
     expect(statSync(path).mode & 0o777).toBe(0o600);
-    expect([saved?.["PRIVATE_KEY"], app?.webhookSecret].filter((secret = "") => text.includes(secret))).toEqual([]);
+    expect(text).not.toContain(saved?.["PRIVATE_KEY"]);
     // The home folder is the repository here.
     expect(String(execFileSync("git", ["-C", root, "status", "--short", "-uall"]))).not.toContain(".config");
   });
@@ -71,13 +78,34 @@ describe("talos-chatops setup --bot new", () => {
   });
 
   test("uses webhooks with --bot-url, and can move them later", async () => {
-    const { setup, apps, merge } = await start();
-    await setup("--bot new --bot-url https://bot.example.invalid --yes");
+    const { setup, apps, merge, path } = await start();
+    const text = await setup("--bot new --bot-url https://bot.example.invalid --yes");
     merge();
+    expect(await readAppFile(path)).toMatchObject({ WEBHOOK_SECRET: apps()[0]?.webhookSecret });
+    expect(text).not.toContain(apps()[0]?.webhookSecret);
     expect(apps()).toMatchObject([{ webhookUrl: "https://bot.example.invalid/api/github/webhooks" }]);
 
     await setup("--bot-url https://other.example.invalid/hook --yes");
     expect(apps()).toMatchObject([{ webhookUrl: "https://other.example.invalid/hook" }]);
+  });
+
+  test("explains how to enable the webhook of an App that has none, until that is done", async () => {
+    const { setup, apps, merge, path, repository } = await start();
+    Object.assign(repository.owner, { type: "Organization" });
+    const webhookUrl = "https://bot.example.invalid/api/github/webhooks";
+    await setup("--bot new --yes");
+    merge();
+    const [app = expect.unreachable()] = apps();
+
+    const text = await setup("--bot-url https://bot.example.invalid --yes");
+    const step = listsIn(text)
+      .at(-1)
+      ?.find((line) => line.includes("WEBHOOK_SECRET"));
+    const page = `/organizations/acme/settings/apps/${app.slug}`;
+    for (const part of [path, page, webhookUrl, "issue comment and pull request"]) expect(step).toContain(part);
+
+    Object.assign(app, { isWebhookActive: true, webhookUrl, events: ["issue_comment", "pull_request"] });
+    expect(await setup("--bot-url https://bot.example.invalid --yes")).not.toMatch(/webhook/i);
   });
 
   test("keeps the key of an App that GitHub no longer knows, and says so", async () => {

@@ -46,13 +46,19 @@ const home = {
   ...{ repository: "acme/home-ops", repositoryId: 8 },
 };
 
-async function startSetup({ webhookSecret = longSecret as string | null, place = {} } = {}) {
+async function startSetup({ webhookSecret = longSecret as string | null, place = {}, hasWebhook = true } = {}) {
   const { apiUrl, patched } = await startApi(webhookSecret);
   const stop = new AbortController();
   const opened = Promise.withResolvers<string>();
   const saved: RegisteredApp[] = [];
   const done = registerApp(
-    { apiUrl, home: { ...home, ...place }, kind: botApp, name: "talos-chatops", webhookUrl },
+    {
+      apiUrl,
+      home: { ...home, ...place },
+      kind: botApp,
+      name: "talos-chatops",
+      webhookUrl: hasWebhook ? webhookUrl : undefined,
+    },
     {
       save: async (app) => void saved.push(app),
       say: (line) => opened.resolve(findSetupPage(line) ?? ""),
@@ -78,8 +84,24 @@ describe("registerApp()", () => {
       public: false,
       redirect_url: `${origin}created`,
       hook_attributes: { url: webhookUrl, active: true },
-      default_permissions: Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access])),
+      default_events: ["issue_comment", "pull_request"],
     });
+  });
+
+  test.each([true, false])("requests the permission members only in an organization: %s", async (isOrganization) => {
+    const { manifest } = await startSetup({ place: { isOrganization } });
+    const all = Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access]));
+    const { members: _, ...personal } = all;
+    expect(manifest).toHaveProperty("default_permissions", isOrganization ? all : personal);
+  });
+
+  test("registers no webhook, events or secret without a URL", async () => {
+    const { done, manifest, state, comeBack, patched } = await startSetup({ hasWebhook: false, webhookSecret: null });
+    expect(manifest).not.toHaveProperty("hook_attributes");
+    expect(manifest).not.toHaveProperty("default_events");
+
+    await comeBack({ code: "code-1", state });
+    expect([(await done).webhookSecret, patched]).toEqual([undefined, []]);
   });
 
   test("supports an organization on GitHub Enterprise Server", async () => {

@@ -240,9 +240,12 @@ describe("talos-chatops setup", () => {
     expect(writes()).toEqual([]);
   });
 
-  test("registers the bot for approval by comment", async () => {
-    const { setup } = await start({}, { isPrivate: true });
-    expect(await setup("--reviewers comment --yes --dry-run")).toContain("Register the bot");
+  test("needs no bot for approval by comment", async () => {
+    const { setup, merge } = await start({}, { isPrivate: true });
+    expect(await setup("--reviewers comment --yes")).not.toContain("the bot");
+
+    const { bot, clusters } = parse(merge()[settings] ?? "");
+    expect([bot, clusters.main.approvals.change]).toEqual([undefined, "comment"]);
   });
 
   test("names the release after the pin, so that Renovate proposes only releases", async () => {

@@ -6,7 +6,6 @@ metadata:
     app.kubernetes.io/name: talos-chatops-bot
     app.kubernetes.io/instance: {{ .Release.Name }}
 spec:
-  # Any number of replicas is safe, because all state is on GitHub.
   replicas: {{ .Values.replicas }}
   selector:
     matchLabels:
