@@ -67,7 +67,7 @@ export async function planWorkflows(
     if (existing && (existing.path === path || existing.version === undefined)) continue;
 
     await requireFreeName(state, path);
-    desired.set(path, existing ? desired.get(existing.path) : renderWorkflow(purpose, valuesOf(state, choices)));
+    desired.set(path, existing ? desired.get(existing.path) : render(purpose, state, choices));
     if (existing) desired.set(existing.path, undefined);
   }
   return desired;
@@ -124,7 +124,7 @@ async function requireFreeName({ files }: SetupState, path: string): Promise<voi
 
 function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices, note: (text: string) => void): string {
   const purpose = purposeOf(workflow);
-  const rendered = renderWorkflow(purpose, valuesOf(state, choices));
+  const rendered = render(purpose, state, choices);
   refuseRenamedJobs(workflow, rendered);
 
   const { runner } = choices;
@@ -146,6 +146,17 @@ function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
       hint: `Name that job ${name} again. To maintain the file yourself, remove ${versionVariable} from it.`,
     });
   }
+}
+
+/** Renders a workflow. The sync workflow grants the permissions that the workflow for commands has after its update. */
+function render(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
+  const values = valuesOf(state, choices);
+  const called = findWorkflow(state, "commands");
+  if (purpose !== "sync" || called?.version === undefined) return renderWorkflow(purpose, values);
+
+  const { text } = updateWorkflow(called.text, renderWorkflow("commands", values));
+  const { permissions } = readWorkflow(called.path, text) ?? called;
+  return renderWorkflow(purpose, { ...values, commands: { ...values.commands, permissions } });
 }
 
 function valuesOf(state: SetupState, { settings, action, runner, secrets, paths }: WorkflowChoices): WorkflowValues {

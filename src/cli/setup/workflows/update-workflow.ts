@@ -58,6 +58,7 @@ const derived = [
 
 /** What `setup` writes only for some settings or versions, and so also removes. */
 const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.(request-id|until))$/;
+const formerPermission = "jobs.operate.permissions.deployments";
 const optionalJobs = /^jobs\.(snapshot|plan|watch|wait|operate|close|report)$/;
 
 /** A trigger without these gets none: its owner wants everything, or uses `paths-ignore`, which excludes `paths`. */
@@ -117,7 +118,7 @@ function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Me
 
 function isOptional({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
   const path = prefix + String(key);
-  if (optionalKeys.test(path)) return rewires;
+  if (optionalKeys.test(path) || path === formerPermission) return rewires;
   return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
 }
 
