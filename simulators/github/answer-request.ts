@@ -14,7 +14,6 @@ import {
 } from "./route.ts";
 import { appRoutes, openRoutes, routes } from "./routes/index.ts";
 import type { State, Token } from "./state.ts";
-import type { Webhooks } from "./webhooks/start-webhooks.ts";
 
 export interface RawRequest {
   readonly method: string;
@@ -34,7 +33,6 @@ export interface RawAnswer {
 
 export interface ServerContext {
   readonly apiUrl: string;
-  readonly webhooks: Webhooks;
 }
 
 /**

@@ -1,6 +1,5 @@
 /** A route has a path, a required permission and a handler. */
 import type { App, Issue, Repository, Role, State, Token } from "./state.ts";
-import type { Webhooks } from "./webhooks/start-webhooks.ts";
 
 export interface Call {
   readonly state: State;
@@ -9,7 +8,6 @@ export interface Call {
   readonly query: URLSearchParams;
   /** The request's JSON object; empty when there is none. */
   readonly body: Readonly<Record<string, unknown>>;
-  readonly webhooks: Webhooks;
   /** The API's base URL, without a trailing slash. */
   readonly apiUrl: string;
 }

@@ -49,7 +49,7 @@ export async function startGitHub(
   if (typeof address !== "object" || address === null) throw new Error("the server has no port");
   const url = `http://127.0.0.1:${address.port}${prefix}`;
   const webhooks = startWebhooks(world.state, { apiUrl: url, answerWithinMs: webhookTimeoutMs });
-  const serving = { apiUrl: url, webhooks };
+  const serving = { apiUrl: url };
   server.on("request", async (incoming, outgoing) => {
     const request = await readRequest(incoming, prefix);
     const actor = world.state.tokens.get(request.token)?.actor.login;

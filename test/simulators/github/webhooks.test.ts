@@ -11,10 +11,9 @@ async function start() {
   return { ...scene, issue, say: (body: string) => scene.world.comment(issue, { author: "alice", body }) };
 }
 
-/** The App's delivery log, newest first, without the installation event. */
-async function readLog({ asApp }: AppScene) {
-  const { data } = await asApp.rest.apps.listWebhookDeliveries();
-  return data.filter(({ event }) => event === "issue_comment");
+/** The outcomes of the deliveries, newest first, without the installation event. */
+function outcomesOf({ app }: AppScene) {
+  return app.deliveries.filter(({ event }) => event === "issue_comment").flatMap(({ outcome }) => outcome ?? []);
 }
 
 const bodies = ({ receiver }: AppScene) =>
@@ -72,91 +71,6 @@ describe("a delivery", () => {
   });
 });
 
-describe("the delivery log", () => {
-  it("shows the request and the response", async () => {
-    const scene = await start();
-    scene.receiver.status = 500;
-    scene.say("one");
-    await scene.server.webhooks.settled();
-    const [item] = await readLog(scene);
-    const { data } = await scene.asApp.rest.apps.getWebhookDelivery({ delivery_id: Number(item?.id) });
-    expect(item).toMatchObject({
-      guid: scene.receiver.received.at(-1)?.guid,
-      event: "issue_comment",
-      action: "created",
-      redelivery: false,
-      status: "Invalid HTTP Response: 500",
-      status_code: 500,
-      installation_id: scene.installation.id,
-      repository_id: scene.repository.id,
-    });
-    expect(data).toMatchObject({
-      url: scene.receiver.url,
-      request: { headers: { "X-GitHub-Event": "issue_comment" }, payload: { action: "created" } },
-      response: { payload: "taken" },
-    });
-  });
-
-  it("paginates with a cursor, newest first", async () => {
-    const scene = await start();
-    for (const body of ["one", "two", "three", "four", "five"]) scene.say(body);
-    await scene.server.webhooks.settled();
-    const pages = scene.asApp.paginate.iterator("GET /app/hook/deliveries", { per_page: 2 });
-    const sizes: number[] = [];
-    const ids: number[] = [];
-    for await (const { data } of pages) {
-      sizes.push(data.length);
-      ids.push(...data.map(({ id }) => Number(id)));
-    }
-    // Five comments and the installation.
-    expect(sizes).toEqual([2, 2, 2]);
-    expect(ids).toEqual([...new Set(ids)].toSorted((a, b) => b - a));
-  });
-
-  it("drops a delivery after three days, and can't redeliver it", async () => {
-    const clock = { now: new Date() };
-    const scene = await startAppScene({ now: () => clock.now });
-    await scene.server.webhooks.settled();
-    const listed = async () => (await scene.asApp.rest.apps.listWebhookDeliveries()).data;
-    const [young] = await listed();
-    clock.now = new Date(clock.now.getTime() + 3 * 24 * 3_600_000 + 1000);
-    const old = scene.asApp.rest.apps.redeliverWebhookDelivery({ delivery_id: Number(young?.id) });
-    expect(young).toMatchObject({ event: "installation" });
-    await expect(old).rejects.toMatchObject({ status: 404 });
-    expect(await listed()).toEqual([]);
-  });
-
-  it("can be filtered for failures", async () => {
-    const scene = await start();
-    scene.say("one");
-    await scene.server.webhooks.settled();
-    scene.receiver.status = 503;
-    scene.say("two");
-    await scene.server.webhooks.settled();
-    const codes = async (status: "success" | "failure") =>
-      (await scene.asApp.request("GET /app/hook/deliveries", { status })).data.map(({ status_code }) => status_code);
-    expect(await codes("failure")).toEqual([503]);
-    expect(await codes("success")).toEqual([202, 202]);
-  });
-
-  it("redelivers only on request, with the same GUID", async () => {
-    const scene = await start();
-    await scene.receiver.close();
-    scene.say("one");
-    await scene.server.webhooks.settled();
-    const [failed] = await readLog(scene);
-    expect(failed).toMatchObject({ status: "failed to connect to host", status_code: 502 });
-    const again = await startReceiver(scene.app);
-    const { status } = await scene.asApp.rest.apps.redeliverWebhookDelivery({ delivery_id: Number(failed?.id) });
-    await scene.server.webhooks.settled();
-    const [second, first] = await readLog(scene);
-    expect(status).toBe(202);
-    expect(again.received).toMatchObject([{ guid: failed?.guid, isSigned: true }]);
-    expect(second).toMatchObject({ guid: failed?.guid, redelivery: true, status: "OK", status_code: 202 });
-    expect(first).toMatchObject({ id: failed?.id, redelivery: false, status_code: 502 });
-  });
-});
-
 describe("a delivery fault", () => {
   it.each<{ fault: DeliveryFault; arrived: readonly string[]; codes: readonly number[] }>([
     { fault: { kind: "drop" }, arrived: ["two"], codes: [202, 502] },
@@ -173,7 +87,7 @@ describe("a delivery fault", () => {
     scene.say("two");
     await scene.server.webhooks.settled();
     expect(bodies(scene)).toEqual(arrived);
-    expect((await readLog(scene)).map(({ status_code }) => status_code)).toEqual(codes);
+    expect(outcomesOf(scene).map(({ statusCode }) => statusCode)).toEqual(codes);
   });
 
   it("sends the same event to two replicas at once", async () => {
@@ -194,7 +108,7 @@ describe("a delivery fault", () => {
     const comment = scene.say("one");
     for (const body of ["two", "three", "four"]) scene.world.editComment(comment, body);
     await scene.server.webhooks.settled();
-    expect((await readLog(scene)).map(({ status_code }) => status_code)).toEqual([202, 502, 502, 202]);
+    expect(outcomesOf(scene).map(({ statusCode }) => statusCode)).toEqual([202, 502, 502, 202]);
   });
 
   it("is also logged for a late response", async () => {
@@ -204,6 +118,6 @@ describe("a delivery fault", () => {
     const issue = scene.world.openIssue(scene.repository, { author: "alice", title: "Hello" });
     scene.world.comment(issue, { author: "alice", body: "one" });
     await scene.server.webhooks.settled();
-    expect(await readLog(scene)).toMatchObject([{ status: "timed out", status_code: 504 }]);
+    expect(outcomesOf(scene)).toMatchObject([{ status: "timed out", statusCode: 504 }]);
   });
 });
