@@ -143,7 +143,7 @@ function renderReview(run: PageRun): string {
   return `<div class="review row" id="review-${run.id}" tabindex="-1"><span><b>Review deployments</b> to ${escapeHtml(environment)}</span>${buttons.join("")}</div>`;
 }
 
-/** Editing or deleting a comment withdraws its command. */
+/** If a comment is edited or deleted before its operation starts, the operate job refuses the command. */
 function renderChanges({ body, id }: PageComment): string {
   return `<span class="changes">${button("Edit", "/comments/edit", { comment: id, body })}${button("Delete", "/comments/delete", { comment: id })}</span>`;
 }

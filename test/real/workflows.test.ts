@@ -119,7 +119,7 @@ describe("under act, the workflows that setup writes", () => {
     expectNoSecrets(day);
   });
 
-  it("execute the request that the bot dispatches, and the bot reads the outcome", async () => {
+  it("execute the request that the bot dispatches", async () => {
     const day = await startFirstDay({ runner: runWithAct });
     const { repository, app } = day;
     await setUp(day, `--reviewers bob --bot ${app.id}`);
@@ -131,9 +131,7 @@ describe("under act, the workflows that setup writes", () => {
     const [run = expect.fail("no run")] = repository.runs.values();
     expect(await day.takeRun(run), logOf(day)).toEqual([plan, "operate done talos-main"]);
 
-    const request = () => [...repository.checkRuns.values()].find((check) => check.app === app);
-    await expect.poll(() => request()?.status).toBe("completed");
-    expect(request()?.conclusion, textOf(issue)).toBe("success");
+    expect(statesIn(textOf(issue))).toContain("done 1/1");
     expect(versionOf(day)).toBe("v1.11.5");
     expectNoSecrets(day);
   });

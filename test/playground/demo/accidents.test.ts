@@ -29,9 +29,8 @@ describe.concurrent("the demo's accidents", () => {
 
     await approve();
     await expect.poll(() => suggestNext(scene).button).toBe(scene.accident?.repairLabel);
-    const checks = [...repository.checkRuns.values()].map(({ output }) => output.summary);
     const [progress, notice] = issue.comments.slice(-2).map(({ body }) => body);
-    expect([progress, ...checks].join()).toMatch(shows);
+    expect(progress).toMatch(shows);
     expect(notice).toMatch(new RegExp(`${sign} @alice @bob \\*\\*.*upgrade talos-m02 .*homelab`));
     expect(await (await fetch(demo.url)).text()).toMatch(
       new RegExp(`<figure>.*<b>${sign} .*upgrade talos-m02 .*homelab`),
