@@ -89,7 +89,9 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   return lab.cluster;
 }
 
-test("goes through the main path, and deletes its repository", { timeout: 1_200_000 }, async () => {
+test("goes through the main path on a personal account, and deletes its repository", {
+  timeout: 1_200_000,
+}, async () => {
   const scene = await start();
   const { world, server, token } = scene;
   let cluster: ReturnType<typeof startActions> | undefined;
@@ -102,15 +104,18 @@ test("goes through the main path, and deletes its repository", { timeout: 1_200_
     if (page) return registerInBrowser(world, page, "alice");
   };
 
-  const { exitCode, output } = await scene.run("lab/trial", { onLine });
+  const { exitCode, output } = await scene.run("alice/trial", { onLine });
   expect(output.match(/(?<=^passed +)\S.*(?= \(\d+ s\)$)/gm), output).toEqual(steps.map(({ name }) => name));
-  expect(output).toMatch(/Left for you: delete the App.*\nDeleted lab\/trial\.$/);
+  expect(output).toMatch(/Left for you: delete the App.*\nDeleted alice\/trial\.$/);
   expect(exitCode).toBe(0);
   expect(scene.names()).toEqual(scene.before);
 
+  const app = [...world.state.apps.values()].find(({ slug }) => slug.startsWith("talos-chatops-"));
+  expect(app).toMatchObject({ isWebhookActive: false, deliveries: [] });
+
   const nodes = await cluster;
   const versions = ["talos-m01", "talos-m02", "talos-m03"].map((name) => nodes?.node(name).machine.booted.version);
-  expect(versions).toEqual(["v1.11.7", "v1.11.8", "v1.11.8"]);
+  expect(versions).toEqual(["v1.11.8", "v1.11.8", "v1.11.8"]);
   const configs = nodes?.nodes.map(({ machine }) => String(Buffer.from(machine.activeConfig ?? [])));
   expect(configs?.filter((config) => config.includes("vm.dirty_ratio"))).toHaveLength(3);
   expect(JSON.stringify([repository?.secrets, server.requests.map(({ body }) => body)])).not.toContain(token);
@@ -136,7 +141,7 @@ test("shows the request and the answer that failed, and cleans up", async () => 
   const { run, server, names, before } = await start();
   server.faults.add({ method: "POST", path: /registration-token/, fault: { kind: "status", status: 403 } });
 
-  const { exitCode, output } = await run("alice/trial");
+  const { exitCode, output } = await run("lab/trial");
   expect(output).toMatch(
     /failed +start the nodes.*request: POST \S+registration-token\s+answer: 403 .*not run +run setup/s,
   );

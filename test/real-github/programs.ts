@@ -53,14 +53,14 @@ function readSetupResult(output: string): number {
   return Number(pullRequest.split("/").at(-1));
 }
 
-/** Starts the bot. It finds the file that `setup` wrote, and fetches its events from GitHub. */
+/** Starts the bot. It finds the file that `setup` wrote, and polls GitHub for comments and labels. */
 export async function startBot(trial: Trial): Promise<void> {
   const { seen, signal } = trial;
   const child = start(trial, "bot", { args: [], variables: { PORT: "0" } });
   createInterface(child.stdout).on("line", (line) => seen.lines.push(line));
 
   const isReady = async () => seen.lines.some((line) => line.includes('"message":"ready"'));
-  await waitUntil("the bot answers", isReady, { signal, minutes: 2 });
+  await waitUntil("the bot is ready", isReady, { signal, minutes: 2 });
 }
 
 function start(trial: Trial, program: string, given: { readonly args: readonly string[]; readonly variables: object }) {

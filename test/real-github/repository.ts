@@ -84,8 +84,10 @@ export async function merge(trial: Trial, pull_number: number): Promise<void> {
   trial.main = { ...main, sha: data.sha };
 }
 
-export async function comment({ api, repo, pull }: Trial, body: string): Promise<void> {
-  await api.issues.createComment({ ...repo, issue_number: pull.number, body });
+/** Comments on the pull request, and returns the comment's ID. */
+export async function comment({ api, repo, pull }: Trial, body: string): Promise<number> {
+  const { data } = await api.issues.createComment({ ...repo, issue_number: pull.number, body });
+  return data.id;
 }
 
 /** Waits until the action or the bot has written a comment that matches. */

@@ -4,7 +4,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
 import { readFiles } from "../../playground/playground-repository.ts";
+import { actionsLogin } from "../../src/adapters/github/own-comments.ts";
 import { sealSecret } from "../../src/adapters/github/seal-secret.ts";
+import { requestIdInTitle } from "../../src/chatops/request-id.ts";
 import { livePlanFooter } from "../support/comment-facts.ts";
 import { labWorkflow, versions } from "./lab.ts";
 import { cloneOf, createClone, runSetup, startBot } from "./programs.ts";
@@ -22,6 +24,7 @@ import { type Trial, waitUntil } from "./trial.ts";
 import { dispatch, findWaitingRun, review, waitForJob, waitForRun, waitForWorkflow } from "./workflow-runs.ts";
 
 const upgrade = "/talos upgrade talos-m02";
+const upgradeLabel = "talos/upgrade/talos-m03";
 const template = "talos/machineconfig.yaml.j2";
 const settings = ".github/talos-chatops.yaml";
 const [initialVersion, windowVersion, reviewedVersion, botVersion] = versions;
@@ -42,9 +45,12 @@ export const steps: readonly { readonly name: string; run(trial: Trial): Promise
   { name: `comment ${upgrade}, and approve it`, run: approve },
   { name: "merge, and sync the nodes", run: mergeAndSync },
   { name: "save a snapshot as an artifact", run: saveSnapshot },
-  { name: "set up the bot, and start it", run: setUpBot },
-  { name: "add the label talos/upgrade/talos-m02, and approve it", run: upgradeByLabel },
-  { name: "comment /talos upgrade talos-m03 to the bot, and approve it", run: upgradeByBot },
+  { name: "set up the bot without a webhook, and start it", run: setUpBot },
+  { name: "comment /talos help, which the bot answers", run: askBotForHelp },
+  { name: `comment ${upgrade} to the bot, and approve it`, run: upgradeByBot },
+  { name: `add the label ${upgradeLabel}, and approve it`, run: upgradeByLabel },
+  { name: "merge, and sync the last node", run: mergeAndSync },
+  { name: "check that the bot has started one run for each request", run: checkBotRuns },
   { name: "find the checksum that the Compose runner needs to update itself", run: findRunnerChecksum },
 ];
 
@@ -145,8 +151,8 @@ async function getOfflineDiff(trial: Trial): Promise<void> {
 }
 
 /** It replaces the offline diff, in the same comment. */
-function getLiveDiff(trial: Trial): Promise<void> {
-  return waitForReply(trial, new RegExp(`${reviewedVersion}.*${livePlanFooter.source}`, "s"));
+function getLiveDiff(trial: Trial, version: string = reviewedVersion): Promise<void> {
+  return waitForReply(trial, new RegExp(`${version}.*${livePlanFooter.source}`, "s"));
 }
 
 async function reject(trial: Trial): Promise<void> {
@@ -191,19 +197,49 @@ async function setUpBot(trial: Trial): Promise<void> {
   await startBot(trial);
 }
 
-async function upgradeByLabel(trial: Trial): Promise<void> {
+/** The workflow no longer has a trigger for comments, so only the bot can answer. */
+async function askBotForHelp(trial: Trial): Promise<void> {
   await proposeUpdate(trial, botVersion);
-  const label = { issue_number: trial.pull.number, labels: ["talos/upgrade/talos-m02"] };
-  await trial.api.issues.addLabels({ ...trial.repo, ...label });
-
-  await approveUpgrade(trial, "talos-m02");
-  await waitForRequest(trial, "talos-m02");
+  await commentToBot(trial, "/talos help");
+  await waitForReply(trial, /\/talos help <command>/);
 }
 
 async function upgradeByBot(trial: Trial): Promise<void> {
-  await comment(trial, "/talos upgrade talos-m03");
+  await getLiveDiff(trial, botVersion);
+  await commentToBot(trial, upgrade);
+  await approveUpgrade(trial, "talos-m02");
+}
+
+async function upgradeByLabel(trial: Trial): Promise<void> {
+  const { api, repo, pull, signal } = trial;
+  await api.issues.addLabels({ ...repo, issue_number: pull.number, labels: [upgradeLabel] });
   await approveUpgrade(trial, "talos-m03");
-  await waitForRequest(trial, "talos-m03");
+
+  const isRemoved = async () => {
+    const { data } = await api.pulls.get({ ...repo, pull_number: pull.number });
+    return data.labels.every(({ name }) => name !== upgradeLabel);
+  };
+  await waitUntil("the bot has removed the label", isRemoved, { signal, minutes: 1 });
+}
+
+/** Comments, and waits for the bot's reaction, which shows that polling works. */
+async function commentToBot(trial: Trial, body: string): Promise<void> {
+  const { api, repo, signal } = trial;
+  const comment_id = await comment(trial, body);
+
+  const hasReacted = async () => {
+    const { data } = await api.reactions.listForIssueComment({ ...repo, comment_id });
+    return data.some(({ content, user }) => content === "eyes" && user?.login !== actionsLogin);
+  };
+  await waitUntil("the bot has reacted to the comment", hasReacted, { signal, minutes: 2 });
+}
+
+/** The bot's first poll also finds recent comments from the steps without the bot, and must not repeat them. */
+async function checkBotRuns({ api, repo }: Trial): Promise<void> {
+  const { data } = await api.actions.listWorkflowRuns({ ...repo, workflow_id: "talos-chatops.yaml", per_page: 100 });
+  const titles = data.workflow_runs.map((run) => run.display_title).filter((title) => requestIdInTitle(title));
+  if (titles.length !== 2)
+    throw new Error(`expected the runs of a comment and a label, but found: ${titles.join(", ")}`);
 }
 
 /** GitHub's API calls the checksum optional, but deploy/compose/start-runner.sh installs no release without it. */
@@ -216,15 +252,6 @@ async function findRunnerChecksum({ api, repo }: Trial): Promise<void> {
 async function approveUpgrade(trial: Trial, node: string): Promise<void> {
   await review(trial, "approved");
   await waitForReply(trial, new RegExp(`upgrade ${node}.*: ✅ \\D+1\\D+1`));
-}
-
-async function waitForRequest({ api, repo, pull, signal }: Trial, node: string): Promise<void> {
-  const hasSucceeded = async () => {
-    const { data } = await api.checks.listForRef({ ...repo, ref: pull.sha });
-    const ofBot = data.check_runs.filter(({ app }) => app?.slug !== "github-actions");
-    return ofBot.some(({ name, conclusion }) => name.includes(node) && conclusion === "success");
-  };
-  await waitUntil("the bot's check run has succeeded", hasSucceeded, { signal });
 }
 
 /** Opens a pull request that updates Talos on all nodes. */
