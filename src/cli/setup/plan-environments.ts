@@ -139,7 +139,7 @@ async function findReviewer(call: CommandCall, { github }: RemoteState, name: st
 function reviewersUnavailable(name: string, reason = "the repository is private"): UserError {
   return new UserError(`Cannot set the reviewers of ${name}: ${reason}`, {
     code: "approval_unavailable",
-    hint: "Required reviewers in a private repository need GitHub Enterprise. If you work alone, use --reviewers none. For a second person, use --reviewers comment (docs/guides/bot.md).",
+    hint: "Required reviewers in a private repository need GitHub Enterprise. If you work alone, use --reviewers none. For a second person, use --reviewers comment.",
   });
 }
 
