@@ -15,14 +15,14 @@ export interface BenchDelivery {
   readonly signature: string;
 }
 
-/** 90 % unrelated comments and 10 % jobs of other workflows, in the sizes that GitHub sends. */
+/** 90 % unrelated comments and 10 % unrelated labels, in the sizes that GitHub sends. */
 export function createDeliveries(secret: string): () => BenchDelivery & { readonly id: string } {
   const comment = sign("issue_comment", exampleOf("issue_comment", "created"), secret);
-  const job = sign("workflow_job", exampleOf("workflow_job", "completed"), secret);
+  const label = sign("pull_request", exampleOf("pull_request", "labeled"), secret);
   let count = 0;
   return () => {
     count += 1;
-    return { ...(count % 10 === 0 ? job : comment), id: randomUUID() };
+    return { ...(count % 10 === 0 ? label : comment), id: randomUUID() };
   };
 }
 
@@ -30,9 +30,7 @@ function exampleOf(event: string, action: string): object {
   const { examples = [] } = all.find(({ name }) => name === event) ?? {};
   const found = examples.find((example) => example["action"] === action && "repository" in example);
   if (found === undefined) throw new Error(`there is no example of ${event} ${action}`);
-  const job = found["workflow_job"];
-  // A job on the default branch would cause an API call.
-  return typeof job === "object" ? { ...found, workflow_job: { ...job, head_branch: "some-branch" } } : found;
+  return found;
 }
 
 function sign(event: string, payload: object, secret: string): BenchDelivery {
