@@ -19,7 +19,7 @@ async function receiveComment(body: string): Promise<void> {
   }));
   const probot = new Probot({ githubToken: "test", Octokit, logLevel: "fatal" });
   const metrics = { acknowledged() {}, dispatched() {}, request() {} };
-  const { handlers } = createHandlers(".github/talos-chatops.yaml", metrics, realClock);
+  const handlers = createHandlers(".github/talos-chatops.yaml", metrics, realClock);
   const log = createLog({ level: "error", secrets: [], write() {} });
   const { signal } = new AbortController();
   await probot.load(createApp(handlers, { appId: 5, serverUrl: "https://github.com", log, signal }));
@@ -37,7 +37,15 @@ async function receiveComment(body: string): Promise<void> {
 }
 
 const createdAt = new Date().toISOString();
-const commentOf = (body: string) => ({ id: 9, body, user: alice, created_at: createdAt, updated_at: createdAt });
+const commentOf = (body: string) => ({
+  id: 9,
+  body,
+  user: alice,
+  created_at: createdAt,
+  updated_at: createdAt,
+  issue_url: "https://api.github.com/repos/acme/home-ops/issues/7",
+  html_url: "https://github.com/acme/home-ops/pull/7#issuecomment-9",
+});
 
 /** Expects the calls that find out whether alice may use the bot. Any call that isn't expected fails. */
 function expectAccessCheck(permission: string) {
@@ -55,8 +63,7 @@ function expectAccessCheck(permission: string) {
 describe("createApp()", () => {
   test("reacts to a writer's command and answers it", async () => {
     const github = expectAccessCheck("write");
-    github.get("/activity").query(true).reply(200, []);
-    github.get(`/commits/${sha}/check-runs`).query(true).reply(200, { total_count: 0, check_runs: [] });
+    github.get("/issues/comments/9").reply(200, commentOf("/talos help"));
     github.post("/issues/comments/9/reactions", { content: "eyes" }).reply(201, {});
     // The bot waits for seconds until GitHub lists its reply.
     const listed: object[] = [commentOf("/talos help")];
@@ -85,7 +92,7 @@ describe("createApp()", () => {
     expect(github.pendingMocks()).toEqual([]);
   });
 
-  test("fails the delivery if GitHub fails, so that it is sent again", async () => {
+  test("fails the delivery if GitHub fails, so that polling retries it", async () => {
     interceptHttp("https://api.github.com").persist().get(/.*/).reply(500);
 
     await expect(receiveComment("/talos help")).rejects.toMatchObject({ errors: [{ code: "github_failed" }] });

@@ -1,5 +1,5 @@
 /** A real bot server, and a simulated GitHub with its App installed on one repository. */
-import { createHmac, randomBytes, randomUUID } from "node:crypto";
+import { createHmac, randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
 import { type GitHubServer, startGitHub } from "../../simulators/github/start-github.ts";
@@ -12,6 +12,7 @@ import type { Runtime } from "../../src/bot/start-bot.ts";
 import { type RunningBot, startBot } from "../../src/bot/start-bot.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
 import type { Clock } from "../../src/operations/ports/clock.ts";
+import { eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
 
 export interface StartedBot {
   readonly bot: RunningBot;
@@ -53,29 +54,23 @@ export const realClock: Clock = {
 };
 
 const noMetrics = { acknowledged() {}, dispatched() {}, request() {} };
-export const botHandlers = createHandlers("", noMetrics, realClock).handlers;
+export const botHandlers = createHandlers("", noMetrics, realClock);
 
 /** Polls with a timeout that is long enough for a busy machine. */
 export function eventually<T>(read: () => T) {
   return expect.poll(read);
 }
 
-const permissions = {
-  actions: "write",
-  checks: "write",
-  contents: "read",
-  deployments: "write",
-  issues: "write",
-  metadata: "read",
-  pull_requests: "write",
-} as const;
+/** Registers an App with exactly the permissions and events that the bot asks for. */
+export function addBotApp(world: World): App {
+  const permissions = Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access]));
+  return world.addApp({ slug: "talos-bot", permissions, events: eventNeeds.map(({ name }) => name) });
+}
 
 export async function startTestBot(setting: BotSetting = {}): Promise<StartedBot> {
   const world = createWorld();
   const repository = world.addRepository("acme/home-ops");
-  const webhookSecret = randomBytes(32).toString("hex");
-  const events = ["issue_comment", "pull_request", "workflow_run", "workflow_job"];
-  const app = world.addApp({ slug: "talos-bot", permissions, events, webhookSecret });
+  const app = addBotApp(world);
   world.install(app, repository);
   const server = await startGitHub(world);
   onTestFinished(() => server.close());
@@ -96,12 +91,12 @@ export async function startTestBot(setting: BotSetting = {}): Promise<StartedBot
   const url = `http://127.0.0.1:${bot.port}`;
   app.webhookUrl = `${url}${options.webhookPath}`;
   const send = (payload: object, differences: Partial<SentDelivery> = {}) =>
-    sendDelivery(app.webhookUrl ?? "", webhookSecret, payload, differences);
+    sendDelivery(app.webhookUrl ?? "", app.webhookSecret, payload, differences);
   const metric = async (name: string) => readMetric(await (await fetch(`${url}/metrics`)).text(), name);
   return { bot, url, world, server, app, repository, options, lines, send, metric };
 }
 
-function optionsFor(app: App, server: GitHubServer, given: Partial<BotOptions> = {}): BotOptions {
+export function optionsFor(app: App, server: GitHubServer, given: Partial<BotOptions> = {}): BotOptions {
   return {
     appId: app.id,
     privateKey: app.privateKey,
@@ -121,7 +116,7 @@ export function signature(secret: string, body: string): string {
   return `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;
 }
 
-function sendDelivery(
+export function sendDelivery(
   url: string,
   ownSecret: string,
   payload: object,
@@ -139,7 +134,7 @@ function sendDelivery(
   return fetch(url, { method, headers: given, ...(method === "POST" ? { body } : {}) });
 }
 
-function readMetric(text: string, name: string): number | undefined {
+export function readMetric(text: string, name: string): number | undefined {
   const line = text.split("\n").find((candidate) => candidate.startsWith(`${name} `));
   return line === undefined ? undefined : Number(line.slice(name.length + 1));
 }

@@ -26,6 +26,6 @@ describe("createDeliveryJournal()", () => {
   it("keeps only the newest entries", () => {
     const journal = createDeliveryJournal(2);
     for (const id of ["1", "2", "3"]) journal.admit(id);
-    expect(["1", "2", "3"].map(journal.knows)).toEqual([false, true, true]);
+    expect(["3", "2", "1"].map(journal.admit)).toEqual([false, false, true]);
   });
 });

@@ -59,6 +59,10 @@ describe("readOptions()", () => {
     expect(createPrivateKey(options.privateKey).equals(privateKey)).toBe(true);
   });
 
+  it.each([undefined, ""])("doesn't require a webhook secret (%j)", (value) => {
+    expect(optionsOf({ ...complete, WEBHOOK_SECRET: value }).webhookSecrets).toEqual([]);
+  });
+
   it("accepts the previous secret during a rotation", () => {
     const former = secret.split("").reverse().join("");
     expect(optionsOf({ ...complete, WEBHOOK_SECRET_PREVIOUS: former }).webhookSecrets).toEqual([secret, former]);
@@ -92,7 +96,6 @@ describe("readOptions()", () => {
   });
 
   it.each([
-    { name: "WEBHOOK_SECRET", value: undefined },
     { name: "WEBHOOK_SECRET", value: "development" },
     { name: "WEBHOOK_SECRET", value: "only-31-bytes-of-a-secret-00001" },
     { name: "WEBHOOK_SECRET", value: "a".repeat(64) },
@@ -121,7 +124,7 @@ describe("readOptions()", () => {
   });
 
   it("reports all problems at once", () => {
-    const problems = problemsOf({ PORT: "x" });
+    const problems = problemsOf({ PORT: "x", WEBHOOK_SECRET: "short" });
     for (const name of ["APP_ID", "PRIVATE_KEY", "WEBHOOK_SECRET", "PORT"]) {
       expect(problems).toContain(`error: ${name} `);
     }
