@@ -27,6 +27,7 @@ export interface PollOptions {
 }
 
 interface PolledEvent {
+  /** A webhook's delivery ID can't contain a colon, so a forged webhook can't mark this event as handled. */
   readonly id: string;
   /** The name of the equivalent webhook event. */
   readonly name: string;
@@ -110,7 +111,7 @@ async function readComments({ github, cursors }: WatchedRepository, since: numbe
 
   return items.map((comment): PolledEvent => {
     const payload = { action: "created", comment, issue: { number: issueNumberOf(comment) }, sender: comment.user };
-    return { id: `comment-${comment.id}`, name: "issue_comment", createdAt: comment.created_at, payload };
+    return { id: `comment:${comment.id}`, name: "issue_comment", createdAt: comment.created_at, payload };
   });
 }
 
@@ -123,7 +124,7 @@ async function readLabels({ github, cursors }: WatchedRepository, since: number,
 
     const pull = { number: issue.number, updated_at: createdAt };
     const payload = { action: event, label, pull_request: pull, sender: actor, issue_event_id: id };
-    return [{ id: `label-${id}`, name: "pull_request", createdAt, payload }];
+    return [{ id: `label:${id}`, name: "pull_request", createdAt, payload }];
   });
 }
 
