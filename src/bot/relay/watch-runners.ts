@@ -15,7 +15,8 @@ interface Watch {
   runId?: number;
   /** The job that was queued at the last check, and when the bot first saw it queued. */
   queued?: { readonly jobId: number; readonly since: number };
-  hasNotice: boolean;
+  /** Undefined if an earlier process may have posted the notice. */
+  hasNotice: boolean | undefined;
 }
 
 const minPauseMs = 20_000;
@@ -24,7 +25,8 @@ const watchForMs = 24 * 3_600_000;
 
 /** Watches a request's run in the background until it completes, for at most a day. Failures are only logged. */
 export function watchRunners(repo: BotRepository, request: UserRequest, workflow: string, clock: Clock): void {
-  void watchUntilComplete({ repo, request, workflow, hasNotice: false }, clock);
+  const isNew = clock.now() - Date.parse(request.createdAt) < runnerWaitMs;
+  void watchUntilComplete({ repo, request, workflow, hasNotice: isNew ? false : undefined }, clock);
 }
 
 async function watchUntilComplete(watch: Watch, clock: Clock): Promise<void> {
@@ -52,7 +54,8 @@ async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open
   if (job?.id !== watch.queued?.jobId) watch.queued = job && { jobId: job.id, since: clock.now() };
 
   const isOverdue = watch.queued !== undefined && clock.now() - watch.queued.since >= runnerWaitMs;
-  await updateNotice(watch, isOverdue ? job : undefined);
+  const mayBeOverdue = job !== undefined && watch.hasNotice === undefined;
+  if (isOverdue || !mayBeOverdue) await updateNotice(watch, isOverdue ? job : undefined);
   if (jobs.some(({ status }) => status !== "completed")) return "open";
 
   // Between two jobs, all listed jobs are complete too.
@@ -68,7 +71,7 @@ async function updateNotice(watch: Watch, overdue: RunJob | undefined): Promise<
   if (overdue && !hasNotice) {
     const parts = [renderRunnerNotice(overdue.labels, overdue.url)];
     await publishStickyComment(repo.github, { ...place, parts }, repo);
-  } else if (!overdue && hasNotice) {
+  } else if (!overdue && hasNotice !== false) {
     await removeStickyComment(repo.github, place, repo);
   }
   watch.hasNotice = overdue !== undefined;
