@@ -44,6 +44,20 @@ export function createRelay(services: RelayServices): Relay {
   const ignoredUntil = new LruMap<number>(5_000);
   const handled = new LruMap<true>(5_000);
   const limitRate = createRateLimit();
+  const lookups = new Map<string, Promise<SenderAccess>>();
+
+  /** Reads a sender's access. One poll can bring a stranger's comments on many issues, which then share one lookup. */
+  async function lookUpSender(senderKey: string, read: () => Promise<SenderAccess>): Promise<SenderAccess> {
+    const running = lookups.get(senderKey);
+    if (running !== undefined) {
+      const shared = await running.catch(() => undefined);
+      return shared?.access === "ignored" ? shared : read();
+    }
+
+    const lookup = read().finally(() => lookups.delete(senderKey));
+    lookups.set(senderKey, lookup);
+    return lookup;
+  }
 
   async function relay(repo: BotRepository, announcement: Announcement): Promise<Outcome> {
     const senderKey = `${repo.url} ${announcement.sender.id} ${announcement.sender.login}`;
@@ -53,7 +67,7 @@ export function createRelay(services: RelayServices): Relay {
     if (id === undefined) return "ignored";
     if (handled.get(id)) return "duplicate";
 
-    const sender = await readAccess(repo, announcement, settings);
+    const sender = await lookUpSender(senderKey, () => readAccess(repo, announcement, settings));
     if (sender.access === "ignored") {
       ignoredUntil.set(senderKey, clock.now() + ignoreForMs);
       return "ignored";
