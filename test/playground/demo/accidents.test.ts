@@ -10,7 +10,7 @@ describe.concurrent("the demo's accidents", () => {
     { scenario: "budget", shows: /default\/postgres/, failed: ["drain"], sign: "⏸️" },
     { scenario: "node-down", shows: /node_timeout/, failed: ["wait"], sign: "❌" },
     { scenario: "rollback", shows: /node_rolled_back/, failed: ["wait"], sign: "❌" },
-    { scenario: "manual-change", shows: /plan_changed/, failed: [], sign: "✋" },
+    { scenario: "manual-change", shows: /🔀/, failed: [], sign: "✋" },
   ])("$scenario stops the upgrade, and its repair finishes it", async (accident, { expect }) => {
     const { scenario, shows, failed, sign } = accident;
     const demo = await startDemo({ bundles, speed: 100, scenario, port: 0 });
