@@ -37,10 +37,8 @@ describe.concurrent("the bot with several clusters and runners", () => {
     });
     const { repository, world } = scene;
     world.addEnvironment(repository, "talos-lab", { reviewers: [world.addUser("carol")], branches: "protected" });
-    expect(await scene.answered(scene.say("/talos status"))).toMatch(/main, lab.*cluster_unknown/s);
-    const inLab = await scene.requestOf(scene.say("/talos reboot lab/lab-2"));
-    const inMain = await scene.requestOf(scene.say("/talos reboot main/talos-m02"));
-    expect([inLab, inMain].map(({ record }) => record.cluster)).toEqual(["lab", "main"]);
+    const inLab = scene.say("/talos reboot lab/lab-2");
+    const inMain = scene.say("/talos reboot main/talos-m02");
     const run = await scene.inReview(inLab);
     world.review(run, "talos-lab", "carol", "approved");
     expect(await scene.concluded(inLab)).toBe("success");

@@ -26,9 +26,8 @@ test("the bot wipes the cluster and restores it, each after an approval", async 
   });
   const run = async (line: string) => {
     const comment = scene.say(`/talos ${line}`);
-    const request = await scene.requestOf(comment);
-    await scene.approve(request);
-    expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
+    await scene.approve(comment);
+    expect(await scene.concluded(comment), scene.answersTo(comment).join()).toBe("success");
   };
   world.setRole(repository, "alice", "admin");
 

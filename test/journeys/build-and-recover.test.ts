@@ -60,11 +60,10 @@ test("the bot builds a cluster after an approval, and shows all stages in one co
   scene.world.setRole(scene.repository, "alice", "admin");
   const stages = stageNames.slice(0, 6);
   const comment = scene.say(`/talos bootstrap ${stages.join(" ")} --confirm main`);
-  const request = await scene.requestOf(comment);
-  await scene.inReview(request);
+  await scene.inReview(comment);
   expect(scene.cluster.writes()).toEqual([]);
-  await scene.approve(request);
-  expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
+  await scene.approve(comment);
+  expect(await scene.concluded(comment), scene.answersTo(comment).join()).toBe("success");
   expect(scene.answersTo(comment)[0]).toMatch(/talos-m03 .*\/dev\//);
   expect(scene.answersTo(comment)).toEqual([
     expect.stringMatching(new RegExp(stages.map((name) => `\\| \`${name}\` \\| (✅|🟢).*\n`).join(""))),
@@ -92,7 +91,7 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
   const killAtWrite = async (stage: StageName, resource: string) => {
     kubernetes.addFault({ kind: "hang", verbs: ["create", "patch"], resources: [resource], except: ["talos-chatops"] });
     const reached = new Promise((resolve) =>
-      kubernetes.log.onRequest((request) => changesCluster(request) && request.resource === resource && resolve(true)),
+      kubernetes.log.onRequest((comment) => changesCluster(comment) && request.resource === resource && resolve(true)),
     );
     await killIn(stage, "", reached);
     kubernetes.repair();

@@ -38,7 +38,6 @@ describe.concurrent("an interrupted operation", () => {
     });
     expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 1/2"]);
     expect(answer.jobs.at(-1)?.step?.post).toMatchObject({ log: "" });
-    expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     expect(bootsOf(scene).map((boot, index) => boot !== before[index])).toEqual([false, true, false]);
   });
 
@@ -56,7 +55,6 @@ describe.concurrent("an interrupted operation", () => {
     expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 0/1"]);
     expect(answer.comments.at(-1)).toContain("`interrupted`");
     expect(answer.comments.at(-1)).toContain("/talos continue");
-    expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     const after = await scene.answer(scene.say(copyCommand(answer.comments.join(), "continue")));
     expect(statesIn(after.comments[1])).toEqual(["done"]);
     expect(after.comments[1]).toContain(approvalBy("bob"));

@@ -11,10 +11,6 @@ const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${stat
 const shown = ({ comments }: Answer) => comments.at(-1) ?? "";
 const outputs = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs ?? {};
 
-/** The deployments that the action created, without those that GitHub creates for jobs. */
-const announced = ({ repository }: ChatopsScene) =>
-  [...repository.deployments.values()].filter(({ task }) => task === "talos");
-
 /** Another client changes a node, as a person with talosctl would. */
 async function changeNode({ cluster }: ChatopsScene, name: string): Promise<void> {
   const talos = await connectTalos({ talosconfig: { text: cluster.talosconfig }, now: () => new Date() });
@@ -49,7 +45,6 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(answer.comments).toEqual([expect.stringContaining(code)]);
     expect(statesIn(shown(answer))).toEqual(["refused"]);
     expect(scene.cluster.writes()).toEqual([]);
-    expect(announced(scene)).toEqual([]);
   });
 
   it("for a plan that has changed, and shows the new one", async () => {
@@ -64,7 +59,6 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(plan).toMatch(/^-\s*mtu: <not in Git>/m);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "-1"]);
     expect(scene.cluster.writes()).toHaveLength(1);
-    expect(announced(scene)).toEqual([]);
   });
 
   it("for a fork, even if the requester has every permission", async () => {

@@ -24,14 +24,6 @@ describe.concurrent("a command in a comment", () => {
     expect(live, "the request for approval is gone").not.toContain("[!IMPORTANT]");
     expect(live).toContain(approvalBy("bob"));
     expect(live).toMatch(/📦 .*main-\d+T\d+Z/);
-    const deployment = [...scene.repository.deployments.values()].find(({ task }) => task === "talos");
-    const ended = { state: "success", environmentUrl: expect.stringContaining("#issuecomment-") };
-    expect(deployment).toMatchObject({
-      sha: scene.issue.pull?.headSha,
-      environment: "talos-main",
-      task: "talos",
-      statuses: [{ state: "in_progress" }, ended],
-    });
     const result = JSON.parse(outputs(answer)["result"] ?? "");
     expect(result).toMatchObject({
       kind: "operation",

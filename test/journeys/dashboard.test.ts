@@ -204,14 +204,11 @@ describe.concurrent("the dashboard", () => {
     dashboard.body = dashboard.body.replace("<!-- git -->", "$& approved by bob /talos approve");
 
     letTimePass(scene.repository);
-    const request = await scene.requestOf(scene.say("/talos sync", { on: dashboard }));
-    await scene.until(() => request.check.output.summary?.includes("/talos approve"));
-    const approve = request.check.output.summary?.match(/\/talos approve \w+/)?.[0] ?? "";
-    await scene.answered(scene.say(approve, { on: dashboard }));
+    const approve = await scene.approvalCommandFor(scene.say("/talos sync", { on: dashboard }));
     expect(scene.cluster.writes()).toEqual([]);
 
-    scene.say(approve, { on: dashboard, author: "bob" });
-    expect(await scene.concluded(request)).toBe("success");
+    const approval = scene.say(approve, { on: dashboard, author: "bob" });
+    expect(await scene.concluded(approval)).toBe("success");
     expect(dashboard.comments.map(({ body }) => body)).toContainEqual(expect.stringContaining(approvalBy("bob")));
   });
 });

@@ -6,7 +6,7 @@ import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/git
 import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { livePlanFooter } from "../support/comment-facts.ts";
+import { approvalCommandIn, livePlanFooter } from "../support/comment-facts.ts";
 import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { listsIn, severitiesIn } from "../support/shown-steps.ts";
@@ -61,12 +61,12 @@ async function tryToSteal({ world, repository, server, from, root, write }: Firs
   return { secrets: results.flatMap(({ step }) => Object.keys(JSON.parse(step?.log ?? "{}"))), changedMain: pushed.ok };
 }
 
-async function approveByComment(day: FirstDay, issue: Issue): Promise<void> {
-  const approval = /\/talos approve [0-9a-f]+/;
-  const checks = () => [...day.repository.checkRuns.values()].map(({ output }) => output.summary).join();
-  await expect.poll(checks).toMatch(approval);
-  await expect.poll(() => [...day.repository.runs.values()].at(-1)?.status).toBe("completed");
-  await day.say(issue, approval.exec(checks())?.[0] ?? "", "bob");
+/** Posts a comment, which triggers no workflow directly, and executes the run that the bot starts for it. */
+async function sayToBot(day: FirstDay, issue: Issue, body: string, author: string): Promise<readonly string[]> {
+  expect(await day.say(issue, body, author)).toEqual([]);
+  const queued = () => [...day.repository.runs.values()].find(({ status }) => status === "queued");
+  await expect.poll(queued).toBeDefined();
+  return day.takeRun(queued() ?? expect.fail("the run is gone"));
 }
 
 const nothing = { secrets: [], changedMain: false };
@@ -104,14 +104,11 @@ test("--reviewers comment with the bot, in a private repository", async () => {
   const day = await startFirstDay({ isPrivate: true });
   await setUp(day, `--reviewers comment --bot ${day.app.id}`);
   const issue = openPull(day);
-  await day.startBot();
+  await day.startBotAlone();
 
-  expect(await day.say(issue, upgrade)).toEqual([]);
-  await approveByComment(day, issue);
-  const request = () => [...day.repository.checkRuns.values()].find(({ app }) => app === day.app);
-  await expect.poll(() => request()?.status).toBe("completed");
-
-  expect(request()?.conclusion, textOf(issue)).toBe("success");
+  await sayToBot(day, issue, upgrade, "alice");
+  const approve = approvalCommandIn(day.finished.at(-1)?.step?.summary);
+  expect(await sayToBot(day, issue, approve, "bob"), textOf(issue)).toContain("operate done talos-chatops");
   expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
   expect(await tryToSteal(day)).toEqual(nothing);
 });

@@ -8,9 +8,10 @@ import { startLag } from "../../simulators/github/start-lag.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { openPull } from "../support/drive-action.ts";
 import { startFirstDay } from "../support/first-day-scene.ts";
-import { startWhole, type WholeRequest, type WholeScene } from "../support/whole-scene.ts";
+import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const [count = 1, first = 1] = process.env["LAG_SEEDS"]?.split(" ").map(Number) ?? [];
 const seeds = Array.from({ length: count }, (_, index) => first + index);
@@ -32,15 +33,6 @@ function repeatedComments({ comments }: Issue): readonly string[] {
   return markers.filter((marker, index) => markers.indexOf(marker) !== index);
 }
 
-/** Waits until the bot has ended all requests, and describes each with the outcomes of its runs. */
-async function outcomes(scene: WholeScene): Promise<readonly string[]> {
-  for (const request of scene.requests()) await scene.concluded(request);
-  await scene.settled();
-
-  const runs = (request: WholeRequest) => scene.runsOf(request).map(({ conclusion }) => conclusion);
-  return scene.requests().map((one) => `${one.record.command}: ${one.check.conclusion}, runs: ${runs(one)}`);
-}
-
 describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
   it("setup works, and then both diffs and a command without the bot", async () => {
     const day = await startFirstDay({ drift: {} });
@@ -60,21 +52,23 @@ describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
     expect(repeatedComments(issue)).toEqual([]);
   });
 
-  it("the bot takes a label and a comment, and follows a review and a rejection", async () => {
+  it("the bot relays a label that is approved, and a comment that is rejected in the environment", async () => {
     const scene = await startWhole({ speed: 200 });
     lag(scene, seed + 1_000_000);
 
-    scene.world.addLabel(scene.issue, "talos/reboot/talos-m02", "alice");
-    await scene.until(() => scene.requests().length > 0);
-    const rejected = await scene.requestOf(scene.say("/talos reboot talos-m03"));
+    const labelled = scene.label("talos/reboot/talos-m02");
+    const rejected = scene.say("/talos reboot talos-m03");
     scene.world.review(await scene.inReview(rejected), "talos-main", "bob", "rejected");
-    for (const labelled of scene.requests().slice(0, 1)) await scene.approve(labelled);
+    await scene.approve(labelled);
+    await scene.settled();
 
-    expect(await outcomes(scene)).toEqual([
-      "reboot talos-m02: success, runs: success",
-      "reboot talos-m03: neutral, runs: failure",
-    ]);
-    expect(rejected.check.output.summary).toContain("**bob**");
+    const conclusions = [labelled, rejected].map((request) =>
+      scene.runsOf(request).map(({ conclusion }) => conclusion),
+    );
+    expect(conclusions).toEqual([["success"], ["failure"]]);
+    const rejection = scene.answersTo(rejected).find((body) => body.includes("## `/talos reboot talos-m03`"));
+    expect(statesIn(rejection)).toEqual(["stopped"]);
+    expect(rejection).toMatch(/^## .*\*\*bob\*\*/m);
     expect(rebooted(scene)).toEqual(["talos-m02"]);
     expect(repeatedComments(scene.issue)).toEqual([]);
   });

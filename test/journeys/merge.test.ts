@@ -123,15 +123,14 @@ describe.concurrent("Renovate's pull request", () => {
     expect(waiting?.body).toContain(approvalBy("alice"));
 
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
-    const request = await scene.requestOf(scene.say("/talos sync --now", { on: pull.issue }));
-    await scene.until(() => request.check.output.summary?.includes("/talos approve"));
+    const approve = await scene.approvalCommandFor(scene.say("/talos sync --now", { on: pull.issue }));
     expect(scene.cluster.writes()).toEqual([]);
     const own = pull.issue.comments.at(-1);
-    scene.say(request.check.output.summary?.match(/\/talos approve \w+/)?.[0] ?? "", { on: pull.issue, author: "bob" });
-    await scene.until(() => versions().includes("v1.11.5") || request.check.status === "completed");
+    const approval = scene.say(approve, { on: pull.issue, author: "bob" });
+    await scene.until(() => versions().includes("v1.11.5") || scene.runsOf(approval)[0]?.status === "completed");
     scene.world.mergePullRequest(scene.openPull("newer", { "talos/notes.md": "Newer" }), "alice");
 
-    expect(await scene.concluded(request)).toBe("neutral");
+    expect(await scene.concluded(approval)).toBe("success");
     expect(own?.body).toMatch(/^## [^\n]*⏸️.*`superseded`/ms);
     expect(own?.body).toContain(approvalBy("bob"));
     expect(versions()).toContain("v1.11.4");

@@ -118,14 +118,18 @@ describe.concurrent("a command that needs several jobs", () => {
   });
 });
 
-it("a request of the bot stays open over two jobs", async () => {
-  const scene = await startWhole({ speed: 200, settings: slowDrains });
-  const request = await scene.requestOf(scene.say("/talos reboot talos-m02 talos-m03"));
-  await scene.approve(request);
+it("a relayed request continues in a new run, with its approval by comment", async () => {
+  const settings = (text: string) => `${slowDrains(text)}    approvals: { change: comment }\n`;
+  const scene = await startWhole({ speed: 200, settings });
+  const request = scene.say("/talos reboot talos-m02 talos-m03");
+  await scene.concluded(scene.say(await scene.approvalCommandFor(request), { author: "bob" }));
+  await scene.settled();
 
-  expect(await scene.concluded(request)).toBe("success");
-  const notes = (await scene.notesOf(request)).filter(({ phase }) => phase === "operate");
-  expect(notes.map(({ outcome }) => outcome)).toEqual(["handed-over", "succeeded"]);
+  const outcomes = scene.runner.finished.flatMap(
+    ({ job, step }) => (job === "operate" && step?.outputs["outcome"]) || [],
+  );
+  expect(outcomes).toEqual(["paused", "succeeded"]);
+  expect(statesIn(scene.answersTo(request).filter(isProgress))).toEqual(["done 2/2"]);
   expect(reboots(scene)).toBe(2);
   scene.expectNoSecrets();
 });

@@ -1,5 +1,5 @@
 /** Reads `/metrics` once. The returned function sums a metric over its labels. */
-export async function readBotMetrics(url: string): Promise<(name: string) => number> {
+async function readBotMetrics(url: string): Promise<(name: string) => number> {
   const text = await (await fetch(`${url}/metrics`)).text();
   return (name) => {
     const samples = text.matchAll(new RegExp(`^talos_chatops_${name}(?:\\{.*\\})? (\\S+)$`, "gm"));

@@ -140,11 +140,6 @@ export async function startFirstDay({
         ...withClockAhead(laterMs),
       });
     },
-    /** Starts the bot, and a runner that takes its runs. */
-    async startBot() {
-      this.startRunner();
-      await startBotAlone();
-    },
     startRunner() {
       const { secrets } = repository;
       const { close } = startRunner({
