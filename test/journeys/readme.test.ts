@@ -13,16 +13,18 @@ import { statesIn } from "../support/comment-facts.ts";
 import { readService } from "../support/compose-file.ts";
 import { dashboardsOf, verdictOf } from "../support/dashboard.ts";
 import { type Owner, startOwner } from "../support/owner-scene.ts";
+import { adminPermissions } from "../support/setup-scene.ts";
 import { severitiesIn } from "../support/shown-steps.ts";
 
 const [, flags] = /^\$ .* setup (.+)/m.exec(readFileSync("README.md", "utf8")) ?? [];
 const [old, next] = ["v1.11.5", "v1.11.6"];
+const me = "acme";
 const nightMs = 12 * 3_600_000;
 
 test("a comment, an approval, a night, a label and the merge upgrade the cluster, and alarm nobody", async () => {
   const owner = await startOwner();
   const { repository, world } = owner;
-  const output = await owner.setup(`${flags} --yes`, owner.variables);
+  const output = await owner.setup(`${flags} --yes`, { ...owner.variables, GITHUB_TOKEN: usePersonalAccount(owner) });
   expect(severitiesIn(output)).not.toContain("error");
   let stopBot = await startBotService(owner, output);
   await owner.changeMain(owner.merge);
@@ -31,7 +33,7 @@ test("a comment, an approval, a night, a label and the merge upgrade the cluster
   await owner.check(pull);
   expect(bodiesOf(pull)).toEqual([expect.stringContaining(next)]);
 
-  await owner.say(pull, "/talos upgrade talos-m02");
+  await owner.say(pull, "/talos upgrade talos-m02", me);
   await approveNextRun(owner, pull);
   expect(versionsOf(owner)).toEqual([old, next, old]);
   expectCalm(owner, "after the comment", [pull]);
@@ -43,22 +45,30 @@ test("a comment, an approval, a night, a label and the merge upgrade the cluster
   expectCalm(owner, "after the night", [pull]);
 
   expect.soft([...repository.labels.keys()]).toContain("talos/sync");
-  world.addLabel(pull, "talos/sync", "alice");
+  world.addLabel(pull, "talos/sync", me);
   await approveNextRun(owner, pull);
   expect(versionsOf(owner)).toEqual([next, next, next]);
   expectCalm(owner, "after the label", [pull]);
 
   await stopBot();
   world.push(repository, pull.pull?.headRef ?? "", { "README.md": "The requests are on the commit before this one." });
-  await owner.changeMain(() => world.mergePullRequest(pull, "alice", "squash"));
+  await owner.changeMain(() => world.mergePullRequest(pull, me, "squash"));
   await expectNoRepeat(owner, pull, output);
   expectCalm(owner, "after the merge", []);
 
   expect(statesIn(bodiesOf(pull))).toEqual(["done 1/1", "done 3/3"]);
   expect([...repository.runs.values()].map(({ conclusion }) => conclusion)).not.toContain("failure");
-  // The bot has no public address, so GitHub has never reached it.
-  expect(botOf(owner)?.deliveries.filter(({ outcome }) => outcome?.status === "OK")).toEqual([]);
+  // The App has no webhook, so the bot has found every request by polling.
+  expect(botOf(owner)).toMatchObject({ isWebhookActive: false, deliveries: [] });
 });
+
+/** Turns the repository's owner into a user on the free plan, and returns that user's token. */
+function usePersonalAccount({ repository, world }: Owner): string {
+  Object.assign(repository.owner, { type: "User" });
+  Object.assign(repository, { plan: "free" });
+  world.setRole(repository, me, "admin");
+  return world.addToken({ actor: repository.owner, permissions: adminPermissions, repositories: [repository] }).value;
+}
 
 /** Runs the command of the Compose file's bot, and returns a function that stops it. */
 async function startBotService({ clock }: Owner, setupOutput: string): Promise<() => Promise<unknown>> {
@@ -76,7 +86,7 @@ async function startBotService({ clock }: Owner, setupOutput: string): Promise<(
   return stop;
 }
 
-/** Executes the run that the bot starts. alice approves her own command, and no node changes before that. */
+/** Executes the run that the bot starts. The owner approves their own command, and no node changes before that. */
 async function approveNextRun(owner: Owner, pull: Issue): Promise<void> {
   const { cluster, repository, world } = owner;
   const writes = cluster.writes().length;
@@ -87,13 +97,10 @@ async function approveNextRun(owner: Owner, pull: Issue): Promise<void> {
     async review(run, environment) {
       expect(statesIn(bodiesOf(pull)).at(-1)).toBe("needs-approval");
       expect(cluster.writes()).toHaveLength(writes);
-      world.review(run, environment, "alice", "approved");
+      world.review(run, environment, me, "approved");
     },
   });
   expect(jobs, bodiesOf(pull).at(-1)).toContain("operate done talos-main");
-
-  await expect.poll(() => requestsOf(owner).at(-1)?.status).toBe("completed");
-  expect(requestsOf(owner).at(-1)?.conclusion).toBe("success");
 }
 
 /** Runs the scheduled comparison of the nodes with the default branch. */
@@ -122,23 +129,21 @@ function expectCalm(owner: Owner, when: string, unmerged: readonly Issue[]): voi
   expect.soft(seen, when).toEqual({ signs: ["✅"], mentions: [], warnings: [], needsOwner: [], phone: [], named });
 }
 
-/** Checks whether a dashboard needs alice for more than the approval of her own command, which links to its run. */
+/** Checks whether a dashboard needs the owner for more than the approval of their own command, which links to its run. */
 function needsOwner(body: string): boolean {
   const asksForApproval = /^.*\n.*`(upgrade talos-m02|sync)`.*\/actions\/runs\//.test(body);
   return verdictOf({ body }) === "✋" && !asksForApproval;
 }
 
-/** A new process fetches the earlier commands again. It answers a new one after that, in the same lane. */
+/** Restarts the bot, which polls the recent label again. Its reply to a later comment shows that it has handled the label. */
 async function expectNoRepeat(owner: Owner, pull: Issue, setupOutput: string): Promise<void> {
-  const { world, repository, server } = owner;
+  const { world, repository } = owner;
   const before = { runs: repository.runs.size, comments: pull.comments.length };
-  const { id } = world.comment(pull, { author: "alice", body: "/talos whoami" });
-  await server.webhooks.settled();
+  const { id } = world.comment(pull, { author: me, body: "/talos help" });
 
   const stop = await startBotService(owner, setupOutput);
   await expect.poll(() => pull.comments.at(-1)?.id).not.toBe(id);
   await stop();
-  expect(requestsOf(owner)).toHaveLength(2);
   expect([repository.runs.size, pull.comments.length]).toEqual([before.runs, before.comments + 2]);
 }
 
@@ -152,8 +157,4 @@ function versionsOf({ cluster }: Owner): readonly string[] {
 
 function botOf({ world }: Owner) {
   return [...world.state.apps.values()].find(({ slug }) => slug.startsWith("talos-chatops-acme"));
-}
-
-function requestsOf(owner: Owner) {
-  return [...owner.repository.checkRuns.values()].filter(({ app }) => app === botOf(owner));
 }
