@@ -2,14 +2,16 @@ import { getOctokit } from "@actions/github";
 import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import type { GitHub } from "./connect-github.ts";
-import { clientOptions } from "./create-client.ts";
+import { clientOptions, reportFailures } from "./create-client.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 
 /** Connects a workflow job to its repository, with the client of the Actions toolkit. */
 export function connectToolkit(connection: GitHubConnection): GitHub {
   const [owner = "", repo = ""] = connection.repository.split("/");
   const client = getOctokit(connection.token, clientOptions(connection), retry, throttling);
-  const { graphql: query } = getOctokit(connection.token, clientOptions(connection));
+  const plainClient = getOctokit(connection.token, clientOptions(connection));
+  reportFailures(client, connection);
+  reportFailures(plainClient, connection);
 
-  return { octokit: async () => client, query, at: { owner, repo } };
+  return { octokit: async () => client, query: plainClient.graphql, at: { owner, repo } };
 }

@@ -5,11 +5,12 @@
  */
 
 import { logLine } from "../../report/text/terminal.ts";
+import { howToConfirmBot } from "../doctor/check-app.ts";
 import { type Finding, renderFindings } from "../doctor/finding.ts";
 import { openGitHub } from "../doctor/open-github.ts";
 import { describeSetup } from "../setup/describe-setup.ts";
 import { planSetup, type SetupPlan } from "../setup/plan-setup.ts";
-import { applySteps, confirmSteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
+import { applySteps, confirmSteps, formatSteps } from "../setup/run-steps.ts";
 import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -19,32 +20,28 @@ import { examine } from "./doctor.ts";
 
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
-  try {
-    const state = await readSetupState(call, "setup");
-    const plan = await planSetup(call, state, planTakeBack);
-    const changes = plan.steps.filter(({ apply }) => apply);
+  const state = await readSetupState(call, "setup");
+  const plan = await planSetup(call, state, planTakeBack);
+  const changes = plan.steps.filter(({ apply }) => apply);
 
-    call.output.say(describeSetup(call, state, plan));
-    call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
-    if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
+  call.output.say(describeSetup(call, state, plan));
+  call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
+  if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
 
-    return call.options.flag("dryRun")
-      ? report(call, [...plan.steps, ...plan.afterMerge], {})
-      : await checkSetup(call, state, plan);
-  } catch (error) {
-    throw withUserTokenHint(error);
-  }
+  return call.options.flag("dryRun")
+    ? report(call, [...plan.steps, ...plan.afterMerge], {})
+    : await checkSetup(call, state, plan);
 }
 
 /** The findings of `doctor` that a question or a step has covered. */
 const saidAlready =
-  /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|deliveries_\w+)$/;
+  /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|bot_unknown)$/;
 
 /** Runs `doctor` as if the pull request were merged, and shows what it finds wrong. */
 async function checkSetup(
   call: CommandCall,
   { local }: SetupState,
-  { steps, access, checksRunner, proposal, afterMerge }: SetupPlan,
+  { steps, settings, access, checksRunner, proposal, afterMerge }: SetupPlan,
 ): Promise<ExitCode> {
   const { output } = call;
   const start = access?.start;
@@ -64,7 +61,8 @@ async function checkSetup(
     title: `Merge ${proposed.url}`,
     manual: checksRunner ? "A comment there then says whether the runner is ready." : "",
   };
-  const last = [fix, start && { ...start, manual: "" }, merge].filter((step) => !!step);
+  const confirmBot = access && settings.bot && { title: "Confirm that the bot is running", manual: howToConfirmBot };
+  const last = [fix, start && { ...start, manual: "" }, merge, confirmBot].filter((step) => !!step);
   report(call, [...steps, ...last, ...afterMerge], { pullRequest: proposed?.url, findings, start });
   return problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }

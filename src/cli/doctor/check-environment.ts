@@ -19,8 +19,8 @@ export function checkEnvironment(cluster: Cluster, environment: string, facts: E
     return [error("environment_missing", message, `${settingsPage}, New environment: ${environment}.`)];
   }
   if (lookup.kind === "forbidden") {
-    const message = `The token can't read the protection rules of ${environment}`;
-    return [unknown("environment_unknown", message, "Use a token with Actions: read.")];
+    const message = `The token can't read the protection rules of ${environment}: ${lookup.reason}`;
+    return [unknown("environment_unknown", message)];
   }
 
   const rules = lookup.value;
@@ -52,7 +52,8 @@ function checkReviewers(
 
   const message = `Nobody can approve changes to the cluster ${name}: ${environment} has no required reviewers`;
   if (!isPrivate) return [error("reviewers_missing", message, `${page}, and add at least two required reviewers.`)];
-  const fix = "Run talos-chatops setup with --reviewers none, or with --reviewers comment to approve through the bot.";
+  const fix =
+    "Run talos-chatops setup with --reviewers none, or with --reviewers comment so that a second person approves by comment.";
   return [error("reviewers_unavailable", `${message}. Private repositories need GitHub Enterprise for them`, fix)];
 }
 

@@ -1,5 +1,5 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
-import type { Lookup } from "../../adapters/github/github-error.ts";
+import { type Lookup, withReason } from "../../adapters/github/github-error.ts";
 import { isOurs, isSelfHosted, type Workflow } from "../../adapters/github/read-workflow.ts";
 import type { BotSettings, Cluster } from "../../desired/cluster/cluster.ts";
 import { fitsSettings } from "../../desired/cluster/sync-schedule.ts";
@@ -80,7 +80,7 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
   const title = runName.replaceAll(requestInput, "");
   const namesRequest = title !== runName && /\brequest\b/.test(title);
   if (!namesRequest) {
-    const message = `The bot can't find the runs of ${path}: their titles don't name the request`;
+    const message = `The action will refuse the bot's requests: the run titles of ${path} lack the request ID`;
     yield error("run_name_missing", message, copy("run-name"));
   }
   if (!uses.some(isOurs)) yield error("action_missing", `${path} doesn't use talos-chatops`, copy("jobs"));
@@ -103,7 +103,7 @@ function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: bool
     yield error("pull_request_runner", message, "Delete it, and run talos-chatops setup.");
   }
   if (hasBot && triggers.includes("issue_comment")) {
-    const message = `Both ${path} and the bot answer comments: every command would run twice`;
+    const message = `Both ${path} and the bot answer comments: every command would start two workflow runs`;
     yield error("workflow_conflict", message, "Remove the workflow or its `issue_comment` trigger.");
   }
 }
@@ -126,7 +126,11 @@ function* checkJobs({ path, version, shortJobs, setsPermissions }: Workflow): Fi
 export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
   const fix = 'Choose "Read repository contents and packages permissions" in Settings, Actions, General.';
   if (lookup.kind !== "found") {
-    return yield unknown("defaults_unknown", "The token can't read the default workflow permissions", fix);
+    return yield unknown(
+      "defaults_unknown",
+      withReason("The token can't read the default workflow permissions", lookup),
+      fix,
+    );
   }
 
   if (lookup.value.writes) yield warning("defaults_write", "Workflows get write access by default", fix);
@@ -138,7 +142,7 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
   if (disabled.kind !== "found") {
     return yield unknown(
       "disabled_unknown",
-      "The token can't see disabled workflows",
+      withReason("The token can't see disabled workflows", disabled),
       "Use a token with Actions: read.",
     );
   }
