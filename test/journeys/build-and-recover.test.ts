@@ -91,7 +91,7 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
   const killAtWrite = async (stage: StageName, resource: string) => {
     kubernetes.addFault({ kind: "hang", verbs: ["create", "patch"], resources: [resource], except: ["talos-chatops"] });
     const reached = new Promise((resolve) =>
-      kubernetes.log.onRequest((request) => changesCluster(comment) && request.resource === resource && resolve(true)),
+      kubernetes.log.onRequest((request) => changesCluster(request) && request.resource === resource && resolve(true)),
     );
     await killIn(stage, "", reached);
     kubernetes.repair();
