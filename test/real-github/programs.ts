@@ -60,7 +60,7 @@ export async function startBot(trial: Trial): Promise<void> {
   createInterface(child.stdout).on("line", (line) => seen.lines.push(line));
 
   const isReady = async () => seen.lines.some((line) => line.includes('"message":"ready"'));
-  await waitUntil("the bot is ready", isReady, { signal, minutes: 2 });
+  await waitUntil("the bot has signed in", isReady, { signal, minutes: 2 });
 }
 
 function start(trial: Trial, program: string, given: { readonly args: readonly string[]; readonly variables: object }) {

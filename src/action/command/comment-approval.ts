@@ -48,7 +48,7 @@ export async function verifyCommentApproval(
 
   throw new UserError("Command not run: the approval ID doesn't match the current plan", {
     code: "plan_changed",
-    hint: "If the ID is the one in the job summary, the plan or the talosconfig has changed since then. Ask the requester to repeat the command.",
+    hint: "If the ID is the one in the job summary, the plan, a node's state or the talosconfig has changed since then. Ask the requester to repeat the command to get a new plan.",
   });
 }
 

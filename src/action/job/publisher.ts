@@ -114,9 +114,13 @@ export function createPublisher(
       if (posted) log.info(`Comment: ${posted.url}`);
       return posted?.id;
     },
-    async react(commentId, content, signal) {
+    async react(commentId, content, signal = options.signal) {
       if (commentId === undefined) return;
-      await post((_, abortable) => reactToComment(github, { commentId, content }, abortable), signal);
+      // A failed plan job would skip the operate job, so a missing reaction must not fail the step.
+      await reactToComment(github, { commentId, content }, { signal }).catch((error: unknown) => {
+        if (!(error instanceof UserError)) throw error;
+        log.warn(error.message);
+      });
     },
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),
     isClean(texts, planRedactor) {

@@ -1,4 +1,5 @@
 /** An operation may occupy the only runner, where the job of `/talos abort` would wait for its end. So it reads that comment itself. */
+
 import { type CommentCursor, listNewComments, type NewComment } from "../../adapters/github/comments.ts";
 import { isIssueFor } from "../../adapters/github/dashboard-issue.ts";
 import { hasCallsToSpare } from "../../adapters/github/rate-limit.ts";
@@ -6,17 +7,22 @@ import { isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
+import { retryHint } from "../../chatops/refusals.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, openCommand } from "../command/command-context.ts";
-import { commandIn } from "../command/verify-command.ts";
+import { commandIn, readRequestTime } from "../command/verify-command.ts";
 import type { Publisher } from "../job/publisher.ts";
 
-interface Relay {
+interface AbortScope {
   readonly cluster: Cluster;
   readonly context: Pick<CommandContext, "repository">;
+}
+
+interface Relay extends AbortScope {
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
   /** The job has waited for a reviewer, whose approval overrules an earlier abort. */
@@ -44,6 +50,29 @@ interface Abort extends Omit<NewComment, "body"> {
   readonly command: Command;
 }
 
+/**
+ * Refuses to start an operation if `/talos abort` followed the comment or label that started this run.
+ *
+ * The abort's own job may have run while this run was queued, and found nothing to stop.
+ *
+ * @throws UserError `cancelled`
+ */
+export async function refuseAborted(cluster: Cluster, context: CommandContext): Promise<void> {
+  const { event, repository } = context;
+  const trigger = event.approval?.comment ?? event;
+  const triggeredAt = await readRequestTime(trigger, repository);
+  if (triggeredAt === undefined) return;
+
+  // GitHub's times are whole seconds, so the IDs order the comments within the same second.
+  const cursor = { since: new Date(triggeredAt - 1_000).toISOString(), lastId: trigger.commentId ?? 0 };
+  const inbox: Inbox = { cursor, waiting: new Map(), denied: new Set() };
+  await readAborts(inbox, { cluster, context }, repository.signal);
+
+  const abort = await findPermitted(inbox, { cluster, context }, repository.signal);
+  if (abort === undefined) return;
+  throw new UserError(`Command not run: ${abort.author.login} aborted it`, { code: "cancelled", hint: retryHint });
+}
+
 /** Passes the first permitted abort to the cluster lock. It ends with `signal`, and never throws. */
 export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promise<void> {
   const inbox: Inbox = { waiting: new Map(), denied: new Set() };
@@ -51,6 +80,7 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
   while (!signal.aborted) {
     try {
       await clock.sleep(pollEveryMs, signal);
+      inbox.cursor ??= await findFirstCursor(relay, signal);
       await readAborts(inbox, relay, signal);
       const abort = await findPermitted(inbox, relay, signal);
       if (abort !== undefined && (await deliver(abort, relay, signal))) return;
@@ -61,18 +91,22 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
 }
 
 /** Adds the aborts in new comments to the inbox. */
-async function readAborts(inbox: Inbox, relay: Relay, signal: AbortSignal): Promise<void> {
-  const since = inbox.cursor?.since ?? (relay.paused ? findGapStart(relay.paused) : await readStart(relay, signal));
-  if (since === undefined) return;
+async function readAborts(inbox: Inbox, { cluster, context }: AbortScope, signal: AbortSignal): Promise<void> {
+  if (inbox.cursor === undefined) return;
 
-  const { github } = relay.context.repository;
-  const { comments, cursor } = await listNewComments(github, inbox.cursor ?? { since, lastId: 0 }, { signal });
+  const { github } = context.repository;
+  const { comments, cursor } = await listNewComments(github, inbox.cursor, { signal });
   inbox.cursor = cursor;
 
   for (const { body, ...comment } of comments.filter(({ author }) => !inbox.denied.has(author.id))) {
-    const command = findAbort(body, relay.cluster);
+    const command = findAbort(body, cluster);
     if (command !== undefined) inbox.waiting.set(keyOf(comment), { ...comment, command });
   }
+}
+
+async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<CommentCursor | undefined> {
+  const since = relay.paused ? findGapStart(relay.paused) : await readStart(relay, signal);
+  return since === undefined ? undefined : { since, lastId: 0 };
 }
 
 /** Finds since when no job has read the comments. An abort from before the approval doesn't count. */
@@ -98,7 +132,7 @@ function findAbort(body: string, cluster: Cluster): Command | undefined {
 }
 
 /** Looks up the authors of the waiting aborts. Those who may be strangers come last, and can wait for calls to spare. */
-async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: Relay, signal: AbortSignal) {
+async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: AbortScope, signal: AbortSignal) {
   const named = cluster.permissions.flatMap(({ users = [] }) => users).map((login) => login.toLowerCase());
   const isKnown = ({ author, isAssociated }: Abort) => isAssociated || named.includes(author.login.toLowerCase());
 
@@ -123,11 +157,7 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: R
 const keyOf = ({ author, issue }: Pick<Abort, "author" | "issue">) => `${author.id} ${issue}`;
 
 /** On the dashboard of another cluster, an abort has to name this one. */
-async function isInPlace(
-  { command, issue }: Abort,
-  { cluster, context }: Pick<Relay, "cluster" | "context">,
-  signal: AbortSignal,
-) {
+async function isInPlace({ command, issue }: Abort, { cluster, context }: AbortScope, signal: AbortSignal) {
   if (issue === undefined) return true;
   return isIssueFor(
     context.repository.github,

@@ -24,6 +24,7 @@ import {
   verifyCommand,
   verifyRun,
 } from "../command/verify-command.ts";
+import { refuseAborted } from "./relay-abort.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;
@@ -73,6 +74,9 @@ export async function verifyOperation(
 
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
+  // A review comes directly before the job, so it overrules an earlier abort.
+  if (policy.kind !== "environment") await refuseAborted(cluster, context);
+
   const verifyAgain = async () => {
     await verifyOperation(operation, open);
   };

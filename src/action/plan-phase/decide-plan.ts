@@ -1,5 +1,6 @@
 /** The plan phase's part in an approval by comment: it offers a plan, and later handles `approve` or `reject`. */
 
+import { readComment } from "../../adapters/github/comments.ts";
 import { editComment } from "../../adapters/github/sticky-comment.ts";
 import { isApprovable } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
@@ -51,7 +52,9 @@ export async function findApprovedRequest(command: DecisionCommand, context: Com
   const request = await openRequest(plan, { name: "approve", author: context.event.author }, job);
 
   const approval = { comment: context.event, planCommentId: plan.planCommentId };
-  const event = withApproval(request.event, approval, job.connector);
+  // Unrelated pushes to the default branch must not void the plan. `continue` takes its commit from the journal.
+  const plannedSha = request.command.name === "continue" ? undefined : plan.sha;
+  const event = withApproval({ ...request.event, plannedSha }, approval, job.connector);
   return { ...request.operation, context: openCommand(event, job.repository, job.inputs.cluster) };
 }
 
@@ -136,6 +139,7 @@ async function openRequest(plan: PendingPlan, decision: Decision, { inputs, repo
   }
   return {
     event,
+    command,
     operation: { number: plan.position, command: formatCommand(command), cluster: subject.cluster.name },
   };
 }
@@ -145,13 +149,23 @@ function alreadyDecided({ name, author }: Decision): UserError {
     `${author.login} has already commented to ${name} this plan, and only the first decision counts`,
     {
       code: "already_decided",
-      hint: "To get a new plan, repeat the original command. To stop a running operation, run `abort`.",
+      hint: "If that comment has failed, delete it and try again. To stop an approved operation, run `abort`.",
     },
   );
 }
 
-/** Replaces the status in a plan's comment. The edit is what prevents a second decision, so a failure is thrown. */
-function closePlan({ planCommentId }: Pick<PendingPlan, "planCommentId">, status: string, context: CommandContext) {
-  const { repository } = context;
-  return editComment(repository.github, planCommentId, (text) => replaceStatus(text, status), repository);
+/**
+ * Replaces the status in a plan's comment. The edit is what prevents a second decision, so a failure is thrown.
+ *
+ * @throws UserError `already_decided` if the comment has changed while this job was planning, `github_failed`
+ */
+async function closePlan(plan: Pick<PendingPlan, "planCommentId">, status: string, { repository }: CommandContext) {
+  const comment = await readComment(repository.github, plan.planCommentId, repository);
+  if (comment === undefined || comment.edited) {
+    throw new UserError("The plan was approved, rejected, edited or deleted in the meantime", {
+      code: "already_decided",
+      hint: "To get a new plan, repeat the original command.",
+    });
+  }
+  await editComment(repository.github, comment, (text) => replaceStatus(text, status), repository);
 }

@@ -1,7 +1,8 @@
 /**
  * Finds the plans that wait for `/talos approve` or `/talos reject`.
  *
- * A writer can forge a plan's comment, so the comment only points to a request. The approval ID authenticates both.
+ * A writer can forge a plan's comment, so the comment only points to a request and a commit. The approval ID
+ * authenticates all three.
  */
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
@@ -9,7 +10,7 @@ import { listRecentComments, type ReadComment } from "../../adapters/github/comm
 import { isAuthor, markedKey, readIdentity } from "../../adapters/github/own-comments.ts";
 import type { ApprovalCommand, CommandScope } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
-import { awaitsApprovalComment, isUnderWay } from "../../report/operation/command-status.ts";
+import { awaitsApprovalComment, isUnderWay, plannedCommitIn } from "../../report/operation/command-status.ts";
 import { approvalIdPrefix } from "../command/approval-id.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import type { Decision } from "../command/comment-approval.ts";
@@ -24,6 +25,8 @@ export interface PendingPlan {
   readonly requestId: string;
   /** The command's position in its request, from 1. */
   readonly position: number;
+  /** The commit that the plan was made for. `unlock` has none. */
+  readonly sha: string | undefined;
   /** Posted before the current decision. Their authors may lack permission, and their runs may not have started yet. */
   readonly earlierDecisions: readonly Decision[];
 }
@@ -42,8 +45,15 @@ export async function findPendingPlans(command: DecisionCommand, context: Comman
       const [topic, requestId, position] = markedKey(plan.body)?.split(" ") ?? [];
       if (topic !== "request" || requestId === undefined) return [];
 
-      const earlierDecisions = comments.flatMap((comment) => decisionsIn(comment, plan));
-      return { planCommentId: plan.id, number: plan.number, requestId, position: Number(position), earlierDecisions };
+      const earlierDecisions = comments.flatMap((comment) => decisionsIn(comment, plan, command));
+      return {
+        planCommentId: plan.id,
+        number: plan.number,
+        requestId,
+        position: Number(position),
+        sha: plannedCommitIn(plan.body),
+        earlierDecisions,
+      };
     });
 }
 
@@ -68,11 +78,19 @@ function refersTo({ plan: id, cluster }: DecisionCommand, plan: ReadComment): bo
   return id === undefined || id.startsWith(approvalIdPrefix(plan.id));
 }
 
-function decisionsIn({ id, author, body, isByPerson }: ReadComment, plan: ReadComment): readonly Decision[] {
+/** Lists the decisions in a comment that compete with the current one. */
+function decisionsIn(
+  { id, author, body, isByPerson }: ReadComment,
+  plan: ReadComment,
+  current: DecisionCommand,
+): readonly Decision[] {
   if (id <= plan.id || !isByPerson) return [];
 
   return findCommandLines(body).flatMap(({ text }) => {
     const command = commandIn(text);
+    // A plan has only one valid ID, so two approvals with different IDs can't both succeed.
+    if (command?.name === "approve" && current.name === "approve" && command.plan !== current.plan) return [];
+
     const isDecision = command?.name === "approve" || command?.name === "reject";
     return isDecision && refersTo(command, plan) ? { name: command.name, author } : [];
   });

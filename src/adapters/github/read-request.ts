@@ -4,13 +4,15 @@ import { takesCommands } from "../../shared/own-issue.ts";
 import { awaitComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
+import { listLabelEvents } from "./pull-request.ts";
 
 type RequestFields = Omit<UserRequest, "id">;
 
 /**
  * Reads the comment or label event with this request ID.
  *
- * @returns undefined if it doesn't exist, was created by a bot or an App, or is on an issue that takes no commands
+ * @returns undefined if it doesn't exist, was withdrawn, was created by a bot or an App, or is on an issue that takes no
+ * commands
  */
 export async function readRequest(
   github: GitHub,
@@ -57,6 +59,11 @@ async function readLabelRequest(
   const { event, label, actor, issue, created_at: createdAt, performed_via_github_app: app } = response.data;
   if (event !== "labeled" || !label?.name || !issue?.pull_request) return undefined;
   if (actor?.type !== "User" || app) return undefined;
+
+  // Normally the bot removes the label. A user who removes it first has withdrawn the command.
+  const history = await listLabelEvents(github, { number: issue.number, label: label.name }, options);
+  const removal = history.find(({ id, isAdded }) => id > eventId && !isAdded);
+  if (removal?.actor?.type === "User") return undefined;
 
   const author = { id: actor.id, login: actor.login };
   return { number: issue.number, author, createdAt, source: { kind: "label", label: label.name } };

@@ -1,7 +1,7 @@
 /** Keeps one comment on a pull request up to date. A long comment has several parts. */
 
 import { awaitVisible } from "./await-visible.ts";
-import { issueNumberOf } from "./comments.ts";
+import type { ReadComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { despiteLock } from "./despite-lock.ts";
 import { awaitApi, ignoreStatus, mayHaveHappened } from "./github-error.ts";
@@ -95,16 +95,12 @@ export async function retireStickyComment(
  */
 export async function editComment(
   github: GitHub,
-  id: number,
+  comment: ReadComment,
   edit: (text: string) => string,
   options: GitHubCallOptions,
 ) {
-  const { rest, repo } = await openApi(github, options);
-  const { data } = await awaitApi(rest.issues.getComment({ ...repo, comment_id: id }), "read the comment");
-
-  const [marker, ...lines] = (data.body ?? "").split(/\r?\n/);
-  const body = `${marker}\n${edit(lines.join("\n"))}`;
-  await awaitApi(update(github, { id, number: issueNumberOf(data) }, body, options), "update the comment");
+  const [marker, ...lines] = comment.body.split(/\r?\n/);
+  await awaitApi(update(github, comment, `${marker}\n${edit(lines.join("\n"))}`, options), "update the comment");
 }
 
 /** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */

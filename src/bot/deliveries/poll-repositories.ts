@@ -122,7 +122,7 @@ async function readLabels({ github, cursors }: WatchedRepository, since: number,
   return items.flatMap(({ id, event, label, issue, actor, created_at: createdAt }): PolledEvent[] => {
     if (event !== "labeled" || !issue?.pull_request) return [];
 
-    const pull = { number: issue.number, updated_at: createdAt };
+    const pull = { number: issue.number };
     const payload = { action: event, label, pull_request: pull, sender: actor, issue_event_id: id };
     return [{ id: `label:${id}`, name: "pull_request", createdAt, payload }];
   });
@@ -133,7 +133,7 @@ function enqueue(event: PolledEvent, { github, installationId }: WatchedReposito
   const { clock, journal, queue } = options;
   const { id, name } = event;
   const failedAt = journal.failedAt(id);
-  if (failedAt !== undefined && clock.now() - failedAt < retryAfterMs) return;
+  if (failedAt !== undefined && clock.now() < nextAttemptAt(event, failedAt)) return;
   if (!journal.admit(id)) return;
 
   const repository = { name: github.at.repo, owner: { login: github.at.owner } };
@@ -141,6 +141,11 @@ function enqueue(event: PolledEvent, { github, installationId }: WatchedReposito
   const bytes = Buffer.byteLength(JSON.stringify(payload));
   if (!queue.offer({ id, name, payload, bytes, lane: laneOf(id, payload), receivedAt: clock.now() }))
     journal.forget(id);
+}
+
+/** Returns when to retry a failed event. The pause grows with the event's age. */
+function nextAttemptAt({ createdAt }: PolledEvent, failedAt: number): number {
+  return failedAt + Math.max(retryAfterMs, (failedAt - Date.parse(createdAt)) / 4);
 }
 
 function reportFailure(error: unknown, { log, metrics, signal }: PollOptions): void {

@@ -19,15 +19,18 @@ export interface BotRepository {
   readonly signal: AbortSignal;
 }
 
-/** Adds a reaction, and returns whether it is new. A failure is only logged, because the command can still run. */
-export async function react(repo: BotRepository, commentId: number, content: Reaction): Promise<boolean> {
-  try {
-    return await reactToComment(repo.github, { commentId, content }, repo);
-  } catch (error) {
+/** Adds a reaction, and returns whether it is new. A failure is only logged. */
+export function react(repo: BotRepository, commentId: number, content: Reaction): Promise<boolean> {
+  return reactToComment(repo.github, { commentId, content }, repo).catch(logFailure(repo));
+}
+
+/** Returns a `catch` handler for an acknowledgement, without which the command can still run. */
+export function logFailure({ log }: BotRepository): (error: unknown) => false {
+  return (error) => {
     if (!(error instanceof UserError)) throw error;
-    repo.log.failure("cannot add the reaction", error);
+    log.failure("cannot acknowledge the request", error);
     return false;
-  }
+  };
 }
 
 /** Reads the settings at `sha`. Nodes that the settings don't list are discovered at `nodesSha`. */

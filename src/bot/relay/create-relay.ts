@@ -6,16 +6,16 @@
  */
 
 import { LruMap } from "toad-cache";
-import { awaitVisible, maxLagMs } from "../../adapters/github/await-visible.ts";
+import { maxLagMs } from "../../adapters/github/await-visible.ts";
 import { isRefused } from "../../adapters/github/github-error.ts";
-import { findLabeling, removeLabel } from "../../adapters/github/pull-request.ts";
+import { listLabelEvents, removeLabel } from "../../adapters/github/pull-request.ts";
 import { readRequest } from "../../adapters/github/read-request.ts";
 import { maxRequestAgeMs, parseRequest, type UserRequest } from "../../chatops/request.ts";
 import { formatRequestId } from "../../chatops/request-id.ts";
 import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type BotRepository, react, type SettingsCache } from "../github/repository.ts";
+import { type BotRepository, logFailure, react, type SettingsCache } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { decideRequest, refusalOf } from "./decide-request.ts";
 import { createRateLimit, type RateVerdict } from "./limit-rate.ts";
@@ -90,15 +90,12 @@ export function createRelay(services: RelayServices): Relay {
   };
 }
 
-/** Returns the request's ID. For a label from a webhook, it looks up the issue event, which can appear a moment later. */
+/** Returns the request's ID. A label's webhook lacks it, and if GitHub doesn't list that event yet, polling finds it later. */
 async function findRequestId(repo: BotRepository, announcement: Announcement): Promise<string | undefined> {
   if (announcement.kind === "comment") return formatRequestId(announcement);
   if (announcement.id !== undefined) return formatRequestId({ kind: "label", id: announcement.id });
 
-  // The times of the webhook and the issue event can fall on both sides of a whole second.
-  const earliest = Date.parse(announcement.at) - 1_000;
-  const find = () => findLabeling(repo.github, { ...announcement, by: announcement.sender.id }, repo);
-  const event = await awaitVisible(repo.github, find, (found) => Date.parse(found?.at ?? "") >= earliest, repo);
+  const event = (await listLabelEvents(repo.github, announcement, repo)).findLast(({ isAdded }) => isAdded);
   return event && formatRequestId({ kind: "label", id: event.id });
 }
 
@@ -157,5 +154,5 @@ async function respond(
  */
 function acknowledge(repo: BotRepository, { number, source }: UserRequest): Promise<boolean> {
   if (source.kind === "comment") return react(repo, source.commentId, "eyes");
-  return removeLabel(repo.github, { number, label: source.label }, repo);
+  return removeLabel(repo.github, { number, label: source.label }, repo).catch(logFailure(repo));
 }

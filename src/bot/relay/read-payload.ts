@@ -13,7 +13,7 @@ import type { Identity } from "../../chatops/permission.ts";
 export type Announcement = { readonly number: number; readonly sender: Identity } & (
   | { readonly kind: "comment"; readonly id: number }
   /** A webhook doesn't include the ID of the label event, but a poll does. */
-  | { readonly kind: "label"; readonly id: number | undefined; readonly label: string; readonly at: string }
+  | { readonly kind: "label"; readonly id: number | undefined; readonly label: string }
 );
 
 const id = z.int().check(z.positive());
@@ -26,7 +26,7 @@ const commentPayload = z.object({
 
 const labelPayload = z.object({
   label: z.object({ name: z.string() }),
-  pull_request: z.object({ number: id, updated_at: z.iso.datetime() }),
+  pull_request: z.object({ number: id }),
   sender: person,
   issue_event_id: z.optional(id),
 });
@@ -49,5 +49,5 @@ export function readLabelPayload(payload: unknown): Announcement | undefined {
   if (data === undefined || parseLabel(data.label.name) === undefined) return undefined;
 
   const { label, pull_request: pull, sender, issue_event_id: id } = data;
-  return { kind: "label", id, label: label.name, at: pull.updated_at, number: pull.number, sender };
+  return { kind: "label", id, label: label.name, number: pull.number, sender };
 }

@@ -1,10 +1,11 @@
-/** GitHub keeps a job queued for a day without telling anyone, so the bot reports a job that no runner picks up. */
+/** Reports what a run can't report itself: a job that no runner picks up, or a plan job that fails without a reply. */
 
+import { listRecentComments } from "../../adapters/github/comments.ts";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
-import { isWaitingForRunner, listJobs, type RunJob, readRun } from "../../adapters/github/workflow-run.ts";
+import { isPlanJob, isWaitingForRunner, listJobs, type RunJob, readRun } from "../../adapters/github/workflow-run.ts";
 import type { UserRequest } from "../../chatops/request.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
-import { renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
+import { renderPlanFailure, renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
 import type { BotRepository } from "../github/repository.ts";
 import { findRun } from "./start-run.ts";
 
@@ -60,7 +61,21 @@ async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open
 
   // Between two jobs, all listed jobs are complete too.
   const run = await readRun(repo.github, watch.runId, repo);
-  return run === undefined || run.status === "completed" ? "completed" : "open";
+  if (run !== undefined && run.status !== "completed") return "open";
+
+  if (run !== undefined && jobs.find(isPlanJob)?.conclusion === "failure") await reportPlanFailure(watch, run.id);
+  return "completed";
+}
+
+/** Links to the failed run, unless a comment already does so. GitHub notifies nobody about a run that an App started. */
+async function reportPlanFailure({ repo, request }: Watch, runId: number): Promise<void> {
+  const { id, number, createdAt: since } = request;
+  const path = `/actions/runs/${runId}`;
+  const comments = await listRecentComments(repo.github, { number, since }, repo);
+  if (comments.some(({ body }) => body.includes(`${path})`))) return;
+
+  const parts = [renderPlanFailure(repo.url + path)];
+  await publishStickyComment(repo.github, { number, key: `failure ${id}`, parts }, repo);
 }
 
 /** Posts the notice about an overdue job, or removes the notice once there is no such job. */

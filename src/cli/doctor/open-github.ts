@@ -1,4 +1,5 @@
 /** The GitHub clients that the user's token and the App's key allow. */
+
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -6,6 +7,7 @@ import { promisify } from "node:util";
 import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { connectApp } from "../../adapters/github/connect-app.ts";
 import { connectGitHub, type GitHub } from "../../adapters/github/connect-github.ts";
+import type { GitHubConnection } from "../../adapters/github/github-connection.ts";
 import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
 import { findCheckout, readRemote } from "../../adapters/workspace/git.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -31,11 +33,15 @@ const publicApi = "https://api.github.com";
  *
  * @throws UserError `input_invalid`, `credential_invalid`
  */
-export async function openGitHub(call: CommandCall, root: string): Promise<GitHubClients> {
+export async function openGitHub(
+  call: CommandCall,
+  root: string,
+  onFailure?: GitHubConnection["onFailure"],
+): Promise<GitHubClients> {
   const { output } = call;
   const { repository, apiUrl } = await findRepository(call, root);
   const log = { warn: (message: string) => output.say(`note: ${message}`) };
-  const connection = { apiUrl, repository: repository ?? "", log, onFailure: noteRefusals(log.warn), paced: false };
+  const connection = { apiUrl, repository: repository ?? "", log, onFailure, paced: false };
 
   const token = (await readToken(call)) ?? (repository && (await readGhToken(call, root, apiUrl)));
   const credentials = await readAppKey(call, repository);
@@ -46,16 +52,6 @@ export async function openGitHub(call: CommandCall, root: string): Promise<GitHu
     github: repository === undefined || token === undefined ? undefined : connectGitHub({ ...connection, token }),
     app: credentials && (await connectApp(credentials, connection)),
     byToken: (value) => connectGitHub({ ...connection, token: value }),
-  };
-}
-
-/** Reports each distinct 403 once. `setup` and `doctor` tolerate many of them, such as by leaving a step to the user. */
-function noteRefusals(note: (message: string) => void) {
-  const noted = new Set<string>();
-  return (description: string, status: number | undefined) => {
-    if (status !== 403 || noted.has(description)) return;
-    noted.add(description);
-    note(description);
   };
 }
 

@@ -55,7 +55,7 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
   // `renew` changes no file.
   const command = name === "renew" ? "setup" : name;
 
-  const clients = await openGitHub(call, local.root);
+  const clients = await openGitHub(call, local.root, noteRefusals(call));
   const remote = clients.github && (await readRemote(clients.github, command, call));
 
   const files = remote ? openRepositoryFiles(remote.github, remote.branch.sha) : local.files;
@@ -115,4 +115,14 @@ async function readRemote(github: GitHub, command: SetupState["command"], call: 
   const rules = await readBranchRules(github, branch.name, call);
   const proposal = await findOpenProposal(github, { command, login, into: branch.name }, call);
   return { github, login, branch, rules, proposal };
+}
+
+/** Creates a listener that prints each distinct 403 once. `setup` tolerates many of them by leaving a step to the user. */
+function noteRefusals({ output }: CommandCall) {
+  const noted = new Set<string>();
+  return (description: string, status: number | undefined) => {
+    if (status !== 403 || noted.has(description)) return;
+    noted.add(description);
+    output.say(`note: ${description}`);
+  };
 }

@@ -118,6 +118,12 @@ export function awaitsApprovalComment(comment: string): boolean {
   return splitStatus(status).state.startsWith(openStates.approval) && status.includes(approveCommand);
 }
 
+/** Returns the commit that a plan's introduction links to. */
+export function plannedCommitIn(comment: string): string | undefined {
+  const [introduction = ""] = splitStatus(comment).status.split("\n");
+  return /\/commit\/([0-9a-f]{40,64})\)/.exec(introduction)?.[1];
+}
+
 /** Renders the end of a plan's job summary, with the line that approves the plan. */
 export function approvalInstructions(approvalId: string, lifetimeHours: number): string {
   return [

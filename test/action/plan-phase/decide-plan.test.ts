@@ -32,11 +32,12 @@ function talosconfigWith(key: string): string {
 }
 
 /** alice has requested a reboot, and the plan waits for a comment. bob and carol may approve it. */
-async function startPlan() {
+async function startPlan({ isMerged = false } = {}) {
   const scene = await startRequestScene();
   const { world, repository, issue } = scene;
   scene.settle(approvalsBy("comment"));
   world.setRole(repository, "carol", "write");
+  if (isMerged) world.mergePullRequest(issue, "alice", "squash");
   for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
 
   const cluster = new World({});
@@ -53,8 +54,7 @@ async function startPlan() {
   const eventOf = ({ id, user, body }: Comment) => {
     return { id: String(id), author: user, lines: [body], pullRequest: issue.number, commentId: id };
   };
-  const answer = (comment: Comment) => {
-    const job = openJob();
+  const answer = (comment: Comment, job = openJob()) => {
     return answerLine(comment.body, 1, openCommand(eventOf(comment), job.repository), job);
   };
   const operate = async (comment: Comment, operation: PlannedOperation | undefined) => {
@@ -68,7 +68,7 @@ async function startPlan() {
   const id = /^\/talos approve (\w{32})$/m.exec(offered.summary ?? "")?.[1] ?? expect.fail(JSON.stringify(offered));
   const plan = issue.comments.at(-1) ?? expect.fail("no plan was posted");
   const approve = (author = "bob") => say(author, `approve ${id}`);
-  return { ...scene, variables, say, answer, operate, approve, request, offered, id, plan };
+  return { ...scene, variables, openJob, say, answer, operate, approve, request, offered, id, plan };
 }
 
 type Plan = Awaited<ReturnType<typeof startPlan>>;
@@ -100,8 +100,51 @@ describe("/talos approve", () => {
 
   it("accepts only the first of two approvals whose runs overlap", async () => {
     const { answer, approve } = await startPlan();
-    const results = await Promise.all([approve("bob"), approve("carol")].map(answer));
+    const results = await Promise.all([approve("bob"), approve("carol")].map((approval) => answer(approval)));
     expect(results.map(({ operation }) => operation?.command)).toEqual([command, undefined]);
+  });
+
+  it("accepts the right ID after a mistyped one", async () => {
+    const { answer, approve, say, id } = await startPlan();
+    expect(await answer(say("bob", `approve ${id.slice(0, 8).padEnd(32, "0")}`))).toEqual(refusal("plan_changed"));
+    expect((await answer(approve())).operation).toBeDefined();
+  });
+
+  it.each([
+    { path: "apps/a.yaml", result: { operation: { command } } },
+    { path: "talos/a.yaml", result: refusal("head_moved") },
+  ])("on a merged pull request, checks whether a later push to $path affects the cluster", async ({ path, result }) => {
+    const { answer, approve, world, repository } = await startPlan({ isMerged: true });
+    world.push(repository, "main", { [path]: "1" });
+    expect(await answer(approve())).toMatchObject(result);
+  });
+
+  it("doesn't overwrite a rejection that arrives while it plans again", async () => {
+    const { answer, approve, openJob, say, world, plan } = await startPlan();
+    const rejection = say("carol", "reject");
+    world.editComment(rejection, rejection.body, { person: "bob" });
+
+    const job = openJob();
+    const { withCluster } = job.connector;
+    job.connector.withCluster = (...args) => answer(rejection).then(() => withCluster(...args));
+
+    expect(await answer(approve(), job)).toEqual(refusal("already_decided"));
+    expect(statesIn(plan.body)).toEqual(["stopped"]);
+  });
+
+  it("isn't stopped by an earlier abort, a stranger's abort, or a reaction that fails", async () => {
+    const { answer, approve, openJob, operate, say, server } = await startPlan();
+    say("alice", "abort");
+    const approval = approve();
+    say("mallory", "abort");
+
+    const job = openJob();
+    server.faults.add({ path: /\/reactions/, fault: { kind: "status", status: 422 }, times: 1 });
+    await job.publisher.react(approval.id, "eyes");
+    const { operation } = await answer(approval, job);
+
+    expect(job.publisher.problems).toEqual([]);
+    expect(await operate(approval, operation)).toMatchObject({ approvedBy: ["bob"] });
   });
 
   it.each(["approve", "reject"])("can't undo an earlier %s by deleting it and restoring the plan", async (name) => {
@@ -169,6 +212,7 @@ describe("the operate job of an approval by comment", () => {
   it.each<[string, string, (plan: Plan, approval: Comment, operation: object) => unknown]>([
     ["an edited approval", "comment_changed", ({ world }, approval) => world.editComment(approval, approval.body)],
     ["a deleted approval", "comment_changed", ({ world }, approval) => world.deleteComment(approval)],
+    ["a later abort", "cancelled", ({ say }) => say("alice", "abort")],
     ["a demoted approver", "permission_denied", ({ world, repository }) => world.setRole(repository, "bob", "read")],
     ["another digest", "plan_changed", (_, __, operation) => Object.assign(operation, { digest: "f".repeat(64) })],
     ["a switch to reviews", "plan_changed", ({ settle }) => settle(approvalsBy("environment"))],

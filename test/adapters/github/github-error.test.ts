@@ -16,7 +16,7 @@ async function connectTo(response: StubResponse) {
   const apiUrl = await startStubApi(() => response);
   const connection = { token: "t", apiUrl, repository: "acme/lab", log: console, paced: false, retryUnitMs: 1 };
   const logged: string[] = [];
-  return { connection, logged, github: connectToolkit(connection, (line) => logged.push(line)) };
+  return { connection, logged, github: connectToolkit({ ...connection, onFailure: (line) => logged.push(line) }) };
 }
 
 const headers = { "x-accepted-github-permissions": "issues=write; pull_requests=write" };

@@ -11,6 +11,24 @@ describe("a label", () => {
     expect([...pull.labels]).toEqual([]);
   });
 
+  it("starts one run if the user removed it and added it again before the bot saw it", async () => {
+    const { world, pull, label, dispatched } = await startRelayScene();
+    world.addLabel(pull, "talos/sync", "alice");
+    world.removeLabel(pull, "talos/sync", "alice");
+    const id = await label("talos/sync");
+
+    expect(dispatched()).toEqual([id]);
+  });
+
+  it("starts its run even if the bot can't remove it", async () => {
+    const { server, label, wait, dispatched } = await startRelayScene();
+    server.faults.add({ path: /\/labels\//, fault: { kind: "status", status: 403 }, times: 100 });
+    const id = await label("talos/sync");
+    await wait();
+
+    expect(dispatched()).toEqual([id]);
+  });
+
   it("starts a run on a merged pull request", async () => {
     const { world, pull, label, dispatched } = await startRelayScene();
     world.mergePullRequest(pull, "alice", "squash");

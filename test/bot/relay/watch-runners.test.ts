@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { enterEnvironment } from "../../../simulators/github/runs/gate.ts";
 import { addJob, beginJob, completeJob } from "../../../simulators/github/runs/job-lifecycle.ts";
+import { completeRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import type { Job } from "../../../simulators/github/runs/run-state.ts";
 import { minuteMs, startRelayScene } from "../../support/relay-scene.ts";
 
@@ -83,4 +84,20 @@ describe("the runner notice", () => {
     await time.pass(minuteMs);
     expect(replies()).toEqual([]);
   });
+});
+
+it.each([
+  { name: "reports a plan job that failed without a reply", hasReply: false, notices: 1 },
+  { name: "adds nothing to the reply of a failed plan job", hasReply: true, notices: 0 },
+])("the bot $name", async ({ hasReply, notices }) => {
+  const { world, pull, time, site, run, plan, pickUp } = await startQueuedRun();
+  const reply = `[Run](https://github.com/acme/home-ops/actions/runs/${run.id})`;
+  world.comment(pull, { author: "github-actions[bot]", body: hasReply ? reply : "An unrelated comment" });
+  const before = pull.comments.length;
+
+  pickUp(plan);
+  completeJob(site, plan, "failure");
+  completeRun(site);
+  await time.pass(minuteMs);
+  expect(pull.comments.slice(before)).toHaveLength(notices);
 });
