@@ -20,6 +20,7 @@ export const journeyFiles = [
   "action/schedule/late-schedule",
   "adapters/kubernetes/{connect-kubernetes,contract}",
   "adapters/talos/{connect-talos,long-calls,{observe,read}-simulated-nodes,response-bursts}",
+  "bot/deliveries/poll-repositories",
   "operations/{on-merge/{absent-workers,after},sync/*}",
   "operations/{bootstrap/{helmfile,objects},new-pods,time-limit}",
 ].map((pattern) => `test/${pattern}.test.ts`);

@@ -114,12 +114,12 @@ describe("pollRepositories()", () => {
     server.faults.add({ path: /\/dispatches$/, fault: { kind: "status", status: 502 }, times: Infinity });
     await stopBots();
     comment("/talos status");
-    await time.pass(14 * minuteMs);
+    await time.pass(11 * minuteMs);
     await restart();
-    await time.pass(minuteMs);
+    await time.pass(4 * minuteMs);
 
-    expect(errors()).toHaveLength(3);
-    expect(await callsDuring(() => time.pass(minuteMs))).toEqual([]);
+    expect(errors()).toHaveLength(2);
+    expect(await callsDuring(() => time.pass(5 * minuteMs))).toEqual([]);
   });
 
   it("finds a new installation within a minute", async () => {

@@ -45,7 +45,7 @@ describe("a request is handled once", () => {
   });
 
   it("if its webhook arrives before the API shows it", async () => {
-    const scene = await startRelayScene("webhook");
+    const scene = await startRelayScene("both");
     const fault = { kind: "stale", state: copyState(scene.world.state) } as const;
     for (const path of [/comments\/\d+$/, /\d+\/events/, /events\/\d+$/]) scene.server.faults.add({ path, fault });
     const expectOnce = postRequests(scene);
