@@ -10,7 +10,7 @@ import { textsOf } from "./setup-scene.ts";
 
 /** Leaves out the record of the past: commits, closed issues and pull requests, runs, checks and deployments. */
 export function githubState(state: State, repository: Repository): readonly string[] {
-  const { objects, activity, runs, checkRuns, deployments, issues, branches, ...rest } = repository;
+  const { objects, activity, runs, runCounts, checkRuns, deployments, issues, branches, ...rest } = repository;
   return flatten("github", {
     ...rest,
     branches: new Set(branches.keys()),
