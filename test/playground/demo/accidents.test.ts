@@ -45,7 +45,7 @@ describe.concurrent("the demo's accidents", () => {
     if (scenario !== "node-down") return;
 
     await post("/next", { author: "alice" });
-    await expect.poll(() => issue.comments.at(-1)?.body).toContain("`history talos-m02`");
+    await expect.poll(() => issue.comments.at(-1)?.body).toContain("`/talos history talos-m02`");
     expect(issue.comments.at(-1)?.body).toMatch(/✅ `continue: upgrade talos-m02`.*❌ `upgrade talos-m02`/s);
   });
 
