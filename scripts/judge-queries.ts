@@ -66,6 +66,6 @@ const descendantsOf = (node: ts.Node): ts.Node[] => [node, ...node.getChildren()
 function sendsGraphql(node: ts.Node): boolean {
   if (!ts.isCallExpression(node)) return false;
 
-  const isSender = /(^|\.)(graphql(\.\w+)?|query|queryRepository)$/.test(node.expression.getText());
+  const isSender = /(^|\.)(graphql(\.\w+)?|query|queryRepository|sendRepositoryQuery)$/.test(node.expression.getText());
   return isSender || /\/graphql["`]$/.test(node.arguments[0]?.getText() ?? "");
 }

@@ -107,7 +107,6 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   kubernetes_failed: ["A Kubernetes API call failed.", "Fix the cause in the message, then run `continue`."],
   kubernetes_unreachable: ["No Kubernetes API server answers.", "Check access to port 6443, and run `etcd status`."],
   label_refused: ["This command can't be given as a label.", "Use a comment."],
-  label_unknown: ["GitHub has no record that you added the label.", "Remove the label, and add it again."],
   layout_unknown: [
     "It isn't clear which files make up each node's config.",
     "Write or complete the [settings](settings.md) by hand.",

@@ -49,10 +49,8 @@ export interface Quota {
 /** One attempt to send an event to an App. */
 export interface Delivery {
   readonly id: number;
-  /** Redeliveries keep the GUID. */
   readonly guid: string;
   readonly deliveredAt: string;
-  readonly isRedelivery: boolean;
   readonly event: string;
   readonly action: string | null;
   readonly installationId: number | null;

@@ -19,7 +19,7 @@ export function renderRunnerNotice(labels: readonly string[], runUrl: string | u
   ].join("\n");
 }
 
-/** Reports a plan job that failed before it could reply. */
+/** Reports a plan job that ended before it could reply. */
 export function renderPlanFailure(runUrl: string): string {
-  return `> [!CAUTION]\n> The workflow failed before it could answer your command, and no operation was started. See ${safeLink("the workflow run", runUrl)} for the error, and then repeat the command.\n`;
+  return `> [!CAUTION]\n> The workflow ended before it could answer your command, and no operation was started. See ${safeLink("the workflow run", runUrl)} for the reason.\n`;
 }

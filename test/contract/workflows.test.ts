@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { evaluateText } from "../../simulators/runner/evaluate-expression.ts";
 import { inputDefaults } from "../../src/action/job/inputs.ts";
 import { outputNames } from "../../src/action/job/outputs.ts";
-import { requestIdInTitle } from "../../src/chatops/request-id.ts";
+import { requestIdInTitle } from "../../src/shared/request-id.ts";
 
 interface Job {
   readonly uses?: string;

@@ -6,7 +6,7 @@ import { parseDocument } from "yaml";
 import { readFiles } from "../../playground/playground-repository.ts";
 import { actionsLogin } from "../../src/adapters/github/own-comments.ts";
 import { sealSecret } from "../../src/adapters/github/seal-secret.ts";
-import { requestIdInTitle } from "../../src/chatops/request-id.ts";
+import { requestIdInTitle } from "../../src/shared/request-id.ts";
 import { livePlanFooter } from "../support/comment-facts.ts";
 import { labWorkflow, versions } from "./lab.ts";
 import { cloneOf, createClone, runSetup, startBot } from "./programs.ts";

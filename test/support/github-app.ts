@@ -17,18 +17,29 @@ export interface AppScene extends TestGitHub {
 }
 
 export interface AppSceneOptions extends TestGitHubOptions {
-  /** Subscriptions in addition to the bot's. */
+  /** Subscriptions in addition to the default ones. */
   readonly moreEvents?: readonly string[];
 }
 
-/** An App with the bot's own permissions and events. */
+/** An App with the bot's permissions and events, and those for checks, deployments and runs. */
 export async function startAppScene({ moreEvents = [], ...options }: AppSceneOptions = {}): Promise<AppScene> {
   const github = await startTestGitHub(options);
   const { world, server, repository } = github;
   const app = world.addApp({
     slug: "talos-bot",
-    permissions: Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access])),
-    events: [...eventNeeds.map(({ name }) => name), ...moreEvents],
+    permissions: {
+      ...Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access])),
+      checks: "write",
+      deployments: "read",
+    },
+    events: [
+      ...eventNeeds.map(({ name }) => name),
+      "check_run",
+      "deployment_review",
+      "workflow_job",
+      "workflow_run",
+      ...moreEvents,
+    ],
   });
   const receiver = await startReceiver(app);
   const installation = world.install(app, repository);

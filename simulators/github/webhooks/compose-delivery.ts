@@ -35,7 +35,6 @@ export function composeDelivery(
     id: state.nextId(),
     guid,
     deliveredAt: state.now().toISOString(),
-    isRedelivery: false,
     event: event.event,
     action: event.action ?? null,
     installationId: installation?.id ?? idOf(payload["installation"]),
@@ -43,19 +42,6 @@ export function composeDelivery(
     url: app.webhookUrl ?? "",
     headers: headersOf(app, { event: event.event, guid, body }, apiUrl),
     body,
-    outcome: undefined,
-  };
-}
-
-/** A redelivery uses the App's current secret and URL. */
-export function composeRedelivery(state: State, app: App, earlier: Delivery, apiUrl: string): Delivery {
-  return {
-    ...earlier,
-    id: state.nextId(),
-    deliveredAt: state.now().toISOString(),
-    isRedelivery: true,
-    url: app.webhookUrl ?? "",
-    headers: headersOf(app, earlier, apiUrl),
     outcome: undefined,
   };
 }

@@ -1,14 +1,12 @@
 /** Delivers webhooks like GitHub: signed, logged, unordered and without automatic retries. */
 import { setTimeout as wait } from "node:timers/promises";
 import type { App, Delivery, State, WorldEvent } from "../state.ts";
-import { composeDelivery, composeRedelivery, recipientsOf } from "./compose-delivery.ts";
+import { composeDelivery, recipientsOf } from "./compose-delivery.ts";
 import { type DeliveryFault, DeliveryFaults } from "./delivery-faults.ts";
 import { sendDelivery, unreachable } from "./send-delivery.ts";
 
 export interface Webhooks {
   readonly faults: DeliveryFaults;
-  /** Sends the event of an earlier delivery again, with the same GUID. */
-  redeliver(app: App, delivery: Delivery): void;
   /** Waits until all deliveries are done. Apps may still be working on them. */
   settled(): Promise<void>;
   /** Stops listening and aborts deliveries in progress. */
@@ -68,7 +66,6 @@ export function startWebhooks(state: State, { apiUrl, answerWithinMs = 10_000 }:
   };
   return {
     faults,
-    redeliver: (app, delivery) => dispatch(app, composeRedelivery(state, app, delivery, apiUrl)),
     settled,
     close: async () => {
       state.listeners.delete(listen);

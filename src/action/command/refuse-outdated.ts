@@ -10,18 +10,24 @@ import { planChanges } from "../../plan/plan-changes.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { JobRepository, Target } from "../job/repository.ts";
+import type { CommandTarget } from "./command-context.ts";
 
 /**
  * Refuses a pull request's commit if it lacks the default branch's changes to the cluster's files.
  *
  * @throws UserError `branch_outdated`
  */
-export async function refuseOutdated(target: Target, cluster: Cluster, repository: JobRepository): Promise<void> {
+export async function refuseOutdated(
+  target: Target & Pick<CommandTarget, "ignoredSha">,
+  cluster: Cluster,
+  repository: JobRepository,
+): Promise<void> {
   const missing = await findMissingChanges(target, cluster, repository);
   if (missing.length === 0) return;
 
-  const subject = target.isMerged ? "its plan" : `#${target.pullRequest}`;
-  const hint = target.isMerged
+  const usesDefaultBranch = target.isMerged || target.ignoredSha !== undefined;
+  const subject = usesDefaultBranch ? "its plan" : `#${target.pullRequest}`;
+  const hint = usesDefaultBranch
     ? "Post the command again to get a new plan."
     : "Select Update branch, or merge the default branch into it. Then read the new plan and repeat the command.";
   throw new UserError(

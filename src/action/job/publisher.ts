@@ -118,8 +118,8 @@ export function createPublisher(
       if (commentId === undefined) return;
       // A failed plan job would skip the operate job, so a missing reaction must not fail the step.
       await reactToComment(github, { commentId, content }, { signal }).catch((error: unknown) => {
-        if (!(error instanceof UserError)) throw error;
-        log.warn(error.message);
+        if (signal === options.signal) signal.throwIfAborted();
+        log.warn(error instanceof UserError ? error.message : "Cannot react to the comment: the request timed out");
       });
     },
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),

@@ -9,8 +9,10 @@ import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { retryHint } from "../../chatops/refusals.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import { isAborted } from "../../operations/state/approval.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, openCommand } from "../command/command-context.ts";
@@ -25,7 +27,7 @@ interface AbortScope {
 interface Relay extends AbortScope {
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
-  /** The job has waited for a reviewer, whose approval overrules an earlier abort. */
+  /** The job has waited for a reviewer, so only an abort from after the job's start is relayed. */
   readonly wasReviewed?: boolean;
   /** The journal, if the job continues the operation of an earlier one. */
   readonly paused?: Pick<OperationRecord, "pausedAt" | "approval">;
@@ -53,7 +55,8 @@ interface Abort extends Omit<NewComment, "body"> {
 /**
  * Refuses to start an operation if `/talos abort` followed the comment or label that started this run.
  *
- * The abort's own job may have run while this run was queued, and found nothing to stop.
+ * The abort's own job may have run while this run was queued, and found nothing to stop. GitHub doesn't say when an
+ * environment was reviewed, so an abort from before the review counts too.
  *
  * @throws UserError `cancelled`
  */
@@ -69,8 +72,26 @@ export async function refuseAborted(cluster: Cluster, context: CommandContext): 
   await readAborts(inbox, { cluster, context }, repository.signal);
 
   const abort = await findPermitted(inbox, { cluster, context }, repository.signal);
-  if (abort === undefined) return;
-  throw new UserError(`Command not run: ${abort.author.login} aborted it`, { code: "cancelled", hint: retryHint });
+  if (abort !== undefined) throw aborted(`${abort.author.login} aborted it`);
+}
+
+/** Builds the port that compares an approval by comment with the cluster's last abort, whose comment a writer may have deleted. */
+export async function earlierAbortPort({
+  event,
+  repository,
+}: CommandContext): Promise<Pick<OperatePorts, "onEarlierAbort">> {
+  const approvedAt = event.approval && (await readRequestTime(event.approval.comment, repository));
+  if (approvedAt === undefined) return {};
+
+  return {
+    onEarlierAbort(abortedAt) {
+      if (isAborted(approvedAt, abortedAt)) throw aborted("it was aborted after its approval");
+    },
+  };
+}
+
+function aborted(reason: string): UserError {
+  return new UserError(`Command not run: ${reason}`, { code: "cancelled", hint: retryHint });
 }
 
 /** Passes the first permitted abort to the cluster lock. It ends with `signal`, and never throws. */

@@ -46,7 +46,7 @@ import { markReported, threadOf } from "../job/tell.ts";
 import { concludeMerge } from "./conclude-merge.ts";
 import { findOutlook } from "./find-outlook.ts";
 import { nextRunPorts } from "./next-run.ts";
-import { relayAbort } from "./relay-abort.ts";
+import { earlierAbortPort, relayAbort } from "./relay-abort.ts";
 import {
   isSuccess,
   type OperateOutcome,
@@ -349,7 +349,11 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
 
 /** Builds the ports of an operation that a command started. The sync workflow brings its own. */
 async function commandPorts(verified: VerifiedOperation, record: OperationRecord | undefined, publisher: Publisher) {
-  return { ...approvalPort(verified, record), ...(await newerMergePort(verified, publisher)) };
+  return {
+    ...approvalPort(verified, record),
+    ...(await earlierAbortPort(verified.context)),
+    ...(await newerMergePort(verified, publisher)),
+  };
 }
 
 /** Stores a new approval in the journal, for the runs that resume the operation. */

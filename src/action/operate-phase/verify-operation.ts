@@ -74,8 +74,7 @@ export async function verifyOperation(
 
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
-  // A review comes directly before the job, so it overrules an earlier abort.
-  if (policy.kind !== "environment") await refuseAborted(cluster, context);
+  await refuseAborted(cluster, context);
 
   const verifyAgain = async () => {
     await verifyOperation(operation, open);

@@ -24,8 +24,9 @@ export function createClient(connection: GitHubConnection): RepositoryClient {
 
 /** Passes each failed REST or GraphQL request of a client to the connection's `onFailure`. */
 export function reportFailures({ hook }: Pick<Octokit, "hook">, { onFailure }: GitHubConnection): void {
-  hook.after("request", ({ data, status }, { url }) => {
-    if (url.endsWith("/graphql") && data?.errors) onFailure?.(describeGraphqlErrors(data), status);
+  hook.after("request", ({ data, status }, request) => {
+    // Only GraphQL reports errors in a successful response.
+    if (data?.errors && "query" in request) onFailure?.(describeGraphqlErrors(data), status);
   });
   hook.error("request", (error) => {
     const description = describeRequestError(error);

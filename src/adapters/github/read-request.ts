@@ -1,6 +1,6 @@
 import type { UserRequest } from "../../chatops/request.ts";
-import { parseRequestId } from "../../chatops/request-id.ts";
 import { takesCommands } from "../../shared/own-issue.ts";
+import { parseRequestId } from "../../shared/request-id.ts";
 import { awaitComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";

@@ -1,7 +1,7 @@
 /** Finds the workflow runs that were started for a request. */
 
 import type { UserRequest } from "../../chatops/request.ts";
-import { requestIdInTitle } from "../../chatops/request-id.ts";
+import { requestIdInTitle } from "../../shared/request-id.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import { actionsLogin } from "./own-comments.ts";

@@ -1,6 +1,7 @@
 /** Reports what a run can't report itself: a job that no runner picks up, or a plan job that fails without a reply. */
 
 import { listRecentComments } from "../../adapters/github/comments.ts";
+import { readRequest } from "../../adapters/github/read-request.ts";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { isPlanJob, isWaitingForRunner, listJobs, type RunJob, readRun } from "../../adapters/github/workflow-run.ts";
 import type { UserRequest } from "../../chatops/request.ts";
@@ -63,7 +64,10 @@ async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open
   const run = await readRun(repo.github, watch.runId, repo);
   if (run !== undefined && run.status !== "completed") return "open";
 
-  if (run !== undefined && jobs.find(isPlanJob)?.conclusion === "failure") await reportPlanFailure(watch, run.id);
+  // A run with an invalid workflow file has no jobs.
+  const hasFailed =
+    jobs.length === 0 || jobs.some((each) => isPlanJob(each) && each.hasRunner && each.conclusion !== "success");
+  if (run !== undefined && hasFailed) await reportPlanFailure(watch, run.id);
   return "completed";
 }
 
@@ -73,6 +77,8 @@ async function reportPlanFailure({ repo, request }: Watch, runId: number): Promi
   const path = `/actions/runs/${runId}`;
   const comments = await listRecentComments(repo.github, { number, since }, repo);
   if (comments.some(({ body }) => body.includes(`${path})`))) return;
+  // A withdrawn request is expected to fail.
+  if ((await readRequest(repo.github, id, repo)) === undefined) return;
 
   const parts = [renderPlanFailure(repo.url + path)];
   await publishStickyComment(repo.github, { number, key: `failure ${id}`, parts }, repo);

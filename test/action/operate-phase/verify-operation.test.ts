@@ -94,6 +94,28 @@ describe("verifyOperation()", () => {
     await expect(verifyAgain()).rejects.toMatchObject({ code });
   });
 
+  it("refuses a reviewed command that was aborted while its job was queued", async () => {
+    const { world, repository, issue, comment, event, operation, variables, verify } = await planned(reboot, {
+      change: "environment",
+    });
+    const bob = world.addUser("bob");
+    world.addEnvironment(repository, "talos-main", { reviewers: [bob] });
+    const run = startRun(world.state, repository, {
+      path: "talos.yaml",
+      event: "issue_comment",
+      ref: "main",
+      actor: comment.user,
+    });
+    run.reviews.push({ state: "approved", user: bob, environment: "talos-main", comment: "" });
+    Object.assign(variables, { GITHUB_RUN_ID: String(run.id) });
+    Object.assign(event, { commentId: comment.id });
+    operation.environment = "talos-main";
+    const { verifyAgain } = await verify();
+
+    world.comment(issue, { author: "alice", body: "/talos abort" });
+    await expect(verifyAgain()).rejects.toMatchObject({ code: "cancelled" });
+  });
+
   it("accepts a command that names the head", async () => {
     const { event, operation, sha, verify } = await planned();
     operation.command = `${reboot} @${sha.slice(0, 9)}`;

@@ -1,14 +1,16 @@
 /** Approval by comment, from the request to the operate job's checks. The cluster is in memory, and the plan is a reboot. */
-import { describe, expect, it } from "vitest";
+
+import { describe, expect, it, vi } from "vitest";
 import type { Comment } from "../../../simulators/github/state.ts";
 import { approvalIdPrefix } from "../../../src/action/command/approval-id.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
 import { readOperationEvent } from "../../../src/action/operate-phase/read-operation-event.ts";
+import { executeCommand } from "../../../src/action/operate-phase/run-operate-phase.ts";
 import { verifyOperation } from "../../../src/action/operate-phase/verify-operation.ts";
 import { answerLine } from "../../../src/action/plan-phase/answer-line.ts";
 import { statesIn } from "../../support/comment-facts.ts";
-import { allPermissions } from "../../support/github.ts";
+import { allPermissions, calm } from "../../support/github.ts";
 import { inMemory, startRequestScene } from "../../support/request-scene.ts";
 import { World } from "../../support/world/world.ts";
 
@@ -38,6 +40,8 @@ async function startPlan({ isMerged = false } = {}) {
   scene.settle(approvalsBy("comment"));
   world.setRole(repository, "carol", "write");
   if (isMerged) world.mergePullRequest(issue, "alice", "squash");
+  // A merge in the same instant as the request would count as a later push.
+  await expect.poll(() => world.state.now().toISOString()).not.toBe(issue.closedAt);
   for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
 
   const cluster = new World({});
@@ -141,6 +145,7 @@ describe("/talos approve", () => {
     const job = openJob();
     server.faults.add({ path: /\/reactions/, fault: { kind: "status", status: 422 }, times: 1 });
     await job.publisher.react(approval.id, "eyes");
+    await job.publisher.react(approval.id, "rocket", AbortSignal.abort());
     const { operation } = await answer(approval, job);
 
     expect(job.publisher.problems).toEqual([]);
@@ -209,6 +214,19 @@ describe("/talos approve", () => {
 });
 
 describe("the operate job of an approval by comment", () => {
+  it("obeys an abort that only the cluster still records", async () => {
+    const { answer, approve, openJob, operate } = await startPlan();
+    const approval = approve();
+    const { operation } = await answer(approval);
+    const verified = (await operate(approval, operation)) ?? expect.unreachable();
+
+    const job = openJob({ INPUT_OPERATION: JSON.stringify(operation) });
+    vi.spyOn(job.lock, "read").mockResolvedValue({ kind: "free", abortedAt: Date.parse(approval.createdAt) + 1_000 });
+    await expect(executeCommand(verified, job, { ...calm, stop: calm.signal })).rejects.toMatchObject({
+      code: "cancelled",
+    });
+  });
+
   it.each<[string, string, (plan: Plan, approval: Comment, operation: object) => unknown]>([
     ["an edited approval", "comment_changed", ({ world }, approval) => world.editComment(approval, approval.body)],
     ["a deleted approval", "comment_changed", ({ world }, approval) => world.deleteComment(approval)],

@@ -408,6 +408,12 @@ describe("talos-chatops setup", () => {
     expect(server.requests).toEqual([]);
   });
 
+  test("shows GitHub's reason for a refusal that it tolerates", async () => {
+    const { setup, server } = await start();
+    server.faults.add({ path: /\/environments\/talos-main$/, fault: { kind: "status", status: 403 }, times: 100 });
+    expect(await setup("--reviewers me --dry-run")).toMatch(/GET \S+\/environments\/talos-main returned 403/);
+  });
+
   test("stores only the secrets that are needed and missing", async () => {
     const { setup, repository } = await start();
     const variables = { AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first", OP_CONNECT_TOKEN: "unrelated" };

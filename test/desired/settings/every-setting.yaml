@@ -40,4 +40,4 @@ clusters:
     snapshots: { directory: /backup, recipients: [age1qqqqqqqqqqqq], beforeControlPlanes: false }
     windows: [{ days: [sat, sun], from: "02:00", to: "05:00", timezone: Europe/Berlin }]
     operations: { lockNamespace: talos-system, drain: false, drainExclude: [app=db], drainDelete: [app=cache], exclude: ["*-m02"], mayBeOff: [talos-m03], drainTimeout: 5m, rebootMode: powercycle, restartTimeout: 8m, rebootTimeout: 20m, installTimeout: 1h30m, stabilization: 1m, autoRevert: false, maxUnavailable: 25%, topologyKey: topology.kubernetes.io/zone }
-bot: { appId: 123456, workflow: talos.yaml, expires: 12h }
+bot: { appId: 123456, workflow: talos.yaml }
