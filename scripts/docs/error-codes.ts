@@ -171,7 +171,6 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
     "The run was started with *Re-run jobs*.",
     "Post a new comment. For the run of a push or merge, comment `/talos sync`.",
   ],
-  run_deleted: ["The command's workflow run was deleted.", "Check the nodes with `status`, then comment again."],
   schematic_invalid: ["The schematic isn't valid.", "Fix the named file, and check it with `schematic`."],
   secret_missing: [
     "A reference has no usable value.",

@@ -261,7 +261,7 @@ export interface WorldEvent {
   /** `created`, `completed` …; `push` has none. */
   readonly action?: string;
   readonly sender: User;
-  /** Delivers only to this App, even without a subscription. Used for a rerequested `check_run`, for example. */
+  /** Delivers only to this App, even without a subscription. */
   readonly onlyFor?: App;
   /**
    * Builds the event-specific fields. The delivery adds `action`, `repository`, `sender` and `installation`. Call it

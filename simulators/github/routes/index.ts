@@ -3,7 +3,6 @@ import { appHookRoutes } from "./app-hook.ts";
 import { manifestRoutes, ownAppRoutes, publicAppRoutes } from "./apps.ts";
 import { artifactRoutes } from "./artifacts.ts";
 import { checkRoutes } from "./checks.ts";
-import { deploymentRoutes } from "./deployments.ts";
 import { environmentRoutes } from "./environments.ts";
 import { gitRoutes } from "./git.ts";
 import { gitWriteRoutes } from "./git-writes.ts";
@@ -42,7 +41,6 @@ export const routes: readonly Route[] = [
   ...workflowRunRoutes,
   ...runReviewRoutes,
   ...runnerRoutes,
-  ...deploymentRoutes,
   ...environmentRoutes,
   ...peopleRoutes,
   ...repositoryRoutes,

@@ -1,8 +1,7 @@
-/** User actions: create and install Apps, and click the buttons of check runs. */
+/** User actions: create and install Apps. */
 import { findOrAddUser } from "../accounts.ts";
 import { createApp, installApp, type NewApp, uninstallApp } from "../apps.ts";
-import { requestCheckRunAction, rerequestCheckRun } from "../check-runs.ts";
-import type { App, CheckRun, Installation, Repository, State } from "../state.ts";
+import type { App, Installation, Repository, State } from "../state.ts";
 
 export interface AppActions {
   /** @throws Error if the slug is taken or an event lacks its permission */
@@ -16,10 +15,6 @@ export interface AppActions {
   uninstall(installation: Installation, options?: { readonly person?: string }): void;
   /** Confirms an App manifest. @returns the one-time code that creates the App, valid for an hour */
   confirmManifest(manifest: Readonly<Record<string, unknown>>, options: { readonly person: string }): string;
-  /** "Re-run" on the check run's page. */
-  rerequestCheckRun(run: CheckRun, person: string): void;
-  /** Clicks a custom button of the check run. */
-  requestCheckRunAction(run: CheckRun, identifier: string, person: string): void;
 }
 
 export function appActions(state: State): AppActions {
@@ -41,9 +36,6 @@ export function appActions(state: State): AppActions {
       state.manifests.set(code, { owner: findOrAddUser(state, person), text: manifest, confirmedAt });
       return code;
     },
-    rerequestCheckRun: (run, person) => rerequestCheckRun(state, run, findOrAddUser(state, person)),
-    requestCheckRunAction: (run, identifier, person) =>
-      requestCheckRunAction(state, run, identifier, findOrAddUser(state, person)),
   };
 }
 

@@ -119,7 +119,9 @@ export function createPublisher(
       // A failed plan job would skip the operate job, so a missing reaction must not fail the step.
       await reactToComment(github, { commentId, content }, { signal }).catch((error: unknown) => {
         if (signal === options.signal) signal.throwIfAborted();
-        log.warn(error instanceof UserError ? error.message : "Cannot react to the comment: the request timed out");
+        if (error instanceof UserError) log.warn(error.message);
+        else if (signal.aborted) log.warn("Cannot react to the comment: the request timed out");
+        else throw error;
       });
     },
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),

@@ -58,7 +58,7 @@ interface Abort extends Omit<NewComment, "body"> {
  * The abort's own job may have run while this run was queued, and found nothing to stop. GitHub doesn't say when an
  * environment was reviewed, so an abort from before the review counts too.
  *
- * @throws UserError `cancelled`
+ * @throws UserError `cancelled`, `github_failed`
  */
 export async function refuseAborted(cluster: Cluster, context: CommandContext): Promise<void> {
   const { event, repository } = context;
@@ -73,6 +73,13 @@ export async function refuseAborted(cluster: Cluster, context: CommandContext): 
 
   const abort = await findPermitted(inbox, { cluster, context }, repository.signal);
   if (abort !== undefined) throw aborted(`${abort.author.login} aborted it`);
+
+  // The cursor only advances once all comments have been read.
+  if (inbox.cursor !== cursor) return;
+  throw new UserError("Command not run: too few API calls are left to check all later comments for an abort", {
+    code: "github_failed",
+    hint: retryHint,
+  });
 }
 
 /** Builds the port that compares an approval by comment with the cluster's last abort, whose comment a writer may have deleted. */
@@ -85,7 +92,7 @@ export async function earlierAbortPort({
 
   return {
     onEarlierAbort(abortedAt) {
-      if (isAborted(approvedAt, abortedAt)) throw aborted("it was aborted after its approval");
+      if (isAborted(approvedAt, abortedAt)) throw aborted("an abort reached the cluster after its approval");
     },
   };
 }

@@ -325,6 +325,7 @@ async function resume(state: LockState, verified: VerifiedOperation, ports: Oper
   const request = await resumeRequest(cluster, context);
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
 
+  if (state.kind !== "person" && state.abortedAt !== undefined) ports.onEarlierAbort?.(state.abortedAt);
   const record = await verifyResume(state, verified, ports.write.lock);
   // The next run has shown no plan of its own.
   const approval = context.event.handOver ? undefined : verified.operation;

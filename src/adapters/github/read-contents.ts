@@ -15,8 +15,11 @@ export async function readContents(
       return `c${row}p${column}: object(expression: ${expression}) { oid }`;
     }),
   );
-  const call = sendRepositoryQuery<Record<string, { readonly oid: string } | null>>(github, fields, options);
-  const answer = await awaitApi(call, "find out what the default branch's pushes have changed", "contents: read");
+  const answer = await awaitApi(
+    sendRepositoryQuery<Record<string, { readonly oid: string } | null>>(github, fields, options),
+    "find out what the default branch's pushes have changed",
+    "contents: read",
+  );
 
   const contentOf = (row: number) => paths.map((_, column) => answer[`c${row}p${column}`]?.oid).join();
   return new Map(commits.map((sha, row) => [sha, contentOf(row)]));

@@ -65,10 +65,14 @@ async function checkRun(watch: Watch, clock: Clock): Promise<"completed" | "open
   if (run !== undefined && run.status !== "completed") return "open";
 
   // A run with an invalid workflow file has no jobs.
-  const hasFailed =
-    jobs.length === 0 || jobs.some((each) => isPlanJob(each) && each.hasRunner && each.conclusion !== "success");
+  const hasFailed = jobs.length === 0 || jobs.some(isFailedPlanJob);
   if (run !== undefined && hasFailed) await reportPlanFailure(watch, run.id);
   return "completed";
+}
+
+/** Checks whether this is a plan job that failed or timed out. A user who cancels a queued job needs no notice. */
+function isFailedPlanJob(job: RunJob): boolean {
+  return isPlanJob(job) && (job.conclusion === "failure" || (job.hasRunner && job.conclusion !== "success"));
 }
 
 /** Links to the failed run, unless a comment already does so. GitHub notifies nobody about a run that an App started. */

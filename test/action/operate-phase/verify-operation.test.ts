@@ -116,6 +116,16 @@ describe("verifyOperation()", () => {
     await expect(verifyAgain()).rejects.toMatchObject({ code: "cancelled" });
   });
 
+  it("refuses if too few API calls are left to look for an abort among many comments", async () => {
+    const { world, issue, comment, event, verify } = await planned();
+    Object.assign(event, { commentId: comment.id });
+    world.comment(issue, { author: "alice", body: "/talos abort" });
+    for (let count = 0; count < 100; count++) world.comment(issue, { author: "mallory", body: "Hello" });
+    world.state.rateLimit = 30;
+
+    await expect(verify()).rejects.toThrow("too few API calls");
+  });
+
   it("accepts a command that names the head", async () => {
     const { event, operation, sha, verify } = await planned();
     operation.command = `${reboot} @${sha.slice(0, 9)}`;

@@ -214,7 +214,7 @@ describe("/talos approve", () => {
 });
 
 describe("the operate job of an approval by comment", () => {
-  it("obeys an abort that only the cluster still records", async () => {
+  it.each(["reboot", "continue"])("obeys an abort of %s that only the cluster still records", async (name) => {
     const { answer, approve, openJob, operate } = await startPlan();
     const approval = approve();
     const { operation } = await answer(approval);
@@ -222,7 +222,12 @@ describe("the operate job of an approval by comment", () => {
 
     const job = openJob({ INPUT_OPERATION: JSON.stringify(operation) });
     vi.spyOn(job.lock, "read").mockResolvedValue({ kind: "free", abortedAt: Date.parse(approval.createdAt) + 1_000 });
-    await expect(executeCommand(verified, job, { ...calm, stop: calm.signal })).rejects.toMatchObject({
+    await expect(
+      executeCommand(name === "continue" ? { ...verified, command: { name } } : verified, job, {
+        ...calm,
+        stop: calm.signal,
+      }),
+    ).rejects.toMatchObject({
       code: "cancelled",
     });
   });

@@ -1,4 +1,4 @@
-/** The API calls of an operation: comments, environments, reviews, deployments and dispatches. */
+/** The API calls of an operation: comments, environments, reviews and dispatches. */
 import { describe, expect, it } from "vitest";
 import { enterEnvironment } from "../../../simulators/github/runs/gate.ts";
 import { addJob } from "../../../simulators/github/runs/job-lifecycle.ts";
@@ -16,7 +16,6 @@ const writing = {
   issues: "write",
   pull_requests: "write",
   actions: "write",
-  deployments: "write",
 } as const;
 
 async function start() {

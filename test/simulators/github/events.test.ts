@@ -160,19 +160,6 @@ describe("a webhook event", () => {
       },
       told: ["check_run completed", "check_run created"],
     },
-    {
-      name: "a rerequested check run",
-      act: async (scene) => scene.world.rerequestCheckRun(await checkRun(scene, { conclusion: "failure" }), "alice"),
-      told: ["check_run completed", "check_run created", "check_run rerequested"],
-    },
-    {
-      name: "a button of a check run",
-      act: async (scene) => {
-        const actions = [{ label: "Cancel", description: "Stops it", identifier: "cancel" }];
-        scene.world.requestCheckRunAction(await checkRun(scene, { actions }), "cancel", "alice");
-      },
-      told: ["check_run created", "check_run requested_action"],
-    },
   ])("is sent for $name", async ({ act, told }) => {
     const scene = await start();
     await act(scene);
@@ -180,18 +167,6 @@ describe("a webhook event", () => {
     // Deliveries can arrive in any order.
     expect(scene.receiver.names().toSorted()).toEqual(told);
     expect(scene.receiver.received.every(({ isSigned }) => isSigned)).toBe(true);
-  });
-
-  it("for a rerequested check run goes only to its App", async () => {
-    const scene = await start();
-    const { world, repository, receiver } = scene;
-    const other = world.addApp({ slug: "other", permissions: { checks: "write" }, events: ["check_run"] });
-    other.webhookUrl = receiver.url;
-    world.install(other, repository);
-    world.rerequestCheckRun(await checkRun(scene, { conclusion: "failure" }), "alice");
-    await scene.server.webhooks.settled();
-    const heard = other.deliveries.map(({ event, action }) => `${event} ${action}`);
-    expect(heard.toSorted()).toEqual(["check_run completed", "check_run created", "installation created"]);
   });
 
   it("names the sender", async () => {
