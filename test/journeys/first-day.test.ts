@@ -20,7 +20,7 @@ async function setUp(day: FirstDay, flags: string): Promise<void> {
 
   const todo = listsIn(text)
     .at(-1)
-    ?.filter((step) => !/docs\/guides\/runners\.md|-snapshots-|doctor/.test(step));
+    ?.filter((step) => !/docs\/guides\/runners\.md|-snapshots-|doctor|\/talos help/.test(step));
   expect(todo).toEqual([expect.stringMatching(/\/pull\/\d+/)]);
   expect(await Promise.all([...day.repository.issues.values()].map(day.check))).toEqual([["diff done"]]);
   day.merge();
