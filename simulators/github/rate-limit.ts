@@ -18,9 +18,15 @@ export function countRequest(state: State, token: Token, cost = 1): RateLimit {
 }
 
 export function readRateLimit(state: State, token: Token): RateLimit {
-  const limit = token.installation ? state.installationRateLimit : state.rateLimit;
+  const limit = limitOf(state, token);
   const { used, resetsAt } = quotaNow(state, token);
   return { limit, used, remaining: Math.max(0, limit - used), reset: resetsAt };
+}
+
+/** https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api */
+function limitOf(state: State, { installation, actor }: Token): number {
+  if (installation) return state.installationRateLimit;
+  return actor.type === "User" ? 5000 : state.rateLimit;
 }
 
 /** The hour starts with the first request. */

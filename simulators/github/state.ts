@@ -281,7 +281,7 @@ export interface State {
   readonly manifests: Map<string, Manifest>;
   /** By `organisation/slug`. */
   readonly teams: Map<string, Team>;
-  /** Requests per hour for a token. */
+  /** Requests per hour for a workflow's token. */
   rateLimit: number;
   /** Requests per hour for all tokens of an installation. */
   installationRateLimit: number;
