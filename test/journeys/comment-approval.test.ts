@@ -20,7 +20,7 @@ describe.concurrent("approval by comment", () => {
     expect(statesIn(planned.comments)).toEqual(["needs-approval"]);
     expect(planned.comments.join()).not.toContain(approve);
 
-    expect((await say(approve, "alice")).comments.join()).toContain("self_approval");
+    expect((await say(approve, "alice")).comments.join()).toMatch(new RegExp(`${approve}.*self_approval`, "s"));
     expect(scene.cluster.writes()).toEqual([]);
 
     const { comments } = await say(approve, "bob");

@@ -90,7 +90,7 @@ describe("the npm package", () => {
     merge();
     const variables = { ...environment, PATH: [dirname(node), process.env["PATH"]].join(delimiter) };
     const { stdout } = await runScript(`${modules}/.bin/talos-chatops setup --yes`, root, variables);
-    const printed = stdout.trim().split("\n").at(-1);
+    const printed = stdout.split("\n").find((line) => line.includes("dist/bot/index.mjs"));
     expect(printed).toContain(modules);
 
     for (const command of [printed, `${modules}/.bin/talos-chatops-bot`]) {

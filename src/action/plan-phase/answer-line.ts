@@ -32,6 +32,9 @@ export async function answerLine(
   const parsed = parseCommand(line);
   if (parsed.kind !== "command") return { answers: [explainProblem(line, parsed.problem, redactor)] };
 
+  // An approval ID looks like a secret, but its author has just posted it.
+  if ("plan" in parsed.command && parsed.command.plan) redactor.allow(parsed.command.plan);
+
   try {
     requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());

@@ -121,7 +121,7 @@ describe("verifyOperation()", () => {
     Object.assign(event, { commentId: comment.id });
     world.comment(issue, { author: "alice", body: "/talos abort" });
     for (let count = 0; count < 100; count++) world.comment(issue, { author: "mallory", body: "Hello" });
-    world.state.rateLimit = 30;
+    world.state.rateLimit = 16;
 
     await expect(verify()).rejects.toThrow("too few API calls");
   });
