@@ -52,5 +52,6 @@ test("the approval of continue ends if the operation is aborted during the revie
   const scene = await pausedSync();
   const meanwhile = async () => void (await scene.answer(scene.say("/talos abort")));
   const { comments } = await scene.answer(scene.say("/talos continue"), { meanwhile });
-  expect(comments.join()).toContain("plan_changed");
+  expect(comments.join()).toContain("`cancelled`");
+  expect(scene.cluster.writes()).toEqual([]);
 });

@@ -100,7 +100,7 @@ describe("the npm package", () => {
       bot.stdout.on("data", (chunk) => {
         log += chunk;
       });
-      await expect.poll(() => log).toContain('"source":"polling"');
+      await expect.poll(() => log).toContain('"repository":"acme/lab"');
     }
   });
 

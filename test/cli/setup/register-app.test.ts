@@ -143,7 +143,10 @@ describe("registerApp()", () => {
 
   test("reports an expired code", async () => {
     const { done, state, comeBack } = await startSetup();
-    const refused = expect(done).rejects.toMatchObject({ code: "input_invalid" });
+    const refused = expect(done).rejects.toMatchObject({
+      code: "github_failed",
+      message: expect.stringContaining("{code}/conversions returned 404"),
+    });
     expect((await comeBack({ code: "code-2", state })).status).toBe(502);
     await refused;
   });
