@@ -169,7 +169,6 @@ const icons: Readonly<Record<string, string>> = {
   cancelled: "⛔",
   skipped: "⏭️",
   neutral: "◻️",
-  action_required: "✋",
   timed_out: "⌛",
   queued: "🕓",
   waiting: "✋",

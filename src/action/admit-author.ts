@@ -1,13 +1,14 @@
 /** The admit phase runs on a hosted runner without secrets. It decides whether a comment or a live diff gets a self-hosted job. */
+
 import { readDefaultBranch } from "../adapters/github/commits.ts";
 import { readRole } from "../adapters/github/people.ts";
 import { queryFile } from "../adapters/github/query-repository.ts";
 import type { Identity } from "../chatops/permission.ts";
+import { type Fields, fieldsOf } from "../shared/untrusted-json.ts";
 import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";
 import { writeOutputs } from "./job/outputs.ts";
 import type { JobRepository } from "./job/repository.ts";
-import { type Fields, fieldsOf } from "./payload.ts";
 import { mayBeStranger, requireCallsToSpare } from "./strangers.ts";
 
 /** Sets the output `author`. It grants nothing: the plan phase checks the permission for each command. */

@@ -2,7 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { takesCommands } from "../shared/own-issue.ts";
-import { type Fields, fieldsOf, isBot } from "./payload.ts";
+import { type Fields, fieldsOf } from "../shared/untrusted-json.ts";
+import { isBot } from "./payload.ts";
 
 /** Returns the reason to ignore the run's event, if it is a comment that can't be a command. */
 export function screenRun(environment: NodeJS.ProcessEnv): string | undefined {

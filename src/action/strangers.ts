@@ -1,9 +1,11 @@
 /** In a public repository, anyone can start a run, and all runs share 1,000 API calls an hour. */
+
 import { hasCallsToSpare } from "../adapters/github/rate-limit.ts";
 import { UserError } from "../shared/errors.ts";
 import { isAssociated } from "../shared/own-issue.ts";
+import { type Fields, fieldsOf } from "../shared/untrusted-json.ts";
 import type { JobRepository } from "./job/repository.ts";
-import { type Fields, fieldsOf, isBot } from "./payload.ts";
+import { isBot } from "./payload.ts";
 
 /**
  * Checks whether the event leaves open that its sender has no access.

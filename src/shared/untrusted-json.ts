@@ -20,3 +20,11 @@ export function textField(body: unknown, name: string): string | undefined {
   const value = field(body, name);
   return typeof value === "string" ? value : undefined;
 }
+
+/** An object whose values may have any type. */
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** Returns an object as it is, and an empty object for any other value. */
+export function fieldsOf(value: unknown): Fields {
+  return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
+}

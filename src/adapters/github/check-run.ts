@@ -11,7 +11,7 @@ export interface CheckAnnotation {
 }
 
 export interface CheckResult {
-  readonly conclusion: "success" | "failure" | "neutral" | "cancelled" | "action_required";
+  readonly conclusion: "success" | "failure" | "neutral" | "cancelled";
   readonly title: string;
   /** Markdown, at most 65,535 characters. */
   readonly summary: string;

@@ -2,6 +2,7 @@
 
 import { describeFailure } from "../../shared/network.ts";
 import { logText, singleLine } from "../../shared/plain-text.ts";
+import { fieldsOf } from "../../shared/untrusted-json.ts";
 
 export const requestTimeoutMs = 30_000;
 
@@ -88,8 +89,4 @@ function detailOf(entry: unknown): string {
 
 function joinStrings(parts: readonly unknown[], separator: string): string {
   return parts.filter((part) => typeof part === "string" && part !== "").join(separator);
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return Object(value);
 }

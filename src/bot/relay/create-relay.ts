@@ -124,8 +124,9 @@ async function respond(
 
   const redactor = createRedactor();
   const decision = decideRequest(request, sender, redactor);
-  if (sender.bot !== undefined && (await findRun(repo, request, sender.bot.workflow))) {
-    watchRunners(repo, request, sender.bot.workflow, clock);
+  const run = sender.bot && (await findRun(repo, request, sender.bot.workflow));
+  if (sender.bot !== undefined && run !== undefined) {
+    watchRunners({ repo, request, workflow: sender.bot.workflow, runId: run.id }, clock);
     return "duplicate";
   }
   if (decision.kind === "reply") {
@@ -134,7 +135,9 @@ async function respond(
   }
 
   try {
-    await startRun(repo, request, { workflow: decision.workflow, ref: sender.defaultBranch });
+    const { workflow } = decision;
+    const runId = await startRun(repo, request, { workflow, ref: sender.defaultBranch });
+    watchRunners({ repo, request, workflow, runId }, clock);
   } catch (error) {
     if (!isRefused(error) || !(error instanceof UserError)) throw error;
     repo.log.failure("cannot start the workflow", error);
@@ -143,7 +146,6 @@ async function respond(
   }
 
   metrics.dispatched(ageMs(request, clock) / 1000);
-  watchRunners(repo, request, decision.workflow, clock);
   return "dispatched";
 }
 

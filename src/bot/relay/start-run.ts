@@ -7,13 +7,17 @@ import { parseRequest, type UserRequest } from "../../chatops/request.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import type { BotRepository } from "../github/repository.ts";
 
-/** Dispatches the workflow with the request's ID. The input `command` is only for the run's title. */
+/**
+ * Dispatches the workflow with the request's ID. The input `command` is only for the run's title.
+ *
+ * @returns the run's ID, unless the server is too old to return it
+ */
 export async function startRun(repo: BotRepository, request: UserRequest, target: Omit<Dispatch, "inputs">) {
   const commands = parseRequest(request).flatMap(({ parsed }) =>
     parsed.kind === "command" ? formatCommand(parsed.command) : [],
   );
   const inputs = { "request-id": request.id, command: shorten(commands.join("; "), 200) };
-  await dispatchWorkflow(repo.github, { ...target, inputs }, repo);
+  return (await dispatchWorkflow(repo.github, { ...target, inputs }, repo))?.runId;
 }
 
 /** Finds the oldest run that was started for a request. */

@@ -10,11 +10,14 @@ import { renderPlanFailure, renderRunnerNotice, runnerWaitMs } from "../../repor
 import type { BotRepository } from "../github/repository.ts";
 import { findRun } from "./start-run.ts";
 
-interface Watch {
+interface WatchedRun {
   readonly repo: BotRepository;
   readonly request: UserRequest;
   readonly workflow: string;
-  runId?: number;
+  runId: number | undefined;
+}
+
+interface Watch extends WatchedRun {
   /** The job that was queued at the last check, and when the bot first saw it queued. */
   queued?: { readonly jobId: number; readonly since: number };
   /** Undefined if an earlier process may have posted the notice. */
@@ -26,9 +29,9 @@ const maxPauseMs = 10 * 60_000;
 const watchForMs = 24 * 3_600_000;
 
 /** Watches a request's run in the background until it completes, for at most a day. Failures are only logged. */
-export function watchRunners(repo: BotRepository, request: UserRequest, workflow: string, clock: Clock): void {
-  const isNew = clock.now() - Date.parse(request.createdAt) < runnerWaitMs;
-  void watchUntilComplete({ repo, request, workflow, hasNotice: isNew ? false : undefined }, clock);
+export function watchRunners(run: WatchedRun, clock: Clock): void {
+  const isNew = clock.now() - Date.parse(run.request.createdAt) < runnerWaitMs;
+  void watchUntilComplete({ ...run, hasNotice: isNew ? false : undefined }, clock);
 }
 
 async function watchUntilComplete(watch: Watch, clock: Clock): Promise<void> {
