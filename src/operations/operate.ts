@@ -137,7 +137,7 @@ async function reportEarlierAbort({ onEarlierAbort, write }: OperatePorts, { sig
   if (onEarlierAbort === undefined) return;
 
   const state = await write.lock.read({ signal });
-  if (state.kind !== "person" && state.abortedAt !== undefined) onEarlierAbort(state.abortedAt);
+  if (state.kind !== "person" && state.abortedAt !== undefined) await onEarlierAbort(state.abortedAt);
 }
 
 /** Builds an id that sorts by time and differs between processes: `20261123-084026-upgrade-1f3c`. */

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { addJob, beginJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
-import { relayAbort } from "../../src/action/operate-phase/relay-abort.ts";
+import { openCommand } from "../../src/action/command/command-context.ts";
+import { refuseCommentedAbort, relayAbort } from "../../src/action/operate-phase/relay-abort.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
@@ -39,17 +40,13 @@ async function startJob() {
   });
 
   /** Polls once after each step. Returns who was passed on to the lock. */
-  const relay = async (
-    steps: readonly (() => unknown)[],
-    { lockedAtTry = 1, pausedAt = 0, wasReviewed = false } = {},
-  ) => {
+  const relay = async (steps: readonly (() => unknown)[], { lockedAtTry = 1, pausedAt = 0 } = {}) => {
     const ended = new AbortController();
     const left = [...steps];
     const sleep = async () => void (left.shift() ?? (() => ended.abort()))();
     const requests: string[] = [];
     const ports = {
       cluster,
-      wasReviewed,
       paused: pausedAt === 0 ? undefined : { pausedAt },
       context: { repository: { ...job.repository, github } },
       lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
@@ -60,7 +57,9 @@ async function startJob() {
   };
 
   const say = (author: string, body: string) => world.comment(issue, { author, body });
-  return { time, world, repository, quota: token.quota, say, relay };
+  const event = { author: issue.user, lines: [], requestedAt: new Date(time.now).toISOString() };
+  const context = openCommand(event, { ...job.repository, github });
+  return { context, time, world, repository, quota: token.quota, say, relay };
 }
 
 const wait = () => undefined;
@@ -75,28 +74,18 @@ test.each([
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
   { name: "ignores an edited comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: [] },
   { name: "passes on an abort from during the plan", afterMs: -1000, asked: ["acme"] },
-  { name: "ignores an abort from before the review", afterMs: -1000, wasReviewed: true, asked: [] },
   { name: "ignores an abort from before the run", afterMs: -5000, asked: [] },
   { name: "passes on an abort from between two jobs", afterMs: -5000, pausedMs: -9000, asked: ["acme"] },
   { name: "ignores an abort from before the earlier job's end", afterMs: -99_000, pausedMs: -9000, asked: [] },
 ])(
   "relayAbort() $name",
-  async ({
-    author = "acme",
-    body = "/talos abort",
-    afterMs = 5000,
-    lockedAtTry,
-    edit,
-    pausedMs,
-    wasReviewed,
-    asked,
-  }) => {
+  async ({ author = "acme", body = "/talos abort", afterMs = 5000, lockedAtTry, edit, pausedMs, asked }) => {
     const { time, say, relay } = await startJob();
     const pausedAt = pausedMs && time.now + pausedMs;
     time.now += afterMs;
     Object.assign(say(author, body), edit);
 
-    expect(await relay([wait, wait, wait], { lockedAtTry, pausedAt, wasReviewed })).toEqual(asked);
+    expect(await relay([wait, wait, wait], { lockedAtTry, pausedAt })).toEqual(asked);
   },
 );
 
@@ -152,4 +141,15 @@ test.each([
   world.comment(issue, { author: "acme", body: "/talos abort" });
 
   expect(await relay([wait, wait])).toEqual(asked);
+});
+
+test.each([
+  { flood: "comments", count: 150, body: "Thanks", rateLimit: 1 },
+  { flood: "strangers' aborts", count: 90, body: "/talos abort", rateLimit: 40 },
+])("refuseCommentedAbort() refuses if a flood of $flood may hide an abort", async ({ count, body, rateLimit }) => {
+  const { context, world, say } = await startJob();
+  world.state.rateLimit = rateLimit;
+  times(count, (index) => say(`stranger${index}`, body));
+
+  await expect(refuseCommentedAbort(cluster, context)).rejects.toThrow("too few API calls");
 });

@@ -25,14 +25,14 @@ export async function requireRequest(id: string, repository: JobRepository): Pro
  * @throws UserError `comment_changed` if the comment was edited, because any writer can edit another user's comment
  */
 export async function eventOfRequest(request: UserRequest, repository: JobRepository): Promise<CommandEvent> {
-  const { id, author, number: pullRequest, createdAt, source } = request;
+  const { id, author, number: pullRequest, createdAt: requestedAt, source } = request;
   const commands = parseRequest(request);
   if (source.kind === "label") {
     const lines = commands.flatMap(({ parsed }) => (parsed.kind === "command" ? formatCommand(parsed.command) : []));
-    return { id, author, pullRequest, lines, labeledAt: createdAt };
+    return { id, author, pullRequest, lines, requestedAt };
   }
 
   const { commentId, isEdited, nodeId } = source;
   if (isEdited || !(await isOriginalComment(repository.github, nodeId, repository))) throw commentEdited();
-  return { id, author, pullRequest, lines: commands.map(({ text }) => text), commentId };
+  return { id, author, pullRequest, lines: commands.map(({ text }) => text), commentId, requestedAt };
 }

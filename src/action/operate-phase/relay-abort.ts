@@ -9,7 +9,6 @@ import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { retryHint } from "../../chatops/refusals.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import { isAborted } from "../../operations/state/approval.ts";
@@ -27,8 +26,6 @@ interface AbortScope {
 interface Relay extends AbortScope {
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
-  /** The job has waited for a reviewer, so only an abort from after the job's start is relayed. */
-  readonly wasReviewed?: boolean;
   /** The journal, if the job continues the operation of an earlier one. */
   readonly paused?: Pick<OperationRecord, "pausedAt" | "approval">;
 }
@@ -60,7 +57,7 @@ interface Abort extends Omit<NewComment, "body"> {
  *
  * @throws UserError `cancelled`, `github_failed`
  */
-export async function refuseAborted(cluster: Cluster, context: CommandContext): Promise<void> {
+export async function refuseCommentedAbort(cluster: Cluster, context: CommandContext): Promise<void> {
   const { event, repository } = context;
   const trigger = event.approval?.comment ?? event;
   const triggeredAt = await readRequestTime(trigger, repository);
@@ -69,32 +66,47 @@ export async function refuseAborted(cluster: Cluster, context: CommandContext): 
   // GitHub's times are whole seconds, so the IDs order the comments within the same second.
   const cursor = { since: new Date(triggeredAt - 1_000).toISOString(), lastId: trigger.commentId ?? 0 };
   const inbox: Inbox = { cursor, waiting: new Map(), denied: new Set() };
-  await readAborts(inbox, { cluster, context }, repository.signal);
+  const hasReadAll = await readAborts(inbox, { cluster, context }, repository.signal);
 
   const abort = await findPermitted(inbox, { cluster, context }, repository.signal);
   if (abort !== undefined) throw aborted(`${abort.author.login} aborted it`);
 
-  // The cursor only advances once all comments have been read.
-  if (inbox.cursor !== cursor) return;
+  const hasCheckedAll = [...inbox.waiting.values()].every(({ author }) => inbox.denied.has(author.id));
+  if (hasReadAll && hasCheckedAll) return;
   throw new UserError("Command not run: too few API calls are left to check all later comments for an abort", {
     code: "github_failed",
     hint: retryHint,
   });
 }
 
-/** Builds the port that compares an approval by comment with the cluster's last abort, whose comment a writer may have deleted. */
-export async function earlierAbortPort({
-  event,
-  repository,
-}: CommandContext): Promise<Pick<OperatePorts, "onEarlierAbort">> {
-  const approvedAt = event.approval && (await readRequestTime(event.approval.comment, repository));
-  if (approvedAt === undefined) return {};
+/**
+ * Refuses to start an operation if the cluster recorded an abort after the operation's approval.
+ * That abort may come from the CLI, or from a comment that a writer has since deleted.
+ *
+ * @param abortedAt the time of the cluster's last abort, in Unix milliseconds
+ * @throws UserError `cancelled`, `github_failed`
+ */
+export async function refuseRecordedAbort(abortedAt: number | undefined, context: CommandContext): Promise<void> {
+  if (abortedAt === undefined) return;
 
-  return {
-    onEarlierAbort(abortedAt) {
-      if (isAborted(approvedAt, abortedAt)) throw aborted("an abort reached the cluster after its approval");
-    },
-  };
+  const approvedAt = await readEarliestApproval(context);
+  if (approvedAt !== undefined && isAborted(approvedAt, abortedAt)) {
+    throw aborted("an abort reached the cluster after the command was planned");
+  }
+}
+
+/**
+ * Reads the earliest time at which the plan can have been approved, in Unix milliseconds.
+ *
+ * The request's time would be too early: after `/talos abort` and a new command, the abort reaches the cluster last.
+ */
+async function readEarliestApproval({ event, repository }: CommandContext): Promise<number | undefined> {
+  if (event.approval !== undefined) return readRequestTime(event.approval.comment, repository);
+
+  const jobs = await listJobs(repository.github, Number(repository.run.id), repository);
+  const plannedAt = jobs.find(isPlanJob)?.completedAt;
+  // GitHub rounds its times down to whole seconds.
+  return plannedAt === undefined ? readRequestTime(event, repository) : Date.parse(plannedAt) + 1_000;
 }
 
 function aborted(reason: string): UserError {
@@ -118,18 +130,19 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
   }
 }
 
-/** Adds the aborts in new comments to the inbox. */
-async function readAborts(inbox: Inbox, { cluster, context }: AbortScope, signal: AbortSignal): Promise<void> {
-  if (inbox.cursor === undefined) return;
+/** Adds the aborts in new comments to the inbox. Returns whether all new comments were read. */
+async function readAborts(inbox: Inbox, { cluster, context }: AbortScope, signal: AbortSignal): Promise<boolean> {
+  if (inbox.cursor === undefined) return false;
 
   const { github } = context.repository;
-  const { comments, cursor } = await listNewComments(github, inbox.cursor, { signal });
+  const { comments, cursor, isComplete } = await listNewComments(github, inbox.cursor, { signal });
   inbox.cursor = cursor;
 
   for (const { body, ...comment } of comments.filter(({ author }) => !inbox.denied.has(author.id))) {
     const command = findAbort(body, cluster);
     if (command !== undefined) inbox.waiting.set(keyOf(comment), { ...comment, command });
   }
+  return isComplete;
 }
 
 async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<CommentCursor | undefined> {
@@ -148,10 +161,9 @@ function findGapStart({ pausedAt = 0, approval }: NonNullable<Relay["paused"]>):
  *
  * The job of an abort that is posted during the plan may get the runner only after this job. So that time counts too.
  */
-async function readStart({ context: { repository }, wasReviewed }: Relay, signal: AbortSignal) {
+async function readStart({ context: { repository } }: Relay, signal: AbortSignal) {
   const jobs = await listJobs(repository.github, Number(repository.run.id), { signal });
-  const plan = wasReviewed ? undefined : jobs.find(isPlanJob);
-  return (plan ?? jobs.find(({ status }) => status === "in_progress"))?.startedAt;
+  return (jobs.find(isPlanJob) ?? jobs.find(({ status }) => status === "in_progress"))?.startedAt;
 }
 
 function findAbort(body: string, cluster: Cluster): Command | undefined {

@@ -28,7 +28,7 @@ import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { audienceOfCommand } from "../command/audience.ts";
 import { commandPlace, openCommand } from "../command/command-context.ts";
-import type { CommandEvent } from "../command/command-event.ts";
+import type { CommandEvent, CommandTask, RequestTask } from "../command/command-event.ts";
 import { lockDigest, resumeRequest } from "../command/lock-state.ts";
 import { openMergeHistory } from "../command/merge-history.ts";
 import { specOf } from "../command/operation-plan.ts";
@@ -46,7 +46,8 @@ import { markReported, threadOf } from "../job/tell.ts";
 import { concludeMerge } from "./conclude-merge.ts";
 import { findOutlook } from "./find-outlook.ts";
 import { nextRunPorts } from "./next-run.ts";
-import { earlierAbortPort, relayAbort } from "./relay-abort.ts";
+import { readOperationEvent } from "./read-operation-event.ts";
+import { refuseRecordedAbort, relayAbort } from "./relay-abort.ts";
 import {
   isSuccess,
   type OperateOutcome,
@@ -73,25 +74,26 @@ import {
  * @throws UserError `input_invalid`
  */
 export async function runOperatePhase(
-  event: CommandEvent,
+  task: CommandTask | RequestTask,
   job: Job,
   cancel: Cancel,
   refreshPlan: RefreshPlan,
-): Promise<OperateOutcome> {
+): Promise<void> {
   const { inputs, publisher, repository } = job;
   const operation = parseOperation(inputs.operation);
   if (operation.digest !== inputs.planDigest) {
     throw new UserError("Command not run: the inputs operation and plan-digest don't match", { code: "input_invalid" });
   }
 
-  const open = () => openCommand(pinCommit(event, operation), repository, inputs.cluster);
-  const react = (content: "rocket" | "+1" | "-1") =>
-    publisher.react(event.commentId, content, AbortSignal.timeout(5_000));
+  let commentId: number | undefined;
+  const react = (content: "rocket" | "+1" | "-1") => publisher.react(commentId, content, AbortSignal.timeout(5_000));
   let outcome: OperateOutcome;
   let verified: VerifiedOperation | undefined;
 
   try {
-    verified = await verifyOperation(operation, open);
+    const event = pinCommit(await readOperationEvent(task, job), operation);
+    commentId = event.commentId;
+    verified = await verifyOperation(operation, () => openCommand(event, repository, inputs.cluster));
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, job, { signal: cancel.signal, stop: cancel.stop });
@@ -102,14 +104,14 @@ export async function runOperatePhase(
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     publisher.log.failure(error);
-    await reportRefusal(error, operation, commandPlace(open(), operation.number), publisher);
+    const event = operation.request ?? (task.kind === "command" ? task.event : {});
+    await reportRefusal(error, operation, commandPlace({ event, repository }, operation.number), publisher);
     outcome = { state: cancel.stop.aborted ? "cancelled" : "refused", error };
     await tellRefusal(error, job, verified);
   }
 
   await react(isSuccess(outcome) ? "+1" : "-1");
   writeOperateOutputs(outcome, publisher);
-  return outcome;
 }
 
 /**
@@ -143,10 +145,11 @@ export async function executeCommand(
   const files = context.repository.filesAt(sha);
   return connector.withCluster(cluster, files, async (opened, scope) => {
     const { lock } = opened.write;
-    const readLock = () => watchLock(lock, { clock: opened.clock, signal: options.signal, say: publisher.log.info });
-    if (command.name === "unlock") return unlock(lock, await readLock(), operation, options.signal);
+    if (appliesHead(command)) return executeOperation(verified, { opened, scope }, job, options);
 
-    const lockState = command.name === "continue" ? await readLock() : undefined;
+    const lockState = await watchLock(lock, { clock: opened.clock, signal: options.signal, say: publisher.log.info });
+    if (verified.resumes === undefined) await refuseRecordedAbort(lockState.abortedAt, context);
+    if (command.name === "unlock") return unlock(lock, lockState, operation, options.signal);
     return executeOperation(verified, { opened, scope, lockState }, job, options);
   });
 }
@@ -155,7 +158,7 @@ interface OpenCluster {
   readonly opened: ClusterPorts;
   readonly scope: SecretScope;
   /** Set for `continue`. */
-  readonly lockState: LockState | undefined;
+  readonly lockState?: LockState;
 }
 
 /** Starts or resumes an operation, shows its progress, and tells people how it has ended. */
@@ -194,8 +197,7 @@ async function executeOperation(
 
   const ended = new AbortController();
   const paused = isBetweenJobs(continued) ? continued : undefined;
-  const wasReviewed = parseOperation(job.inputs.operation).environment !== "";
-  const relay = { cluster, context, publisher, lock, paused, wasReviewed };
+  const relay = { cluster, context, publisher, lock, paused };
   const relaying = relayAbort(relay, { clock: opened.clock, signal: ended.signal });
 
   try {
@@ -325,7 +327,6 @@ async function resume(state: LockState, verified: VerifiedOperation, ports: Oper
   const request = await resumeRequest(cluster, context);
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
 
-  if (state.kind !== "person" && state.abortedAt !== undefined) ports.onEarlierAbort?.(state.abortedAt);
   const record = await verifyResume(state, verified, ports.write.lock);
   // The next run has shown no plan of its own.
   const approval = context.event.handOver ? undefined : verified.operation;
@@ -352,7 +353,7 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
 async function commandPorts(verified: VerifiedOperation, record: OperationRecord | undefined, publisher: Publisher) {
   return {
     ...approvalPort(verified, record),
-    ...(await earlierAbortPort(verified.context)),
+    onEarlierAbort: (abortedAt: number) => refuseRecordedAbort(abortedAt, verified.context),
     ...(await newerMergePort(verified, publisher)),
   };
 }

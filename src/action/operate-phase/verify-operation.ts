@@ -24,7 +24,7 @@ import {
   verifyCommand,
   verifyRun,
 } from "../command/verify-command.ts";
-import { refuseAborted } from "./relay-abort.ts";
+import { refuseCommentedAbort } from "./relay-abort.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;
@@ -74,7 +74,7 @@ export async function verifyOperation(
 
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
-  await refuseAborted(cluster, context);
+  await refuseCommentedAbort(cluster, context);
 
   const verifyAgain = async () => {
     await verifyOperation(operation, open);

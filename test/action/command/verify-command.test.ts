@@ -70,7 +70,7 @@ describe("refuseLaterPush()", () => {
     world.push(repository, "main", { "talos/earlier.yaml": "1" });
     for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
 
-    const event = { author: comment.user, lines: [], pullRequest: issue.number, labeledAt: issue.closedAt ?? "" };
+    const event = { author: comment.user, lines: [], pullRequest: issue.number, requestedAt: issue.closedAt ?? "" };
     world.push(repository, "main", { [path]: "1" });
 
     expect(await refuse(openCommand(event, run().repository)).catch((error) => error.code)).toBe(code);

@@ -1,5 +1,7 @@
 /** The operate job refuses what nobody has approved. It runs in this process, on an in-memory cluster. */
+
 import { describe, expect, it, vi } from "vitest";
+import { addJob } from "../../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import type { PlannedOperation } from "../../../src/action/command/planned-operation.ts";
@@ -73,7 +75,9 @@ describe("syncMerges() for a sync that has asked for a review", () => {
 
 it("runOperatePhase() refuses an operation that doesn't have the digest of the plan", async () => {
   const { job, event } = await openOperateJob({ digest: "f".repeat(64) });
-  await expect(runOperatePhase(event, job, cancel, () => expect.fail("it has run"))).rejects.toMatchObject({
+  await expect(
+    runOperatePhase({ kind: "command", event }, job, cancel, () => expect.fail("it has run")),
+  ).rejects.toMatchObject({
     code: "input_invalid",
   });
 });
@@ -84,6 +88,27 @@ it("executeCommand() doesn't release another lock than the approved one", async 
   const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
 
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: "plan_changed" });
+});
+
+it.each([
+  { command: "reboot talos-m02", afterPlanMs: 5_000, code: "cancelled" },
+  { command: "continue", afterPlanMs: 5_000, code: "cancelled" },
+  { command: "unlock", afterPlanMs: 5_000, code: "cancelled" },
+  { command: "continue", afterPlanMs: -5_000, code: "nothing_to_continue" },
+])("$command ends with $code if the cluster recorded an abort $afterPlanMs ms after the plan", async (row) => {
+  const planned = { command: row.command, environment: "" };
+  const scene = await openOperateJob(planned, { settings: "approvals: { change: none }" });
+  const { job, operation, event, lock, world, repository, workflowRun: run } = scene;
+  const verified = await verifyOperation(operation, () => openCommand(event, job.repository));
+
+  const plan = addJob(
+    { state: world.state, repository, run },
+    { name: "plan", labels: [], environment: "", steps: [] },
+  );
+  plan.completedAt = new Date().toISOString();
+  vi.spyOn(lock, "read").mockResolvedValue({ kind: "free", abortedAt: Date.parse(plan.completedAt) + row.afterPlanMs });
+
+  await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: row.code });
 });
 
 describe("after queueing for the lock,", () => {

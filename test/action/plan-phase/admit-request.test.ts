@@ -48,6 +48,7 @@ describe("admitRequest()", () => {
     const { admit, dispatch, comment, issue } = await startRelay();
     expect(await admit(dispatch())).toEqual({
       id: String(comment.id),
+      requestedAt: comment.createdAt,
       author: { id: comment.user.id, login: "alice" },
       lines: [expect.stringContaining("reboot talos-m02")],
       pullRequest: issue.number,
@@ -60,7 +61,7 @@ describe("admitRequest()", () => {
     expect(await admit(dispatch(label("talos/reboot/talos-m01")))).toMatchObject({
       author: { login: "bob" },
       lines: ["reboot talos-m01"],
-      labeledAt: expect.any(String),
+      requestedAt: expect.any(String),
     });
   });
 

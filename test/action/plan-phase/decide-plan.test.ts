@@ -64,7 +64,7 @@ async function startPlan({ isMerged = false } = {}) {
   const operate = async (comment: Comment, operation: PlannedOperation | undefined) => {
     const job = openJob({ INPUT_OPERATION: JSON.stringify(operation) });
     const event = await readOperationEvent({ kind: "command", event: eventOf(comment) }, job);
-    return event && operation && verifyOperation(operation, () => openCommand(event, job.repository));
+    return operation && verifyOperation(operation, () => openCommand(event, job.repository));
   };
 
   const request = say("alice", command);

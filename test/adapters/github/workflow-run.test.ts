@@ -84,6 +84,7 @@ describe("listJobs()", () => {
         status: "completed",
         conclusion: "success",
         startedAt: "2026-11-02T10:00:10Z",
+        completedAt: "2026-11-02T10:00:40Z",
         labels: ["self-hosted", "talos-plan"],
         hasRunner: true,
       },

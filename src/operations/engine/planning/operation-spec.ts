@@ -187,7 +187,7 @@ export interface OperatePorts extends PreparePorts {
   /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
   readonly onDequeued?: () => Promise<void>;
   /** Called when a new operation has the lock, with the time of the last `abort`. Throw to stop it. */
-  readonly onEarlierAbort?: (abortedAt: number) => void;
+  readonly onEarlierAbort?: (abortedAt: number) => void | Promise<void>;
   /** Called with the journal of an unfinished operation that this one replaces. It must not throw. */
   readonly onReplace?: (record: OperationRecord) => Promise<void>;
   /** Adds to the reason of a pause how the operation goes on. It gets the journal that the pause has left. */
