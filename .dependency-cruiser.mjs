@@ -80,7 +80,6 @@ const guards = [
       path: inside(...core),
       pathNot: [
         inside("shared"),
-        "^src/chatops/(request-record|approval-record|run-note)\\.ts$",
         // The formats of the records that an adapter stores.
         "^src/(diff|health|operations/state)/[a-z-]+-schema\\.ts$",
         // Which API a node has.

@@ -16,7 +16,6 @@ import { refuseOpenQuestions } from "./desired/layouts/render-node.ts";
 import { layoutOf } from "./desired/layouts/table.ts";
 import type { SecretStore } from "./desired/secrets/secret-store.ts";
 import { isNamedSecret } from "./diff/redaction/looks-secret.ts";
-import type { ImageRegistry } from "./health/probes.ts";
 import { readOwnAddresses } from "./health/read-own-addresses.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
@@ -70,7 +69,6 @@ export async function openCluster(
 
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
   const snapshots = lazySnapshots(cluster, { ...options, signer: talos.signer });
-  const registry = toRegistry(factory);
   const openHelmfile = async () =>
     (await import("./adapters/helmfile/create-helmfile.ts")).createHelmfile(options.environment);
 
@@ -84,7 +82,7 @@ export async function openCluster(
       machines: talos.machines,
       kubernetes: kubernetes.probe,
       lock: kubernetes.lock,
-      registry,
+      registry: factory,
       helmVersions: async (program, abortable) => (await openHelmfile()).version(program, abortable),
       async kustomize(folder, inputs, abortable) {
         const { createKustomize } = await import("./adapters/kustomize/create-kustomize.ts");
@@ -301,23 +299,5 @@ function lazySnapshots(
     list: async (...args) => (await open()).list(...args),
     find: async (...args) => (await open()).find(...args),
     fetch: async (...args) => (await open()).fetch(...args),
-  };
-}
-
-/**
- * Looks up images with the factory's client.
- *
- * If the registry is unreachable, it stays unknown whether the image exists.
- */
-function toRegistry(factory: ImageFactory): ImageRegistry {
-  const orUnknown = <T>(answer: Promise<T>, signal: AbortSignal) =>
-    answer.catch((error: unknown) => {
-      if (error instanceof UserError && !signal.aborted) return undefined;
-      throw error;
-    });
-  return {
-    hasImage: (reference, abortable) => orUnknown(factory.hasImage(reference, abortable), abortable.signal),
-    architecturesOf: (reference, abortable) =>
-      orUnknown(factory.architecturesOf(reference, abortable), abortable.signal),
   };
 }

@@ -58,7 +58,7 @@ export const lockCommands: Pick<CommandTable, LockCommand["name"]> = {
     flags: [],
     summary: "stop after the current nodes, or give up an operation",
     description:
-      "The current node or batch finishes, and commands that wait for a runner or a review don't start. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
+      "The current node or batch finishes, and commands that are already planned don't start. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
     examples: [{ line: "abort", does: "stop after this node" }],
   },
 };

@@ -1,4 +1,5 @@
 /** Ctrl-C stops at once. During an operation, the first Ctrl-C stops after the current nodes. */
+import { UnhandledError } from "../shared/errors.ts";
 import type { CommandCall } from "./terminal/command.ts";
 
 /** 128 plus the signal's number, as in shells. */
@@ -9,6 +10,10 @@ type SignalName = keyof typeof signalCodes;
 export interface Interrupts extends Pick<CommandCall, "signal" | "deferInterrupt"> {
   /** The exit code after an interrupt. */
   readonly code: number | undefined;
+  /** Whether an operation has started, which must not be cut short. */
+  readonly isDeferred: boolean;
+  /** Stops the command after an unhandled exception, as the first Ctrl-C does. */
+  crash(error: unknown): void;
 }
 
 /**
@@ -37,6 +42,13 @@ export function listenForInterrupts(
     deferInterrupt() {
       stop ??= new AbortController();
       return stop.signal;
+    },
+    crash(cause) {
+      code = 1;
+      (stop ?? all).abort(new UnhandledError("Internal error", { cause }));
+    },
+    get isDeferred() {
+      return stop !== undefined;
     },
     get code() {
       return code;

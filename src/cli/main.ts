@@ -13,14 +13,14 @@ type ReadInvocation = typeof readCommandLine;
 
 /** Runs the command that `read` finds in the command line, then exits the process. */
 export async function main(read: ReadInvocation = readCommandLine): Promise<void> {
+  const interrupts = listenForInterrupts(process, process.exit);
   for (const stream of [process.stdout, process.stderr]) {
     stream.on("error", (error: NodeJS.ErrnoException) => {
-      if (error.code === "EPIPE") process.exit(brokenPipe);
-      throw error;
+      // An operation continues without its output, so that it doesn't leave a node cordoned.
+      if (!interrupts.isDeferred) process.exit(error.code === "EPIPE" ? brokenPipe : 1);
     });
   }
 
-  const interrupts = listenForInterrupts(process, process.exit);
   const code = await run(process.argv.slice(2), read, interrupts);
 
   await new Promise<void>((resolve) => process.stdout.write("", () => resolve()));
@@ -29,6 +29,11 @@ export async function main(read: ReadInvocation = readCommandLine): Promise<void
 
 async function run(argv: readonly string[], read: ReadInvocation, interrupts: Interrupts): Promise<ExitCode> {
   let output = outputFor(earlyOptions(argv));
+  process.on("uncaughtException", (error) => {
+    showError(error, outputFor(earlyOptions(argv.filter((argument) => argument !== "--json"))));
+    interrupts.crash(error);
+  });
+
   try {
     const invocation = read(argv, process.stdout.columns || 100);
     if (invocation.kind === "help") {

@@ -188,7 +188,7 @@ export interface ObjectProbe {
 }
 
 export interface ImageRegistry {
-  /** @returns undefined if the registry doesn't answer, and `later` if it is asked only after the approval */
+  /** @returns `later` if the registry is asked only after the approval. Undefined or a `UserError` means unknown. */
   hasImage(reference: string, abortable: Abortable): Promise<boolean | "later" | undefined>;
   /** @returns such as `arm64`. Empty or undefined if the registry doesn't say */
   architecturesOf(reference: string, abortable: Abortable): Promise<readonly string[] | undefined>;

@@ -31,7 +31,7 @@ import type {
   OperationSpec,
   PreparePorts,
 } from "./engine/planning/operation-spec.ts";
-import { prepare } from "./engine/prepare.ts";
+import { prepareWithRetries } from "./engine/prepare.ts";
 import { awaitSettled } from "./engine/resume.ts";
 import { releaseUnused } from "./execution/journal.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
@@ -227,7 +227,7 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
 
   await awaitNodes(record, spec, ports, options);
   // The lock and the journal are this operation's own.
-  const plan = await prepare(definitionOf(spec.command), spec, ports, {
+  const plan = await prepareWithRetries(definitionOf(spec.command), spec, ports, {
     signal: options.signal,
     lock: { kind: "free" },
   });

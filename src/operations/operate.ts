@@ -19,7 +19,7 @@ import type {
   PreparePorts,
 } from "./engine/planning/operation-spec.ts";
 import { repairsApi } from "./engine/planning/plan-repair.ts";
-import { prepare } from "./engine/prepare.ts";
+import { prepare, prepareWithRetries } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
 import { releaseUnused } from "./execution/journal.ts";
 import { withWorkaround } from "./plan-workaround.ts";
@@ -116,12 +116,12 @@ export async function operate(
 async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: OperateOptions) {
   const definition = definitionOf(spec.command);
   const lock = await acquireLock(spec, definition.traits, ports, options);
-  if (lock.kind !== "held") return { lock, plan: await prepare(definition, spec, ports, options) };
+  if (lock.kind !== "held") return { lock, plan: await prepareWithRetries(definition, spec, ports, options) };
 
   try {
     await reportEarlierAbort(ports, options);
     const found = { kind: "free", record: lock.held.previous } as const;
-    return { lock, plan: await prepare(definition, spec, ports, { signal: options.signal, lock: found }) };
+    return { lock, plan: await prepareWithRetries(definition, spec, ports, { signal: options.signal, lock: found }) };
   } catch (error) {
     await releaseUnused(lock.held);
     throw error;

@@ -126,6 +126,8 @@ export interface UserErrorOptions {
   readonly log?: string;
   /** The start of the message, if it quotes no server: `Cannot cordon talos-m02`. It stays readable when the rest is redacted. */
   readonly lead?: string;
+  /** An external service is unavailable, so the same call may succeed later. */
+  readonly isOutage?: boolean;
   readonly cause?: unknown;
 }
 
@@ -137,6 +139,7 @@ export class UserError extends Error {
   readonly log: string | undefined;
   readonly lead: string | undefined;
   readonly location: SourceLocation | undefined;
+  readonly isOutage: boolean;
 
   constructor(message: string, options: UserErrorOptions) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
@@ -145,8 +148,20 @@ export class UserError extends Error {
     this.lead = options.lead;
     this.hint = options.hint;
     this.location = options.location;
+    this.isOutage = options.isOutage ?? false;
   }
 }
+
+/** How long an operation retries an unavailable service. It must survive an outage of three minutes. */
+export const outageSeconds = 240;
+
+/** Checks whether an error only means that an external service is unavailable. */
+export function isOutage(error: unknown): boolean {
+  return error instanceof UserError && error.isOutage;
+}
+
+/** The reason of an abort signal after an exception that no code has caught. That exception is its `cause`. */
+export class UnhandledError extends Error {}
 
 /** Creates the error for a call that has failed. Only `why` may quote the other system. */
 export function failedCall(lead: string, why: string, options: UserErrorOptions): UserError {
@@ -172,9 +187,9 @@ export function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
-/** Checks whether an error comes from a revision's files, and not from a bug or a failed call to GitHub. */
+/** Checks whether an error comes from a revision's files, and not from a bug, an outage or a failed call to GitHub. */
 export function isAboutFiles(error: unknown): error is UserError {
-  return error instanceof UserError && error.code !== "github_failed";
+  return error instanceof UserError && !error.isOutage && error.code !== "github_failed";
 }
 
 /** Formats a location as `file:line:column`, as editors and compilers write it. */

@@ -83,7 +83,7 @@ export async function fetchRetrying(url: URL | string, init: RequestInit, option
     options.signal.throwIfAborted();
     const isLast = attempt >= attempts;
     const response = await fetchOnce(url, init, options, isLast);
-    if (response !== undefined && (isLast || !isWorthRetrying(response.status))) return response;
+    if (response !== undefined && (isLast || !isOutageStatus(response.status))) return response;
 
     await response?.body?.cancel();
     await sleep(delayBefore(attempt + 1, response, options), undefined, { signal: options.signal });
@@ -105,8 +105,9 @@ async function fetchOnce(
   }
 }
 
-function isWorthRetrying(status: number): boolean {
-  return status === 429 || status >= 500;
+/** Checks whether an HTTP status means that the server is unavailable or is limiting our requests. */
+export function isOutageStatus(status: number): boolean {
+  return status === 408 || status === 429 || status >= 500;
 }
 
 function delayBefore(attempt: number, response: Response | undefined, { delayMs = 250 }: RetryOptions): number {
@@ -133,14 +134,36 @@ export async function readText(response: Response, maxBytes: number): Promise<st
   }
 }
 
+/** Checks whether a request timed out, or lost a connection that it had already established. */
+export function isInterrupted(error: unknown): boolean {
+  return (
+    isTimeout(error) || /^(ECONNRESET|EPIPE|UND_ERR_(SOCKET|BODY_TIMEOUT|HEADERS_TIMEOUT))$/.test(causeCode(error))
+  );
+}
+
+/** Checks whether a request failed because of the network. An invalid certificate, for example, doesn't count. */
+export function isNetworkFailure(error: unknown): boolean {
+  const connectCodes =
+    /^(EAI_AGAIN|ECONNREFUSED|E(HOST|NET)(DOWN|UNREACH)|ENOTFOUND|ETIMEDOUT|UND_ERR_CONNECT_TIMEOUT)$/;
+  return isInterrupted(error) || connectCodes.test(causeCode(error)) || findProxyError(error) !== undefined;
+}
+
+function isTimeout(error: unknown): boolean {
+  return error instanceof DOMException && error.name === "TimeoutError";
+}
+
+/** Returns the system's error code. `fetch` puts it in the cause of its own error. */
+function causeCode(error: unknown): string {
+  return error instanceof Error ? causeCode(error.cause) || systemErrorCode(error) : "";
+}
+
 /** Explains a failed request without quoting untrusted text. */
 export function describeFailure(error: unknown, timeoutMs: number): string {
-  if (error instanceof DOMException && error.name === "TimeoutError") return `no response within ${timeoutMs / 1000} s`;
+  if (isTimeout(error)) return `no response within ${timeoutMs / 1000} s`;
 
   const proxy = findProxyError(error);
   if (proxy !== undefined) return proxy.message;
 
-  const cause = error instanceof Error ? (error.cause ?? error) : undefined;
-  const code = systemErrorCode(cause);
+  const code = causeCode(error);
   return /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "the connection failed";
 }

@@ -27,6 +27,13 @@ export async function showStatus(subject: StatusSubject, state: string, text: st
   return status;
 }
 
+/** Shows a status that the operation's progress will replace. A failure is only a warning. */
+export async function showInterimStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
+  const place = commandPlace(subject.context, subject.operation.number);
+  const edit = (comment: string) => replaceStatus(comment, composeStatusReply(subject, state, text, publisher));
+  if (place) await publisher.postProgress((github, abortable) => openLiveComment(github, place).write(edit, abortable));
+}
+
 /** Renders a status as Markdown: a heading with the command, its state and its approvers, then `text`. */
 export function composeStatusReply(
   subject: Omit<StatusSubject, "context">,
@@ -44,7 +51,7 @@ export function composeStatusReply(
 /** Shows who approved a command, and that it starts. Does nothing if nobody had to approve it. */
 export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {
   if (subject.approvedBy.length === 0) return;
-  await showStatus(subject, openStates.starts, "Nothing runs if the plan has changed since.", publisher);
+  await showInterimStatus(subject, openStates.starts, "Nothing runs if the plan has changed since.", publisher);
 }
 
 /**
@@ -73,5 +80,8 @@ export async function showDiscarded(
 export async function writeStatus(place: CommentPlace | undefined, status: string, { post, finalSignal }: Publisher) {
   if (place === undefined) return;
   const edit = (comment: string) => replaceStatus(comment, status);
-  await post((github, abortable) => openLiveComment(github, place).write(edit, abortable), finalSignal());
+  await post(
+    (github, abortable) => openLiveComment(github, place).write(edit, { ...abortable, isFinal: true }),
+    finalSignal(),
+  );
 }

@@ -4,8 +4,8 @@ import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
-import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
+import { describeError } from "../job/outputs.ts";
 import { dashboardOf } from "../job/post-problem.ts";
 import { redactionFailed } from "../job/publisher.ts";
 import { readReviews } from "./read-reviews.ts";
@@ -46,9 +46,10 @@ async function update(
     }
   } catch (error) {
     if (signal.aborted) return;
-    if (!(error instanceof UserError)) throw error;
-    const level = error.code === "issues_disabled" ? "info" : "warn";
-    publisher.log[level](`The dashboard isn't up to date. ${error.message}`);
+    const { code, message } = describeError(error, publisher.redactor);
+    if (code === "bug") publisher.log.failure(error);
+    const level = code === "issues_disabled" ? "info" : "warn";
+    publisher.log[level](`The dashboard isn't up to date. ${message}`);
   }
 }
 

@@ -11,6 +11,8 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { type SecretScope, withSecretScope } from "../../diff/redaction/secret-scope.ts";
 import type { ClusterAccess, ClusterOptions } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
+import { retryOutage } from "../../operations/execution/poll.ts";
+import type { Retry } from "../../operations/ports/clock.ts";
 import type { Notice, Notifier } from "../../operations/ports/notifier.ts";
 import { describeDeliveries } from "../../report/notice/describe-deliveries.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -46,13 +48,15 @@ interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "ope
   readonly log: RunLog;
   /** Whether anyone can read what the job posts. */
   readonly isPublished: boolean;
+  /** Whether a notification is retried for minutes. */
+  readonly outlastsOutages?: boolean;
 }
 
 /** Creates the job's access to clusters, with the talosconfig from the inputs or the runner. It connects later. */
 export function createConnector(
   inputs: Inputs,
   environment: NodeJS.ProcessEnv,
-  { log, signal, openArtifacts, workflow, isPublished }: ConnectorOptions,
+  { log, signal, openArtifacts, workflow, isPublished, outlastsOutages }: ConnectorOptions,
 ): Connector {
   const talosconfig = locateTalosconfig(inputs.talosconfig, environment);
   const used = new Set<string>();
@@ -95,15 +99,18 @@ export function createConnector(
   const withCluster: Connector["withCluster"] = (cluster, files, work) =>
     withSecretScope((scope) => runInScope(cluster, files, work, scope));
 
+  const retry: Retry = (call) =>
+    outlastsOutages && !signal.aborted ? retryOutage(call, { clock: realClock, signal }) : call();
+
   /** An open connection still works after the run was cancelled. */
   const send = async (notice: Notice, cluster: Cluster, files: RepositoryFiles) => {
     const notifier = openNotifiers.get(cluster.name);
-    if (notifier !== undefined) return notifier.send(notice);
+    if (notifier !== undefined) return notifier.send(notice, retry);
 
     const { openNotifier } = await import("../../open-cluster.ts");
-    const sendFromOutside = async () => (await openNotifier(cluster, { environment })).send(notice);
+    const sendFromOutside = async () => (await openNotifier(cluster, { environment })).send(notice, retry);
     if (!cluster.notifications?.some(({ address }) => "service" in address)) return sendFromOutside();
-    return withCluster(cluster, files, (ports) => ports.notifier.send(notice)).catch(sendFromOutside);
+    return withCluster(cluster, files, (ports) => ports.notifier.send(notice, retry)).catch(sendFromOutside);
   };
 
   return {

@@ -1,3 +1,4 @@
+import { UnhandledError } from "../../shared/errors.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Cancel {
@@ -17,6 +18,7 @@ const graceMs = 6_500;
 
 /**
  * Turns the runner's cancellation into abort signals, until you call `end`.
+ * An unhandled exception or rejection also stops the job, but lets the current nodes finish.
  *
  * The runner cancels a job with SIGINT, sends SIGTERM 7.5 s later, and kills it after another 2.5 s.
  * https://docs.github.com/actions/reference/workflows-and-actions/workflow-cancellation
@@ -37,6 +39,13 @@ export function listenForCancel(log: RunLog): Cancel {
     if (isGraceful) timer = setTimeout(() => abort.abort(), graceMs).unref();
   };
 
+  const crash = (cause: unknown) => {
+    log.failure(cause);
+    stop.abort(new UnhandledError("Internal error", { cause }));
+    if (!isGraceful) abort.abort(stop.signal.reason);
+  };
+
+  process.on("uncaughtException", crash);
   for (const signal of signals) process.on(signal, cancel);
   return {
     stop: stop.signal,
@@ -46,6 +55,7 @@ export function listenForCancel(log: RunLog): Cancel {
     },
     end() {
       clearTimeout(timer);
+      process.off("uncaughtException", crash);
       for (const signal of signals) process.off(signal, cancel);
     },
   };

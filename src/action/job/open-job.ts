@@ -45,7 +45,9 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const name = `${repo.owner}/${repo.repo}`;
   // These aren't warnings, because some failures are expected, such as a 404 for a label that was already removed.
   const onFailure = (description: string) => log.info(`GitHub API: ${description}`);
-  const connect = (token: string) => connectToolkit({ token, apiUrl, repository: name, log, onFailure });
+  const outlastsOutages = inputs.phase === "operate" || inputs.phase === "close" || inputs.mode === "snapshot";
+  const connect = (token: string) =>
+    connectToolkit({ token, apiUrl, repository: name, log, onFailure, outlastsOutages });
   const github = connect(inputs.token);
   const teams = inputs.teamToken === undefined ? undefined : connect(inputs.teamToken);
   const run = readCurrentRun({ context, environment });
@@ -57,7 +59,13 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const isPublished = payload.repository?.["private"] !== true;
 
   const repository = openJobRepository({ github, teams, run, signal }, inputs);
-  const connector = createConnector(inputs, environment, { ...options, isPublished, openArtifacts, workflow });
+  const connector = createConnector(inputs, environment, {
+    ...options,
+    isPublished,
+    outlastsOutages,
+    openArtifacts,
+    workflow,
+  });
   const notify: Publisher["notify"] = (notice, clusters) =>
     connector.notify(notice, clusters, repository.filesAt(run.sha));
   const whomToCall: Publisher["whomToCall"] = async (involved = []) =>

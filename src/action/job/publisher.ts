@@ -1,4 +1,4 @@
-/** Shows results on GitHub. A failed post fails the step in the end, but doesn't stop other posts or an operation. */
+/** Shows results on GitHub. A failed post is collected for the end of the step, and doesn't stop other posts or an operation. */
 
 import { setFailed } from "@actions/core";
 import { reactToComment } from "../../adapters/github/comments.ts";
@@ -12,6 +12,7 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { UserError } from "../../shared/errors.ts";
 import { visibleText } from "../../shared/plain-text.ts";
+import { describeError } from "./outputs.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Publisher {
@@ -36,8 +37,10 @@ export interface Publisher {
   whomToCall(involved?: readonly string[]): Promise<readonly string[]>;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
   notify(notice: Notice, clusters: readonly Cluster[]): Promise<void>;
-  /** @returns undefined after a `UserError` */
+  /** @returns undefined after a `UserError`, or if the given signal has aborted */
   post<T>(write: (github: GitHub, abortable: Abortable) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
+  /** Posts an update that a later post replaces. It never rejects: any failure is only a warning. */
+  postProgress(write: (github: GitHub, abortable: Abortable) => Promise<unknown>): Promise<void>;
   /** Creates or updates a comment. Does nothing without a place. @returns its id */
   comment(place: CommentPlace | undefined, parts: readonly string[], signal?: AbortSignal): Promise<number | undefined>;
   react(commentId: number | undefined, content: "eyes" | "rocket" | "+1" | "-1", signal?: AbortSignal): Promise<void>;
@@ -62,6 +65,12 @@ export interface PublisherOptions {
   readonly readOnly?: boolean;
 }
 
+const progressPostMs = 60_000;
+/** Longer than the client's retries. */
+const finalPostMs = 600_000;
+/** The runner kills a cancelled job within seconds. */
+const cancelledPostMs = 2_000;
+
 type Recipients = Pick<Publisher, "whomToCall" | "isPublished" | "notify">;
 
 /** Published in place of a text that isn't clean. */
@@ -78,10 +87,17 @@ export function createPublisher(
   const problems: UserError[] = [];
   const failures: SafeText[] = [];
 
+  // The job's own signal means a cancellation. Any other signal is the time limit of one post.
+  const explainTimeout = (error: unknown, signal: AbortSignal) =>
+    signal.aborted && signal !== options.signal
+      ? new UserError("Cannot post on GitHub: the request timed out", { code: "github_failed", isOutage: true })
+      : error;
+
   const post: Publisher["post"] = async (write, signal = options.signal) => {
     try {
       return await write(github, { signal });
-    } catch (error) {
+    } catch (thrown) {
+      const error = explainTimeout(thrown, signal);
       if (!(error instanceof UserError)) throw error;
 
       if (readOnly) {
@@ -108,6 +124,12 @@ export function createPublisher(
     whomToCall,
     notify,
     post,
+    async postProgress(write) {
+      const signal = AbortSignal.timeout(options.signal.aborted ? cancelledPostMs : progressPostMs);
+      await write(github, { signal }).catch((error: unknown) => {
+        log.warn(`Skipped a progress update. ${describeError(explainTimeout(error, signal), redactor).message}`);
+      });
+    },
     async comment(place, parts, signal) {
       if (place === undefined) return undefined;
       const posted = await post((_, abortable) => publishStickyComment(github, { ...place, parts }, abortable), signal);
@@ -117,14 +139,13 @@ export function createPublisher(
     async react(commentId, content, signal = options.signal) {
       if (commentId === undefined) return;
       // A failed plan job would skip the operate job, so a missing reaction must not fail the step.
-      await reactToComment(github, { commentId, content }, { signal }).catch((error: unknown) => {
-        if (signal === options.signal) signal.throwIfAborted();
-        if (error instanceof UserError) log.warn(error.message);
-        else if (signal.aborted) log.warn("Cannot react to the comment: the request timed out");
-        else throw error;
+      await reactToComment(github, { commentId, content }, { signal }).catch((thrown: unknown) => {
+        const error = explainTimeout(thrown, signal);
+        if (!(error instanceof UserError)) throw error;
+        log.warn(error.message);
       });
     },
-    finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),
+    finalSignal: () => AbortSignal.timeout(options.signal.aborted ? cancelledPostMs : finalPostMs),
     isClean(texts, planRedactor) {
       const except = [links.docsUrl ?? "", links.runUrl, links.repositoryUrl];
       const isClean = texts.every((text) => log.credentials.isClean(text, { except }) && !planRedactor?.hasKey(text));

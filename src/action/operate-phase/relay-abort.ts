@@ -17,6 +17,7 @@ import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, openCommand } from "../command/command-context.ts";
 import { commandIn, readRequestTime } from "../command/verify-command.ts";
 import type { Publisher } from "../job/publisher.ts";
+import type { JobRepository } from "../job/repository.ts";
 
 interface AbortScope {
   readonly cluster: Cluster;
@@ -32,6 +33,8 @@ interface Relay extends AbortScope {
 
 /** A workflow's token has 1,000 API calls per hour. */
 const pollEveryMs = 15_000;
+/** The next poll is sooner than the client's later retries. */
+const pollTimeoutMs = 45_000;
 
 /** Private members of an organization look like strangers, so this many are looked up even if calls are scarce. */
 const maxFreeLookups = 10;
@@ -51,6 +54,7 @@ interface Abort extends Omit<NewComment, "body"> {
 
 /**
  * Refuses to start an operation if `/talos abort` followed the comment or label that started this run.
+ * For any other run, the start of its plan job counts.
  *
  * The abort's own job may have run while this run was queued, and found nothing to stop. GitHub doesn't say when an
  * environment was reviewed, so an abort from before the review counts too.
@@ -59,8 +63,11 @@ interface Abort extends Omit<NewComment, "body"> {
  */
 export async function refuseCommentedAbort(cluster: Cluster, context: CommandContext): Promise<void> {
   const { event, repository } = context;
+  // A handover continues a running operation, so `relayAbort` passes the abort on to its journal.
+  if (event.handOver !== undefined) return;
+
   const trigger = event.approval?.comment ?? event;
-  const triggeredAt = await readRequestTime(trigger, repository);
+  const triggeredAt = (await readRequestTime(trigger, repository)) ?? (await readPlanJob(repository))?.startedAt;
   if (triggeredAt === undefined) return;
 
   // GitHub's times are whole seconds, so the IDs order the comments within the same second.
@@ -91,7 +98,7 @@ export async function refuseRecordedAbort(abortedAt: number | undefined, context
 
   const approvedAt = await readEarliestApproval(context);
   if (approvedAt !== undefined && isAborted(approvedAt, abortedAt)) {
-    throw aborted("an abort reached the cluster after the command was planned");
+    throw aborted(`an abort reached the cluster at ${new Date(abortedAt).toISOString()}, after the plan`);
   }
 }
 
@@ -103,10 +110,15 @@ export async function refuseRecordedAbort(abortedAt: number | undefined, context
 async function readEarliestApproval({ event, repository }: CommandContext): Promise<number | undefined> {
   if (event.approval !== undefined) return readRequestTime(event.approval.comment, repository);
 
-  const jobs = await listJobs(repository.github, Number(repository.run.id), repository);
-  const plannedAt = jobs.find(isPlanJob)?.completedAt;
+  const plannedAt = (await readPlanJob(repository))?.completedAt;
   // GitHub rounds its times down to whole seconds.
-  return plannedAt === undefined ? readRequestTime(event, repository) : Date.parse(plannedAt) + 1_000;
+  return plannedAt === undefined ? readRequestTime(event, repository) : plannedAt + 1_000;
+}
+
+/** Reads when this run's plan job started and ended, in Unix milliseconds. */
+async function readPlanJob({ github, run, signal }: JobRepository) {
+  const job = (await listJobs(github, Number(run.id), { signal })).find(isPlanJob);
+  return job && { startedAt: Date.parse(job.startedAt), completedAt: Date.parse(job.completedAt ?? job.startedAt) };
 }
 
 function aborted(reason: string): UserError {
@@ -121,7 +133,7 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
     try {
       await clock.sleep(pollEveryMs, signal);
       inbox.cursor ??= await findFirstCursor(relay, signal);
-      await readAborts(inbox, relay, signal);
+      await readAborts(inbox, relay, AbortSignal.any([signal, AbortSignal.timeout(pollTimeoutMs)]));
       const abort = await findPermitted(inbox, relay, signal);
       if (abort !== undefined && (await deliver(abort, relay, signal))) return;
     } catch {

@@ -131,7 +131,11 @@ export async function reportRefusal(
   await writeStatus(place, text, publisher);
 }
 
-/** Sets the outputs `outcome` and `result`, and fails the step if the operation or a post went wrong. */
+/**
+ * Sets the outputs `outcome` and `result`, and fails the step if the operation went wrong.
+ *
+ * A failed post never fails a successful operation. After a pause, the failed step replaces the missing notice.
+ */
 export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redactor }: Publisher): void {
   const { state, error, progress, json } = outcome;
   const shown = error && completeHints(redactor.error(error), {}, inComment);
@@ -140,8 +144,8 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
   // A handover has a reason if no run could take over. That is a failure too.
   const isPlannedPause = state === "paused" && progress?.reason?.code !== noNextRunCode;
   const reason = isPlannedPause ? undefined : progress?.reason?.message;
-  if (isSuccess(outcome) && reason === undefined) conclude([]);
-  else conclude([reason ?? error?.message ?? state]);
+  if (!isSuccess(outcome) || reason !== undefined) conclude([reason ?? error?.message ?? state]);
+  else if (state === "paused") conclude([]);
 }
 
 /** Checks whether this job did its part: the operation succeeded, paused or was handed over. */

@@ -34,7 +34,7 @@ import { openMergeHistory } from "../command/merge-history.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { removeMergeNotice } from "../command/post-merge-notice.ts";
-import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
+import { showApproval, showDiscarded, showInterimStatus } from "../command/show-status.ts";
 import { commandIn, planChangedError } from "../command/verify-command.ts";
 import { noteSnapshot } from "../dashboard/note-news.ts";
 import { updateDashboards } from "../dashboard/update-dashboards.ts";
@@ -86,7 +86,6 @@ export async function runOperatePhase(
   }
 
   let commentId: number | undefined;
-  const react = (content: "rocket" | "+1" | "-1") => publisher.react(commentId, content, AbortSignal.timeout(5_000));
   let outcome: OperateOutcome;
   let verified: VerifiedOperation | undefined;
 
@@ -94,7 +93,10 @@ export async function runOperatePhase(
     const event = pinCommit(await readOperationEvent(task, job), operation);
     commentId = event.commentId;
     verified = await verifyOperation(operation, () => openCommand(event, repository, inputs.cluster));
-    await Promise.all([react("rocket"), showApproval(verified, publisher)]);
+    await Promise.all([
+      publisher.react(commentId, "rocket", AbortSignal.timeout(5_000)),
+      showApproval(verified, publisher),
+    ]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, job, { signal: cancel.signal, stop: cancel.stop });
     const hasOwnComment = !appliesHead(verified.command) && event.handOver === undefined;
@@ -110,7 +112,7 @@ export async function runOperatePhase(
     await tellRefusal(error, job, verified);
   }
 
-  await react(isSuccess(outcome) ? "+1" : "-1");
+  await publisher.react(commentId, isSuccess(outcome) ? "+1" : "-1", publisher.finalSignal());
   writeOperateOutputs(outcome, publisher);
 }
 
@@ -344,7 +346,7 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
   const onQueued = async ({ name }: LockHolder) => {
     const text = `The command was queued behind the operation of ${codeSpan(publisher.redactor.text(name))}.`;
     publisher.log.info(text);
-    await showStatus(verified, openStates.queued, `${text} It starts when the cluster lock is free.`, publisher);
+    await showInterimStatus(verified, openStates.queued, `${text} It starts when the cluster lock is free.`, publisher);
   };
   return { onQueued, onDequeued: verified.verifyAgain };
 }

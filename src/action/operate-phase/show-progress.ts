@@ -1,6 +1,7 @@
 /** Shows a running operation in a live comment, and saves its progress for the post step. */
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
 import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
@@ -95,10 +96,10 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     },
     update(progress) {
       for (const event of progressEvents(latest, progress)) log.info(event);
-      saveProgress(progress);
       if (latest === undefined) saveHeld({ ...held, operation: progress.id });
       latest = progress;
       comment.update(progress.id, () => render(progress));
+      saveProgress(progress);
     },
     async fail(error, state) {
       // The journey has released the lock.
@@ -122,29 +123,30 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
  */
 export function openProgressComment(
   { audience: { pullRequest: number }, planKey }: Held,
-  { post, finalSignal }: Publisher,
+  { post, postProgress, finalSignal }: Publisher,
 ) {
   let live: LiveComment | undefined;
   let updates: PacedUpdates | undefined;
 
-  const write = (id: string, text: string) =>
-    post(async (github, abortable) => {
-      if (number === undefined) return;
-      live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
-      // A command's own comment has no earlier attempt.
-      await live.write((found) => replaceStatus(planKey ? found : keepFailure(found), text), abortable);
-    }, finalSignal());
+  const write = async (id: string, text: string, github: GitHub, options: Parameters<LiveComment["write"]>[1]) => {
+    if (number === undefined) return;
+    live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
+    // A command's own comment has no earlier attempt.
+    await live.write((found) => replaceStatus(planKey ? found : keepFailure(found), text), options);
+  };
 
   return {
     url: () => live?.url,
     update(id: string, render: () => string) {
-      updates ??= throttleUpdates((text) => write(id, text), { ...commentPacing, clock: realClock });
+      const writeLatest = (latest: () => string) =>
+        postProgress(async (github, abortable) => write(id, latest(), github, abortable));
+      updates ??= throttleUpdates(writeLatest, { ...commentPacing, clock: realClock });
       updates.update(render);
     },
     /** @returns the comment's URL */
     async finish(id: string, text: string) {
-      if (updates) await updates.finish(text);
-      else await write(id, text);
+      await updates?.stop();
+      await post((github, { signal }) => write(id, text, github, { signal, isFinal: true }), finalSignal());
       return live?.url;
     },
   };

@@ -25,6 +25,7 @@ import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { markReported } from "../job/tell.ts";
+import { refuseCommentedAbort, refuseRecordedAbort } from "./relay-abort.ts";
 import { type OperateOutcome, writeOperateOutputs } from "./report-outcome.ts";
 import { executeCommand } from "./run-operate-phase.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -51,10 +52,11 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
     return markReported(planned.number);
   }
 
-  const ports = syncPorts(sync, branch);
+  const operation = toOperation(sync, planned, branch, repository);
+  const onEarlierAbort = (abortedAt: number) => refuseRecordedAbort(abortedAt, operation.context);
   const verified = {
-    ...toOperation(sync, planned, branch, repository),
-    ports,
+    ...operation,
+    ports: { ...syncPorts(sync, branch), ...(isReviewed && { onEarlierAbort }) },
     runAgain: () => runAgain(repository),
     // Only a reviewed sync queues for the lock.
     verifyAgain: async () => void (await verifyAt((await readBranch(repository)).sha)),
@@ -66,14 +68,19 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
   const end = progress ?? { state, nodes: [], reason: error };
   // A hiccup or another run can come between the decision and the start. A new decision deals with both.
   const isHiccup = state === "refused" && !isReviewed && end.reason !== undefined && isTransient(end.reason);
-  if (isHiccup && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
+  if (isHiccup && !error?.isOutage && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
 
   writeOperateOutputs(outcome, publisher);
-  const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, end, opened));
-  if (state === "refused") markReported(planned.number);
+  try {
+    const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, end, opened));
+    if (state === "refused") markReported(planned.number);
 
-  const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
-  if (needsAnotherRun || releasesOthers) await runAgain(repository);
+    const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
+    if (needsAnotherRun || releasesOthers) await runAgain(repository);
+  } catch (thrown) {
+    if (!(thrown instanceof UserError && thrown.isOutage) || state === "refused") throw thrown;
+    publisher.log.warn(`${thrown.message}. The next scheduled run will record the outcome.`);
+  }
 }
 
 /** Checks that the sync is still for the latest push, and that a reviewer approved this run. */
@@ -95,6 +102,7 @@ async function verifyReview(
   const subject = { command: recordedCommand({ command: "sync" }), risk: "change", cluster, digest } as const;
   const context = openCommand({ author: push.by, lines: [] }, repository);
   const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
+  await refuseCommentedAbort(cluster, context);
 
   const people = { pullRequest: push.pull?.number, requester: push.by, approvedBy };
   return {
@@ -140,5 +148,5 @@ function toRefusal(error: unknown): OperateOutcome {
 async function runAgain({ github, run: { workflow, ref } }: JobRepository) {
   if (workflow === undefined) return undefined;
   const target = { workflow, ref: ref.replace("refs/heads/", ""), inputs: {} };
-  return dispatchWorkflow(github, target, { signal: AbortSignal.timeout(30_000) });
+  return dispatchWorkflow(github, target, { signal: undefined });
 }

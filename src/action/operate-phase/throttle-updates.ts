@@ -1,11 +1,11 @@
-/** Limits how often a text is written. The newest text wins, and the last one is never lost. */
+/** Limits how often a text is written. The newest text wins. */
 import type { Clock } from "../../operations/ports/clock.ts";
 
 export interface PacedUpdates {
   /** The text is rendered when it is written. */
   update(text: () => string): void;
-  /** Waits for the current write, then writes the final text. */
-  finish(text: string): Promise<void>;
+  /** Drops the pending text, and waits for the current write. */
+  stop(): Promise<void>;
 }
 
 export interface PacingOptions {
@@ -28,11 +28,14 @@ export interface PacingOptions {
 export const commentPacing = { intervalMs: 5_000, sustainedMs: 20_000, burst: 60, refreshMs: 30_000 };
 
 /**
- * Throttles the writes of a changing text. Only the final text doesn't wait for the interval.
+ * Throttles the writes of a changing text.
  *
  * @param write Must not reject.
  */
-export function throttleUpdates(write: (text: string) => Promise<unknown>, options: PacingOptions): PacedUpdates {
+export function throttleUpdates(
+  write: (render: () => string) => Promise<unknown>,
+  options: PacingOptions,
+): PacedUpdates {
   const { clock, intervalMs, sustainedMs, burst, refreshMs } = options;
   const finished = new AbortController();
   let current: (() => string) | undefined;
@@ -50,7 +53,7 @@ export function throttleUpdates(write: (text: string) => Promise<unknown>, optio
         isNew = false;
         writtenAt = clock.now();
         paidAt = Math.max(paidAt, writtenAt) + sustainedMs;
-        await write(current());
+        await write(current);
       }
       await clock.sleep(intervalMs, finished.signal).catch(() => undefined);
     }
@@ -62,10 +65,9 @@ export function throttleUpdates(write: (text: string) => Promise<unknown>, optio
       isNew = true;
       writing ??= keepWriting();
     },
-    async finish(text) {
+    async stop() {
       finished.abort();
       await writing;
-      await write(text);
     },
   };
 }

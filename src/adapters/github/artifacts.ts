@@ -1,11 +1,17 @@
 /** Snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
 
-import { addAbortListener } from "node:events";
 import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { StoreFullError, UnreadableFileError, UserError } from "../../shared/errors.ts";
-import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../../shared/network.ts";
+import {
+  describeFailure,
+  fetchRetrying,
+  isOutageStatus,
+  readText,
+  transferTimeoutMs,
+  untilAborted,
+} from "../../shared/network.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
 import { describeResponse, quoteMessage } from "./describe-request.ts";
@@ -59,7 +65,7 @@ async function* download(github: GitHub, id: number, abortable: Abortable): Asyn
   try {
     yield* body ?? [];
   } catch (error) {
-    throw failed("download", describeFailure(error, transferTimeoutMs));
+    throw failed("download", describeFailure(error, transferTimeoutMs), true);
   }
 }
 
@@ -73,27 +79,22 @@ async function remove(github: GitHub, id: number, abortable: Abortable): Promise
 async function upload(path: string, { signal }: Abortable): Promise<number> {
   // The package is several megabytes, so it has a file of its own in the bundle.
   const { default: client } = await import("@actions/artifact");
-  signal.throwIfAborted();
 
-  const uploading = client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
-  const { id } = await untilAborted(uploading, signal).catch((error: unknown) => {
+  // The package takes no signal, so a cancelled job only stops waiting for it.
+  const send = () => client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
+  const { id } = await untilAborted(send, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw isOverQuota(error) ? full() : failed("upload", describeUploadError(error));
+    throw isOverQuota(error) ? full() : failed("upload", describeUploadError(error), !isRejected(error));
   });
 
   if (!id) throw failed("upload", "GitHub didn't accept it");
   return id;
 }
 
-/**
- * Waits for the work, or rejects on abort.
- * The package takes no signal, so a cancelled job only stops waiting for it.
- */
-function untilAborted<Value>(work: Promise<Value>, signal: AbortSignal): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const listener = addAbortListener(signal, () => reject(signal.reason));
-    work.then(resolve, reject).finally(() => listener[Symbol.dispose]());
-  });
+/** Checks whether another upload would fail too. A 409 only means that an interrupted attempt has taken the name. */
+function isRejected(error: unknown): boolean {
+  const text = describeUploadError(error);
+  return /\b40[0134]\b|GHES|env variable/.test(text);
 }
 
 /** The package wraps its `UsageError` in a plain error, so only the message is left. */
@@ -121,20 +122,25 @@ function describeUploadError(error: unknown): string {
 async function fetchContent(url: string, { signal }: Abortable): Promise<Response> {
   const response = await fetchRetrying(url, {}, { signal, timeoutMs: transferTimeoutMs }).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw failed("download", describeFailure(error, transferTimeoutMs));
+    throw failed("download", describeFailure(error, transferTimeoutMs), true);
   });
   if (response.status === 404) throw gone();
   if (response.ok) return response;
 
   const body = await readText(response, 65_536).catch(() => undefined);
-  throw failed("download", describeResponse("GET from the artifact storage", response.status, body));
+  throw failed(
+    "download",
+    describeResponse("GET from the artifact storage", response.status, body),
+    isOutageStatus(response.status),
+  );
 }
 
 const gone = () => new UnreadableFileError(failed("download", "it has expired or was deleted"));
 
-function failed(action: string, reason: string): UserError {
+function failed(action: string, reason: string, isOutage = false): UserError {
   return new UserError(`Cannot ${action} the snapshot's artifact: ${reason}`, {
     code: "snapshot_store_failed",
+    isOutage,
     hint: "Try again later. On GitHub Enterprise Server, use `snapshots.s3`.",
   });
 }

@@ -6,7 +6,7 @@ import type { GitHubConnection } from "./github-connection.ts";
 export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "request" | "rest">;
 
 /** One repository, accessed with one token. */
-export interface GitHub {
+export interface GitHub extends Pick<GitHubConnection, "outlastsOutages"> {
   octokit(): Promise<GitHubClient>;
   /**
    * Sends a GraphQL request at once, and only once. Octokit's own would wait a second, as it does between writes.
@@ -36,12 +36,25 @@ export function connectGitHub(connection: GitHubConnection): GitHub {
  * Returns the client, and the common parameters to spread into a call.
  *
  * Wrap a call in `onceFound` if it names something that may have been created a moment ago.
+ * Use `repoForCreate` for a call that isn't idempotent. Only an operation retries such a call, because a duplicate run
+ * or issue does less harm than a lost handover or report.
  */
 export async function openApi(github: GitHub, { signal }: GitHubCallOptions) {
-  const { rest, paginate } = await github.octokit();
+  const client = await github.octokit();
+  const { rest } = client;
   const request = signal ? { signal } : {};
+  const paginate = paginateWith(client, request);
   const repo = { ...github.at, request };
   const repoWithoutRetry = { ...repo, request: { ...request, retries: 0 } };
+  const repoForCreate = github.outlastsOutages ? repo : repoWithoutRetry;
   const onceFound = <T>(call: () => Promise<T>) => awaitFound(github, call, { signal });
-  return { rest, paginate, request, repo, repoWithoutRetry, onceFound };
+  return { rest, paginate, request, repo, repoWithoutRetry, repoForCreate, onceFound };
+}
+
+/** Passes request options such as the abort signal to every page. Octokit's own `paginate` drops them. */
+function paginateWith({ paginate }: GitHubClient, request: object): GitHubClient["paginate"] {
+  return new Proxy(paginate, {
+    apply: (target, _, [route, ...rest]) =>
+      Reflect.apply(target, undefined, [typeof route === "string" ? route : route.defaults({ request }), ...rest]),
+  });
 }

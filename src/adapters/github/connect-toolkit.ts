@@ -2,7 +2,7 @@ import { getOctokit } from "@actions/github";
 import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import type { GitHub } from "./connect-github.ts";
-import { clientOptions, reportFailures } from "./create-client.ts";
+import { clientOptions, limitRetries, reportFailures } from "./create-client.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 
 /** Connects a workflow job to its repository, with the client of the Actions toolkit. */
@@ -10,8 +10,14 @@ export function connectToolkit(connection: GitHubConnection): GitHub {
   const [owner = "", repo = ""] = connection.repository.split("/");
   const client = getOctokit(connection.token, clientOptions(connection), retry, throttling);
   const plainClient = getOctokit(connection.token, clientOptions(connection));
+  limitRetries(client);
   reportFailures(client, connection);
   reportFailures(plainClient, connection);
 
-  return { octokit: async () => client, query: plainClient.graphql, at: { owner, repo } };
+  return {
+    octokit: async () => client,
+    query: plainClient.graphql,
+    at: { owner, repo },
+    outlastsOutages: connection.outlastsOutages,
+  };
 }

@@ -3,6 +3,8 @@
 import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import { Octokit } from "@octokit/rest";
+import { outageSeconds } from "../../shared/errors.ts";
+import { untilAborted } from "../../shared/network.ts";
 import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from "./describe-request.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 import { failureStatus } from "./github-error.ts";
@@ -14,6 +16,8 @@ export type RepositoryClient = InstanceType<typeof Client>;
 
 const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
+/** The plugin waits n² seconds before retry n, which adds up to 204 seconds. */
+const outageRetries = 8;
 
 /** Creates an Octokit client with timeouts, retries and rate limit handling. */
 export function createClient(connection: GitHubConnection): RepositoryClient {
@@ -35,6 +39,34 @@ export function reportFailures({ hook }: Pick<Octokit, "hook">, { onFailure }: G
   });
 }
 
+/**
+ * Limits how long a client's retries can block a job.
+ *
+ * An abort also ends the plugins' pauses. After a request has used up all its retries for an outage, later requests
+ * are sent only once until GitHub responds again. Otherwise each part of the final report would wait for minutes.
+ */
+export function limitRetries({ hook }: Pick<Octokit, "hook">): void {
+  let isDown = false;
+
+  hook.wrap("request", async (send, options) => {
+    // The plugins count retries in this object, which a call without options shares with all others.
+    const request = { ...options.request };
+    options.request = request;
+    const signal: AbortSignal = request.signal ?? new AbortController().signal;
+    if (isDown) request["retries"] = 0;
+
+    try {
+      const response = await untilAborted(async () => send(options), signal);
+      isDown = false;
+      return response;
+    } catch (error) {
+      if (signal.aborted) throw abortError();
+      isDown ||= request["retryCount"] > outageRetries;
+      throw error;
+    }
+  });
+}
+
 /** Creates an Octokit client that neither retries nor waits. */
 export function createPlainClient(connection: GitHubConnection): Octokit {
   return new Octokit({ auth: connection.token, ...clientOptions(connection) });
@@ -42,9 +74,11 @@ export function createPlainClient(connection: GitHubConnection): Octokit {
 
 /** Returns Octokit's options for a client that has the plugins `retry` and `throttling`. */
 export function clientOptions(connection: GitHubConnection) {
-  const { apiUrl, log, retryUnitMs = 1000, paced = true } = connection;
+  const { apiUrl, log, retryUnitMs = 1000, paced = true, outlastsOutages } = connection;
   const pause = (kind: string) => (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
-    const wait = seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
+    const wait = outlastsOutages
+      ? seconds <= outageSeconds && retryCount * Math.max(seconds, 1) < outageSeconds
+      : seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
     log.warn(`GitHub's ${kind} rate limit is exceeded: ${wait ? `waiting ${seconds} s` : `${seconds} s is too long`}`);
     return wait;
   };
@@ -55,7 +89,7 @@ export function clientOptions(connection: GitHubConnection) {
     // Octokit's messages can quote untrusted text.
     log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
     request: { fetch: fetchWithin(requestTimeoutMs) },
-    retry: { retryAfterBaseValue: retryUnitMs },
+    retry: { retryAfterBaseValue: retryUnitMs, ...(outlastsOutages && { retries: outageRetries }) },
     throttle: {
       enabled: paced,
       id: apiUrl,
@@ -66,6 +100,8 @@ export function clientOptions(connection: GitHubConnection) {
   };
 }
 
+const abortError = () => new DOMException("The request was aborted", "AbortError");
+
 function ignore(): void {}
 
 /** Adds a timeout. The caller's abort becomes an AbortError, which Octokit doesn't retry. */
@@ -74,9 +110,12 @@ export function fetchWithin(timeoutMs: number): typeof fetch {
     const deadline = AbortSignal.timeout(timeoutMs);
     const signal = init?.signal ? AbortSignal.any([init.signal, deadline]) : deadline;
     try {
-      return await fetch(input, { ...init, signal });
+      const response = await fetch(input, { ...init, signal });
+      // Octokit would treat an interrupted body as an empty one, and so report an empty list.
+      await response.clone().arrayBuffer();
+      return response;
     } catch (error) {
-      if (init?.signal?.aborted) throw new DOMException("The request was aborted", "AbortError");
+      if (init?.signal?.aborted) throw abortError();
       throw error;
     }
   };

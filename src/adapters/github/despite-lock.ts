@@ -27,7 +27,7 @@ export async function despiteLock<Result>(
     return await write();
   } finally {
     // Not even a cancelled run may leave it unlocked.
-    await rest.issues.lock({ ...issue, lock_reason: reason, request: { signal: AbortSignal.timeout(10_000) } });
+    await rest.issues.lock({ ...issue, lock_reason: reason, request: {} });
   }
 }
 

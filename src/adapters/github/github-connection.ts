@@ -14,6 +14,8 @@ export interface GitHubConnection {
   readonly onFailure?: (description: string, status: number | undefined) => void;
   /** Delay before the first retry (default: 1,000). Later retries wait 4 and 9 times as long. */
   readonly retryUnitMs?: number;
+  /** Retry for minutes instead of seconds. For a job that executes or reports an operation. */
+  readonly outlastsOutages?: boolean;
   /** Limit the writes per minute, and wait for rate limits (default: true). */
   readonly paced?: boolean;
 }

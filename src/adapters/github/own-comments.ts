@@ -1,3 +1,5 @@
+import { once } from "../../shared/memoize.ts";
+import { untilAborted } from "../../shared/network.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
@@ -76,20 +78,20 @@ export const actionsLogin = "github-actions[bot]";
 const known = new WeakMap<GitHub, Promise<CommentIdentity>>();
 
 /** Reads the account that the token belongs to, once per connection. Falls back to `github-actions[bot]`. */
-export function readIdentity(github: GitHub, options: GitHubCallOptions): Promise<CommentIdentity> {
-  const identity = known.get(github) ?? queryViewer(github, options);
-  known.set(github, identity);
-  return identity;
+export function readIdentity(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
+  // All callers share the request, so one caller's timeout must not abort it.
+  const read = () => once(known, github, () => queryViewer(github));
+  return signal === undefined ? read() : untilAborted(read, signal);
 }
 
 /**
  * Asks GitHub for the token's account.
  * Only GraphQL tells an installation token who it is. At worst, the fallback causes a second comment.
  */
-async function queryViewer(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
+async function queryViewer(github: GitHub): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
-  const call = graphql("{ viewer { login databaseId } }", { request: { signal, retries: 1 } });
-  return parseViewer(await call.catch(() => signal?.throwIfAborted())) ?? { login: actionsLogin };
+  const call = graphql("{ viewer { login databaseId } }", { request: { retries: 1 } });
+  return parseViewer(await call.catch(() => undefined)) ?? { login: actionsLogin };
 }
 
 /** Tells whether the author has the identity's ID or login. */

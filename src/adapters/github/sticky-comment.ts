@@ -1,10 +1,11 @@
 /** Keeps one comment on a pull request up to date. A long comment has several parts. */
 
+import { once } from "../../shared/memoize.ts";
 import { awaitVisible } from "./await-visible.ts";
 import type { ReadComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { despiteLock } from "./despite-lock.ts";
-import { awaitApi, ignoreStatus, mayHaveHappened } from "./github-error.ts";
+import { awaitApi, failureStatus, ignoreStatus, isUnavailable, mayHaveHappened } from "./github-error.ts";
 import { type CommentTarget, commentMarker, listOwnComments, markedPart, type OwnComment } from "./own-comments.ts";
 
 export interface StickyComment extends CommentTarget {
@@ -110,18 +111,18 @@ async function createOnce(
   body: string,
   options: GitHubCallOptions,
 ): Promise<OwnComment> {
-  const { rest, repo, request, onceFound } = await openApi(github, options);
-  const create = async (retries: number) => {
-    const comment = { ...repo, issue_number: target.number, body, request: { ...request, retries } };
+  const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options);
+  const create = async (common: typeof repo) => {
+    const comment = { ...common, issue_number: target.number, body };
     const post = () => onceFound(() => rest.issues.createComment(comment));
     const { data } = await despiteLock(github, target.number, post, options);
     return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
   };
 
-  const call = create(0).catch(async (error: unknown) => {
-    if (!mayHaveHappened(error)) throw error;
+  const call = create(repoWithoutRetry).catch(async (error: unknown) => {
+    if (!isUnavailable(error) && !mayHaveHappened(error)) throw error;
     const current = await listOwnComments(github, target, options);
-    return current.find((posted) => sameText(posted.body, body)) ?? create(2);
+    return current.find((posted) => sameText(posted.body, body)) ?? create(repo);
   });
   return awaitApi(call, "post the comment", "pull-requests: write");
 }
@@ -144,15 +145,24 @@ async function listWith(
   return [...listed, ...unlisted(listed)];
 }
 
+/** By connection: the IDs of the comments with an edit that failed during an outage. GitHub may still apply that edit later. */
+const unconfirmedEdits = new WeakMap<GitHub, Set<number>>();
+
 async function update(
   github: GitHub,
   { number, id }: Record<"number" | "id", number>,
   body: string,
   options: GitHubCallOptions,
 ) {
-  const { rest, repo, onceFound } = await openApi(github, options);
-  const edit = () => onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id, body }));
-  return despiteLock(github, number, edit, options);
+  const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options);
+  const comment = { comment_id: id, body };
+  const edit = () =>
+    rest.issues.updateComment({ ...repoWithoutRetry, ...comment }).catch((error: unknown) => {
+      if (!isUnavailable(error) && failureStatus(error) !== undefined) throw error;
+      once(unconfirmedEdits, github, () => new Set<number>()).add(id);
+      return rest.issues.updateComment({ ...repo, ...comment });
+    });
+  return despiteLock(github, number, () => onceFound(edit), options);
 }
 
 async function remove(github: GitHub, { id }: OwnComment, options: GitHubCallOptions): Promise<void> {
@@ -167,11 +177,33 @@ export function sameText(first: string, second: string): boolean {
   return plain(first) === plain(second);
 }
 
+/** Posts a new comment, and then deletes the old one and any duplicates that retries have created. */
+async function repost(
+  github: GitHub,
+  { old, ...target }: CommentTarget & { readonly old: OwnComment },
+  body: string,
+  options: GitHubCallOptions,
+): Promise<OwnComment> {
+  const created = await createOnce(github, target, body, options);
+  // The old comment may still have its former key.
+  const others = (await listOwnComments(github, target, options)).filter(({ id, part }) => part === 1 && id !== old.id);
+  for (const comment of [old, ...others].filter(({ id }) => id !== created.id)) await remove(github, comment, options);
+  return created;
+}
+
 export interface LiveComment {
   /** Undefined before the first write. */
   readonly url: string | undefined;
-  /** Replaces the first part. A deleted comment is posted again. @param edit gets the text that was found, if any */
-  write(edit: (found: string) => string, options: { readonly signal: AbortSignal }): Promise<void>;
+  /**
+   * Replaces the first part. A deleted comment is posted again.
+   *
+   * @param edit gets the text that was found, if any
+   * @param options.isFinal posts a new comment in place of the old one if a late edit could still overwrite the text
+   */
+  write(
+    edit: (found: string) => string,
+    options: { readonly signal: AbortSignal; readonly isFinal?: boolean },
+  ): Promise<void>;
 }
 
 /**
@@ -202,6 +234,10 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
       known ??= await find(target.key, options);
 
       const body = compose(edit);
+      if (known !== undefined && options.isFinal && unconfirmedEdits.get(github)?.has(known.id)) {
+        known = await repost(github, { ...target, old: known }, body, options);
+        return;
+      }
       if (known !== undefined && (await replace(known, body, options))) return;
 
       // The first list may have been too old to have the comment.

@@ -65,7 +65,7 @@ async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallO
 }
 
 /**
- * Opens an issue. A retry could open two, so after a failure only the next run tries again.
+ * Opens an issue.
  *
  * @throws UserError `issues_disabled`, `github_failed`
  */
@@ -74,8 +74,8 @@ export async function createIssue(
   text: { readonly title: string; readonly body: string },
   options: GitHubCallOptions,
 ) {
-  const { rest, repoWithoutRetry } = await openApi(github, options);
-  const call = rest.issues.create({ ...repoWithoutRetry, ...text, labels: [issueLabel] }).catch(ignoreStatus(410));
+  const { rest, repoForCreate } = await openApi(github, options);
+  const call = rest.issues.create({ ...repoForCreate, ...text, labels: [issueLabel] }).catch(ignoreStatus(410));
   const created = await awaitApi(call, "open an issue", "issues: write");
   if (created) return { number: created.data.number, url: created.data.html_url };
 
@@ -122,8 +122,8 @@ async function close(
 }
 
 async function comment(github: GitHub, number: number, body: string, options: GitHubCallOptions): Promise<void> {
-  const { rest, repoWithoutRetry } = await openApi(github, options);
-  const create = () => rest.issues.createComment({ ...repoWithoutRetry, issue_number: number, body });
+  const { rest, repoForCreate } = await openApi(github, options);
+  const create = () => rest.issues.createComment({ ...repoForCreate, issue_number: number, body });
   await despiteLock(github, number, create, options);
 }
 

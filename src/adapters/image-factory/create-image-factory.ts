@@ -6,6 +6,9 @@ import {
   describeFailure,
   type Fetch,
   fetchRetrying,
+  isInterrupted,
+  isNetworkFailure,
+  isOutageStatus,
   manifestTypes,
   type RetryOptions,
   readText,
@@ -22,11 +25,20 @@ export interface ImageFactoryOptions {
   readonly retryDelayMs?: number;
 }
 
+interface Failure {
+  readonly status?: number;
+  readonly cause?: unknown;
+}
+
 const maxBytes = 64 * 1024;
 /** The factory builds nothing to answer with a schematic, and a plan can do without the answer. */
 const schematicMs = 10_000;
 
-/** Creates a client for https://github.com/siderolabs/image-factory. Failures have the code `factory_failed`. */
+/**
+ * Creates a client for https://github.com/siderolabs/image-factory. Failures have the code `factory_failed`.
+ *
+ * A lookup that can't connect at all isn't an outage, because some runners never reach the registries of their nodes.
+ */
 export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
   const base = new URL(options.url);
   const request = { timeoutMs: options.timeoutMs ?? 120_000, delayMs: options.retryDelayMs, fetch: options.fetch };
@@ -43,7 +55,7 @@ export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
 async function submit(base: URL, schematic: string, request: RetryOptions): Promise<string> {
   const { status, text } = await post(base, schematic, request).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
-    throw submitFailed(base, describeFailure(error, request.timeoutMs), error);
+    throw submitFailed(base, describeFailure(error, request.timeoutMs), { cause: error });
   });
 
   if (status === 400) {
@@ -52,7 +64,7 @@ async function submit(base: URL, schematic: string, request: RetryOptions): Prom
       hint: "Check the names of its fields and extensions.",
     });
   }
-  if (status !== 200 && status !== 201) throw submitFailed(base, `it responded with ${status}`);
+  if (status !== 200 && status !== 201) throw submitFailed(base, `it responded with ${status}`, { status });
 
   const id = textField(parseJson(text), "id") ?? "";
   if (!/^[0-9a-f]{64}$/.test(id)) throw submitFailed(base, "its response has no schematic ID");
@@ -66,10 +78,11 @@ async function post(base: URL, schematic: string, request: RetryOptions) {
   return { status: response.status, text: await readText(response, maxBytes) };
 }
 
-function submitFailed(base: URL, reason: string, cause?: unknown): UserError {
+function submitFailed(base: URL, reason: string, { cause, status = 0 }: Failure = {}): UserError {
   return new UserError(`Cannot submit the schematic to the image factory ${base.host}: ${reason}`, {
     code: "factory_failed",
     hint: "Check the factory setting, and that the factory is reachable from here.",
+    isOutage: isOutageStatus(status) || isNetworkFailure(cause),
     cause,
   });
 }
@@ -77,18 +90,19 @@ function submitFailed(base: URL, reason: string, cause?: unknown): UserError {
 const schematicsUrl = (base: URL) => `${base.href.replace(/\/+$/, "")}/schematics`;
 
 async function readSchematic(base: URL, id: string, request: RetryOptions): Promise<string> {
-  const failed = (reason: string, cause?: unknown) =>
+  const failed = (reason: string, { cause, status = 0 }: Failure = {}) =>
     new UserError(`Cannot read the schematic from the image factory ${base.host}: ${reason}`, {
       code: "factory_failed",
       hint: "Check the factory setting, or add the schematic to the repository.",
+      isOutage: isOutageStatus(status) || isInterrupted(cause),
       cause,
     });
 
   const { status, text } = await get(base, id, request).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
-    throw failed(describeFailure(error, request.timeoutMs), error);
+    throw failed(describeFailure(error, request.timeoutMs), { cause: error });
   });
-  if (status !== 200) throw failed(`it responded with ${status}`);
+  if (status !== 200) throw failed(`it responded with ${status}`, { status });
 
   const isGenuine = text !== undefined && createHash("sha256").update(text).digest("hex") === id;
   if (!isGenuine) throw failed("its answer doesn't match the id");
@@ -104,7 +118,6 @@ async function get(base: URL, id: string, request: RetryOptions) {
 const pattern =
   /^(?<host>[^/\s]+)\/(?<name>[a-z0-9][a-z0-9._/-]*?)(?::(?<tag>\w[\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$/;
 
-const maxTokenBytes = 64 * 1024;
 const maxRedirects = 3;
 
 interface ImageQuery {
@@ -149,9 +162,12 @@ async function readArchitectures(query: ImageQuery): Promise<readonly string[]> 
 }
 
 async function readJson(query: ImageQuery, path?: string): Promise<unknown> {
-  const response = await callRegistry("GET", query, path);
+  return parseBody(await callRegistry("GET", query, path), query);
+}
+
+async function parseBody(response: Response, query: ImageQuery): Promise<unknown> {
   const text = await readText(response, maxBytes).catch((error: unknown) => {
-    throw checkFailed(query.reference, describeFailure(error, query.options.timeoutMs), error);
+    throw checkFailed(query.reference, describeFailure(error, query.options.timeoutMs), { cause: error });
   });
   return response.ok ? parseJson(text) : undefined;
 }
@@ -202,19 +218,21 @@ async function getToken(refusal: Response, lookup: ImageLookup): Promise<string>
   realm.searchParams.set("scope", `repository:${lookup.name}:pull`);
   const response = await send(realm, { method: "GET", redirect: "error" }, lookup);
 
-  const body = response.ok ? parseJson(await readText(response, maxTokenBytes)) : undefined;
+  const body = await parseBody(response, lookup);
   const token = textField(body, "token") ?? textField(body, "access_token");
   if (token !== undefined) return token;
   throw checkFailed(lookup.reference, "its registry doesn't allow anonymous access");
 }
 
 async function send(url: URL, init: RequestInit, { reference, options }: ImageLookup): Promise<Response> {
-  try {
-    return await fetchRetrying(url, init, options);
-  } catch (error) {
+  const response = await fetchRetrying(url, init, options).catch((error: unknown) => {
     if (options.signal.aborted) throw error;
-    throw checkFailed(reference, describeFailure(error, options.timeoutMs), error);
-  }
+    throw checkFailed(reference, describeFailure(error, options.timeoutMs), { cause: error });
+  });
+
+  const { status } = response;
+  if (isOutageStatus(status)) throw checkFailed(reference, `its registry responded with ${status}`, { status });
+  return response;
 }
 
 /** Parses an address. Throws unless it is the configured factory, or HTTPS with a domain name. */
@@ -243,10 +261,11 @@ function readChallenge(header: string): { realm: string; service: string | undef
  * Creates the error for a failed lookup.
  * The reference is safe to show, because readInstallImage rejects one that contains a secret.
  */
-function checkFailed(reference: string, reason: string, cause?: unknown): UserError {
+function checkFailed(reference: string, reason: string, { cause, status = 0 }: Failure = {}): UserError {
   return new UserError(`Cannot check that the image ${reference} exists: ${reason}`, {
     code: "factory_failed",
     hint: "Check the image reference, and that its registry can be reached from here.",
+    isOutage: isOutageStatus(status) || isInterrupted(cause),
     cause,
   });
 }

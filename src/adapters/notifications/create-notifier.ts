@@ -2,6 +2,7 @@
 
 import type { Cluster, NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { Retry } from "../../operations/ports/clock.ts";
 import type { CallService, Notice, NoticeDelivery, Notifier, ReachService } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";
 import { alertmanagerPort, endSilences, holdSilences, postAlerts } from "./alertmanager.ts";
@@ -25,9 +26,9 @@ export function createNotifier(
   const silencing = notifications.filter(({ silence }) => silence.length > 0);
 
   return {
-    send(notice) {
+    send(notice, retry) {
       const targets = notifications.filter((target) => wants(target, notice));
-      return deliver(targets, (target, abortable) => send(notice, target, options, abortable));
+      return deliver(targets, (target, abortable) => send(notice, target, options, abortable), retry);
     },
     holdSilences: (seconds) =>
       deliver(silencing, async (target, abortable) => {
@@ -71,14 +72,19 @@ async function reach({ address }: NotificationTarget, options: NotifierOptions, 
 function deliver(
   targets: readonly NotificationTarget[],
   work: (target: NotificationTarget, abortable: Abortable) => Promise<void>,
+  retry: Retry = (call) => call(),
 ): Promise<readonly NoticeDelivery[]> {
-  const signal = AbortSignal.timeout(deliveryMs);
+  const attempt = (target: NotificationTarget) => {
+    const signal = AbortSignal.timeout(deliveryMs);
+    return work(target, { signal }).catch((error: unknown) => {
+      throw signal.aborted ? deliveryFailed(`no response within ${deliveryMs / 1000} s`, true) : error;
+    });
+  };
   const deliverTo = async (target: NotificationTarget): Promise<NoticeDelivery> => {
     try {
-      await work(target, { signal });
+      await retry(() => attempt(target));
       return { target };
     } catch (error) {
-      if (signal.aborted) return { target, problem: `no response within ${deliveryMs / 1000} s` };
       // The message of an internal error can have the URL.
       return { target, problem: error instanceof UserError ? error.message : "internal error" };
     }

@@ -3,7 +3,7 @@
 import { unescape as decodeLeniently } from "node:querystring";
 import type { CallService, ServiceRequest } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";
-import { describeFailure, fetchRetrying, readText } from "../../shared/network.ts";
+import { describeFailure, fetchRetrying, isNetworkFailure, isOutageStatus, readText } from "../../shared/network.ts";
 
 /** A request for a URL. A text is sent as it is, and anything else as JSON. */
 export interface UrlRequest extends ServiceRequest {
@@ -34,7 +34,7 @@ export function callUrl(base: URL): CallService {
       const response = await fetchRetrying(toUrl(base, request), toRequestInit(base, request), retrying);
       return { status: response.status, text: (await readText(response, maxBytes)) ?? "" };
     } catch (error) {
-      throw deliveryFailed(describeFailure(error, attemptMs));
+      throw deliveryFailed(describeFailure(error, attemptMs), isNetworkFailure(error));
     }
   };
 }
@@ -62,11 +62,11 @@ function toRequestInit({ username, password }: URL, { method, body, text }: UrlR
  * @throws UserError `notification_failed`
  */
 export function requireSuccess({ status, text }: Awaited<ReturnType<CallService>>): string {
-  if (status < 200 || status >= 300) throw deliveryFailed(`it responded with ${status}`);
+  if (status < 200 || status >= 300) throw deliveryFailed(`it responded with ${status}`, isOutageStatus(status));
   return text;
 }
 
 /** Creates the error for a target that didn't get a request. */
-export function deliveryFailed(reason: string): UserError {
-  return new UserError(reason, { code: "notification_failed" });
+export function deliveryFailed(reason: string, isOutage = false): UserError {
+  return new UserError(reason, { code: "notification_failed", isOutage });
 }

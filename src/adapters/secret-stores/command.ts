@@ -59,6 +59,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
       });
     const result = await (named === undefined ? runIn(root) : withOnlyFiles(root, named, runIn));
     if (result.kind === "missing") throw programMissing(options.scheme, program);
+    if (result.kind === "outage") throw serviceUnavailable(options.scheme, program);
     return result;
   };
 
@@ -71,7 +72,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
 /** If the first references all fail, the program itself is broken. */
 const maxFailures = 5;
 
-type Run = (input: string, signal: AbortSignal) => Promise<Exclude<ProgramResult, { kind: "missing" }>>;
+type Run = (input: string, signal: AbortSignal) => Promise<Exclude<ProgramResult, { kind: "missing" | "outage" }>>;
 
 function isTrusted(program: string, root: string): boolean {
   if (!program.includes("/") && !program.includes("\\")) return program !== "";
@@ -82,6 +83,14 @@ function untrusted(scheme: string, program: string | undefined): UserError {
   const reason = `${program || "an empty name"} isn't a program outside the repository`;
   const hint = "Use a program on the PATH, or an absolute path.";
   return new UserError(`Cannot use secrets.commands.${scheme}: ${reason}`, { code: "settings_invalid", hint });
+}
+
+function serviceUnavailable(scheme: string, program: string): UserError {
+  return new UserError(`Cannot read ${scheme}:// secrets with ${program}: it reported a network or server error`, {
+    code: "secret_store_unreachable",
+    hint: "Check that the secret store is available. To see the error, run the program yourself.",
+    isOutage: true,
+  });
 }
 
 function programMissing(scheme: string, program: string): UserError {

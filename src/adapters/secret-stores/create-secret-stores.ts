@@ -92,8 +92,15 @@ function akeylessLogin(
   return {
     kind: "jwt",
     accessId,
-    getToken: () => getIdToken(settings.audience).catch(() => Promise.reject(noIdToken())),
+    getToken: () => getIdToken(settings.audience).catch((error: unknown) => Promise.reject(idTokenFailed(error))),
   };
+}
+
+/** Explains a failure of `getIDToken`. @actions/core 3 uses this text if its request has failed (oidc-utils.js). */
+function idTokenFailed(error: unknown): UserError {
+  if (!String(error).includes("Failed to get ID Token")) return noIdToken();
+  const message = "Cannot log in to Akeyless: the request for the job's OIDC token failed";
+  return new UserError(message, { code: "secret_store_unreachable", isOutage: true });
 }
 
 function noIdToken(): UserError {

@@ -1,5 +1,12 @@
-import { UserError } from "../../shared/errors.ts";
-import { describeFailure, type Fetch, fetchRetrying, readText } from "../../shared/network.ts";
+import { UserError, type UserErrorOptions } from "../../shared/errors.ts";
+import {
+  describeFailure,
+  type Fetch,
+  fetchRetrying,
+  isNetworkFailure,
+  isOutageStatus,
+  readText,
+} from "../../shared/network.ts";
 import { parseJson } from "../../shared/untrusted-json.ts";
 
 export interface HttpOptions {
@@ -43,15 +50,15 @@ export async function requestServiceJson(service: JsonServiceOptions, request: J
 
   const response = await fetchRetrying(url, toRequestInit(request), retrying).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
-    throw failed(name, baseUrl, describeFailure(error, timeoutMs), error);
+    throw failed(name, baseUrl, describeFailure(error, timeoutMs), { cause: error, isOutage: isNetworkFailure(error) });
   });
 
-  if (response.status === 429 || response.status >= 500)
-    throw failed(name, baseUrl, `it responded with ${response.status}`);
+  if (isOutageStatus(response.status))
+    throw failed(name, baseUrl, `it responded with ${response.status}`, { isOutage: true });
 
   const text = await readText(response, maxBytes).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
-    throw failed(name, baseUrl, "its response was interrupted", error);
+    throw failed(name, baseUrl, "its response was interrupted", { cause: error, isOutage: true });
   });
   if (text === undefined) throw failed(name, baseUrl, "its response is too large or isn't text");
   return { status: response.status, body: parseJson(text) };
@@ -64,10 +71,10 @@ function toRequestInit({ method = "GET", headers, body }: JsonRequest): RequestI
   return { ...init, headers: { accept, "content-type": "application/json", ...headers }, body: JSON.stringify(body) };
 }
 
-function failed(name: string, baseUrl: string, reason: string, cause?: unknown): UserError {
+function failed(name: string, baseUrl: string, reason: string, options?: Partial<UserErrorOptions>): UserError {
   return new UserError(`Cannot read secrets from ${name} at ${new URL(baseUrl).host}: ${reason}`, {
     code: "secret_store_unreachable",
     hint: "Check its address in the settings, and that it is reachable from here.",
-    cause,
+    ...options,
   });
 }

@@ -13,10 +13,17 @@ export interface ProgramOptions {
 export type ProgramResult =
   | { readonly kind: "done"; readonly output: string }
   | { readonly kind: "missing" }
+  | { readonly kind: "outage" }
   /** `reason` never quotes the program's output, which may contain secrets. */
   | { readonly kind: "failed"; readonly reason: string };
 
-/** Runs a program without a shell. What it writes to stderr is dropped. */
+/** Exit codes don't tell an outage from a missing secret, but most programs print the network error or the HTTP status. */
+const outageText =
+  /connection (refused|reset)|no such host|server misbehaving|could not resolve|unreachable|unexpected EOF|\btimeout\b|timed out|deadline exceeded|too many requests|rate.?limit|bad gateway|service unavailable|internal server error|\b(429|50[0234])\b/i;
+
+const maxErrorLength = 8192;
+
+/** Runs a program without a shell. Its stderr may contain secrets, and is only used to recognize an outage. */
 export async function runProgram(
   program: string,
   programArguments: readonly string[],
@@ -29,15 +36,17 @@ export async function runProgram(
   const child = spawn(program, programArguments, {
     cwd: options.directory,
     env: options.environment,
-    stdio: ["pipe", "pipe", "ignore"],
+    stdio: ["pipe", "pipe", "pipe"],
     windowsHide: true,
   });
 
   const chunks: Buffer[] = [];
   let length = 0;
+  let errorText = "";
   const stop = () => {
     child.kill("SIGKILL");
     child.stdout.destroy();
+    child.stderr.destroy();
   };
   const cancel = () => {
     stop();
@@ -53,7 +62,16 @@ export async function runProgram(
     stop();
     resolve({ kind: "failed", reason: `it wrote more than ${maxBytes} bytes` });
   });
-  child.on("close", (code, killedBy) => resolve(finish(code, killedBy, Buffer.concat(chunks))));
+  child.stderr.on("data", (chunk: Buffer) => {
+    errorText = (errorText + chunk).slice(-maxErrorLength);
+  });
+  // A daemon that the program has started may keep stderr open, which would delay `close` forever.
+  child.on("exit", () => setTimeout(() => child.stderr.destroy(), 500).unref());
+  child.on("close", (code, killedBy) => {
+    // A reference is chosen by the user, and may contain a word such as "timeout".
+    const isOutage = code !== 0 && outageText.test(errorText.replaceAll(/\S+:\/\/\S+/g, ""));
+    resolve(isOutage ? { kind: "outage" } : finish(code, killedBy, Buffer.concat(chunks)));
+  });
 
   // A program that ignores its input closes stdin early.
   child.stdin.on("error", () => undefined);

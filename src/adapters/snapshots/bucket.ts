@@ -6,7 +6,15 @@ import type { BucketSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { StoreFullError, systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
-import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../shared/network.ts";
+import {
+  describeFailure,
+  type Fetch,
+  fetchRetrying,
+  isNetworkFailure,
+  isOutageStatus,
+  transferTimeoutMs,
+  untilAborted,
+} from "../../shared/network.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 
 interface Bucket extends BucketSettings {
@@ -76,7 +84,9 @@ async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGe
   try {
     yield* response.body;
   } catch (error) {
-    throw isUndecodable(error) ? unreadable("its encoding is invalid") : failed(bucket, action, explain(error));
+    throw isUndecodable(error)
+      ? unreadable("its encoding is invalid")
+      : failed(bucket, action, explain(error), isUnavailable(error));
   }
 }
 
@@ -119,8 +129,13 @@ async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Pro
   } catch (error) {
     signal.throwIfAborted();
     if (isFull(error)) throw new StoreFullError(`Cannot ${action} ${bucket.location}: the bucket is full`);
-    throw error instanceof UserError ? error : failed(bucket, action, explain(error));
+    throw error instanceof UserError ? error : failed(bucket, action, explain(error), isUnavailable(error));
   }
+}
+
+function isUnavailable(error: unknown): boolean {
+  if (!(error instanceof S3ServiceError)) return isNetworkFailure(error);
+  return isOutageStatus(error.status) || error.code === "RequestTimeout";
 }
 
 /** S3 has no code for this. Ceph has `QuotaExceeded`, and MinIO `XMinioAdminBucketQuotaExceeded` and `XMinioStorageFull`. */
@@ -143,9 +158,12 @@ function explain(error: unknown): string {
   return code ?? describeFailure(error, transferTimeoutMs);
 }
 
-function failed({ location }: Pick<Bucket, "location">, action: string, reason: string): UserError {
+function failed({ location }: Pick<Bucket, "location">, action: string, reason: string, isOutage = false): UserError {
   return new UserError(`Cannot ${action} ${location}: ${reason}`, {
     code: "snapshot_store_failed",
-    hint: "Check `snapshots.s3` in the settings, and the variables `S3_ACCESS_KEY_ID` and `S3_SECRET_ACCESS_KEY`.",
+    isOutage,
+    hint: isOutage
+      ? "Check that the bucket is available, and its URL under `snapshots.s3` in the settings."
+      : "Check `snapshots.s3` in the settings, and the variables `S3_ACCESS_KEY_ID` and `S3_SECRET_ACCESS_KEY`.",
   });
 }

@@ -1,6 +1,7 @@
 /** Retention. It counts and deletes only snapshots that this cluster has signed. */
 import type { SnapshotSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { Retry } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 
@@ -13,15 +14,24 @@ const defaultLast = 7;
 const minLast = 2;
 
 /** Deletes the snapshots that have expired. A failure is only a warning, because the new snapshot is safe. */
-export async function deleteOld(saved: string, keep: Retention, place: SnapshotPlace, abortable: Abortable) {
+export async function deleteOld(
+  saved: string,
+  keep: Retention,
+  { retry, ...place }: SnapshotPlace & { readonly retry: Retry },
+  abortable: Abortable,
+) {
   let deleted = 0;
-  try {
+  const deleteExpired = async () => {
     for (const { file, signatures } of await findExpired(saved, keep, place, abortable)) {
       for (const stored of [file, ...signatures]) await stored.remove(abortable);
       deleted += 1;
     }
     // The store has room again, so `freeSpace` may act the next time that it is full.
     for (const signature of await listLoneSignatures(place, abortable)) await signature.remove(abortable);
+  };
+
+  try {
+    await retry(deleteExpired);
     return { deleted };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

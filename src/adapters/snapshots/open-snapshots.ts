@@ -4,6 +4,7 @@ import { rm } from "node:fs/promises";
 import { resolve, sep } from "node:path";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { Retry } from "../../operations/ports/clock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type {
   Destination,
@@ -55,6 +56,7 @@ export async function openSnapshots(
       await refuseUnencrypted(cluster, options);
       if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
 
+      const { retry = (call) => call() } = request;
       const retention = request.keepsOld ? undefined : keep;
       const onStoreError = async (error: unknown): Promise<never> => {
         if (retention && error instanceof StoreFullError) throw await freeSpace(error, request.name, place, abortable);
@@ -66,8 +68,8 @@ export async function openSnapshots(
       const local = await (isTemporary ? writing : writing.catch(onStoreError));
       if (isTemporary && !destination.upload) return { ...local, temporary: true };
 
-      const location = await upload(local.location, destination, abortable).catch(onStoreError);
-      const deletion = retention && (await deleteOld(request.name, retention, place, abortable));
+      const location = await upload(local.location, destination, retry, abortable).catch(onStoreError);
+      const deletion = retention && (await deleteOld(request.name, retention, { ...place, retry }, abortable));
       return { ...local, location, ...deletion };
     },
     discard: ({ location }) => removeLocal(location),
@@ -92,13 +94,14 @@ async function writeSigned(
 }
 
 /** Returns where the snapshot is now. The signature goes last, so that only a complete file has one. */
-async function upload(path: string, destination: Destination, abortable: Abortable): Promise<string> {
-  if (!destination.upload) return path;
+async function upload(path: string, destination: Destination, retry: Retry, abortable: Abortable): Promise<string> {
+  const { upload: send } = destination;
+  if (!send) return path;
 
   let url: string | undefined;
   try {
-    url = await destination.upload(path, abortable);
-    await destination.upload(path + signatureSuffix, abortable);
+    url = await retry(() => send(path, abortable));
+    await retry(() => send(path + signatureSuffix, abortable));
     return url;
   } catch (error) {
     // Without its signature, the file would take up the last space for good.

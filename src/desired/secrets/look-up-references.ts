@@ -90,6 +90,7 @@ async function withDeadline<T>(
     throw new UserError(`Cannot read secrets: ${schemes.join(", ")} timed out after ${timeoutMs / 1000} s`, {
       code: "secret_store_unreachable",
       hint: "Check that the secret stores can be reached from here.",
+      isOutage: true,
       cause: error,
     });
   } finally {

@@ -1,3 +1,4 @@
+import { ignoreUserError } from "../../shared/errors.ts";
 import { isCustomInstaller, isSecureBootInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
 import { releaseOf } from "../../talos/images/talos-version.ts";
 import { extensionName } from "../../talos/schematic/compare-schematics.ts";
@@ -25,7 +26,7 @@ async function gateImageExists(
   registry: Pick<ImageRegistry, "hasImage">,
   signal: AbortSignal,
 ): Promise<readonly GateFinding[]> {
-  const found = await registry.hasImage(image, { signal });
+  const found = await registry.hasImage(image, { signal }).catch(ignoreUserError);
   if (found === true) return [];
   if (found !== false) {
     const reason = found === "later" ? "its registry is asked only after the approval" : "its registry doesn't answer";

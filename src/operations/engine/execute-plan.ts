@@ -6,10 +6,11 @@ import { leaderIndex } from "../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isOutage, UnhandledError, UserError } from "../../shared/errors.ts";
 import { createObserver } from "../execution/create-observer.ts";
 import {
   checkStop,
+  conclude,
   type Execution,
   type ExecutionResult,
   fail,
@@ -139,12 +140,21 @@ export async function executePlan(
   held: HeldLock | undefined,
   refusal = refusalOf(context),
 ): Promise<OperationResult> {
-  const { ports, previous } = context;
   if (refusal !== undefined) {
     await releaseUnused(held);
     return refuse(context, refusal);
   }
 
+  const execution = await start(context, held).catch(async (error: unknown) => {
+    await releaseUnused(held);
+    throw error;
+  });
+  return executeAndClose({ ...context, found: held?.previous }, execution);
+}
+
+/** Announces the operation, and creates its execution. */
+async function start(context: OperationContext, held: HeldLock | undefined): Promise<Execution> {
+  const { ports, previous } = context;
   if (held?.previous && previous === undefined) await ports.onReplace?.(held.previous);
   await ports.onStart?.({
     plan: context.plan.prepared,
@@ -152,7 +162,7 @@ export async function executePlan(
     pausedFor: previous?.pausedFor,
     hasLock: held !== undefined,
   });
-  return executeAndClose({ ...context, found: held?.previous }, createExecution(context, held));
+  return createExecution(context, held);
 }
 
 /** Opens the journal, and collects what the steps of the operation share. */
@@ -176,6 +186,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   const { redactor, configs } = plan.prepared;
   const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, configs);
   const probes = { ...access, kubernetes: redacting(access.kubernetes) };
+  const reasonToWait = createWaitReader(context);
   const execution: Execution = {
     id,
     cluster: context.spec.cluster,
@@ -210,7 +221,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     signal: context.options.signal,
     stop: context.options.stop,
     reasonToPause: async (next) => {
-      const reason = await reasonToWait(next, context);
+      const reason = await reasonToWait(next);
       // Without the lock, there is no journal that another run could resume.
       if (reason !== undefined || ports.timeLimit === undefined || held === undefined) return reason;
       return reasonToChangeRuns(next, execution, { timeLimit: ports.timeLimit, hasQueued: context.hasQueued });
@@ -219,13 +230,19 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   return execution;
 }
 
-/** Returns a reason to pause that a new job wouldn't remove: a newer commit, or a closed window. */
-async function reasonToWait({ disrupts, isMidStep, trustsCommit }: NextWork, { plan, ports }: OperationContext) {
-  if (isMidStep) return undefined;
+/**
+ * Creates the function that finds a reason to pause that a new job wouldn't remove: a newer commit, or a closed window.
+ *
+ * A reason stays once it is found, even if GitHub becomes reachable again, because `pullFirst` skips its pulls for it.
+ */
+function createWaitReader({ plan, ports }: OperationContext) {
+  let syncReason: Reason | undefined;
 
-  const syncReason = plan.rounds && !trustsCommit && (await ports.reasonToPause?.());
-  if (syncReason) return syncReason;
-  return disrupts ? plan.closedWindow?.(ports.clock.now()) : undefined;
+  return async ({ disrupts, isMidStep, trustsCommit }: NextWork) => {
+    if (isMidStep) return undefined;
+    if (plan.rounds && !trustsCommit) syncReason ??= await ports.reasonToPause?.();
+    return syncReason ?? (disrupts ? plan.closedWindow?.(ports.clock.now()) : undefined);
+  };
 }
 
 /** Returns the errors that stop the start. */
@@ -284,24 +301,16 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
   };
 }
 
+interface LockedContext extends OperationContext {
+  /** The journal that was in the Lease when the operation acquired the lock. */
+  readonly found: OperationRecord | undefined;
+}
+
 /** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
-async function executeAndClose(
-  context: OperationContext & { readonly found: OperationRecord | undefined },
-  execution: Execution,
-): Promise<OperationResult> {
+async function executeAndClose(context: LockedContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
-  const changed = await recordApplied(context, execution, async () =>
-    unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
-  );
-  const isSync = plan.prepared.command.name === "sync";
-  const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
-  // A pause leaves no cordon.
-  const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
-  const ended = await close(
-    { ...result, reason: reason && withRevertAdvice(reason, result, execution) },
-    execution.journal,
-    context,
-  );
+  const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
+  const ended = await close(result, execution.journal, context);
   progress.end(ended.state, ended.reason);
   if (ended.bug !== undefined) throw ended.bug;
 
@@ -316,6 +325,18 @@ async function executeAndClose(
   };
 }
 
+/** Changes the cluster, records what the nodes have received, and completes the reason for the report. */
+async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
+  const changed = await recordApplied(context, execution, async () =>
+    unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
+  );
+  const isSync = context.plan.prepared.command.name === "sync";
+  const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
+  // A pause leaves no cordon.
+  const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
+  return { ...result, reason: reason && withRevertAdvice(reason, result, execution) };
+}
+
 function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal, progress }: Execution): Reason {
   const affected = progress.current().nodes.flatMap((node) => (node.state === "keeps-bad-change" ? node.name : []));
   if (affected.length > 0)
@@ -326,10 +347,14 @@ function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal,
   return isStuck ? { ...reason, hint: withRevertHint(reason.hint, journal.current()) } : reason;
 }
 
-/** Lets a stop win over a pause for the time limit, which would start another run. */
+/**
+ * Lets a stop win over a pause for the time limit, which would start another run.
+ * A stop for an unhandled exception is a failure, because no user has cancelled anything.
+ */
 function unlessStopped(result: ExecutionResult, execution: Execution): ExecutionResult {
-  if (result.reason?.code !== timeLimitCode) return result;
-  return checkStop(execution) ?? result;
+  const ending = result.reason?.code === timeLimitCode ? (checkStop(execution) ?? result) : result;
+  const { reason } = execution.stop;
+  return ending.state === "cancelled" && reason instanceof UnhandledError ? fail(reason.cause, execution) : ending;
 }
 
 /** Deletes a temporary snapshot, unless it was the purpose of the command, or may be the last copy of etcd's data. */
@@ -360,7 +385,11 @@ async function changeNodes(
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
     // A run that loses the lock before it has stored its journal has done nothing, so its change hasn't failed.
     const hasNotStarted = !isStored && error instanceof UserError && error.code === "lock_held";
-    return hasNotStarted ? { state: "refused", reason: reasonOf(error, execution.signal) } : fail(error, execution);
+    if (hasNotStarted) return { state: "refused", reason: reasonOf(error, execution.signal) };
+
+    // Without the lock, there is no journal that `continue` could resume.
+    const canResume = plan.intent.traits.lock !== "none" && plan.prepared.observation.kubernetes.kind === "read";
+    return isOutage(error) && canResume ? conclude(error, execution) : fail(error, execution);
   }
 }
 

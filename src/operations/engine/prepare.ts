@@ -10,6 +10,7 @@ import type { Abortable } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
+import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
 import { withHandChanges } from "./gates/gate-hand-changes.ts";
@@ -19,7 +20,7 @@ import { type BoundPlan, bind, planFromRepository } from "./planning/bind-plan.t
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
 import { mayGuessReplaced } from "./planning/may-guess-replaced.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
-import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
+import type { OperatePorts, OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { type AbsenceInputs, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
 import { withBatches } from "./planning/plan-batches.ts";
@@ -27,6 +28,7 @@ import { findRepairable } from "./planning/plan-repair.ts";
 import { findFailedValues } from "./planning/plan-revert.ts";
 import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
+import { requireLookups } from "./planning/require-lookups.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
 
@@ -68,6 +70,17 @@ export async function prepare(
     hasNeighbors: hasNeighbors(spec.cluster) || undefined,
   };
   return { ...gated, prepared: { ...prepared, findings: redactFindings(prepared) } };
+}
+
+/** Plans an operation that is about to run. During an outage, it plans again with a fresh observation. */
+export function prepareWithRetries(
+  definition: OperationDefinition,
+  spec: OperationSpec,
+  ports: PreparePorts & Pick<OperatePorts, "clock">,
+  options: Abortable & { readonly lock?: LockReading },
+): Promise<ExecutablePlan> {
+  const attempt = () => requireLookups(ports, (watched) => prepare(definition, spec, watched, options));
+  return retryOutage(attempt, { clock: ports.clock, signal: options.signal });
 }
 
 async function readInputs(

@@ -15,6 +15,7 @@ import { rewriteError } from "../../diff/redaction/secret-scope.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { upgradersIn } from "../../health/gates/gate-upgraders.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import { catchMethods } from "../../shared/catch-methods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isLateWarning, type NodeProgress, type OperationProgress, type StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
@@ -34,16 +35,7 @@ export function withRedactedErrors<Port extends object>(
     return Promise.reject(rewriteError(error, redactAnswer));
   };
 
-  return new Proxy(port, {
-    get(target, key) {
-      const member: unknown = Reflect.get(target, key);
-      if (typeof member !== "function") return member;
-      return (...values: unknown[]) => {
-        const result: unknown = member.apply(target, values);
-        return result instanceof Promise ? result.catch(fail) : result;
-      };
-    },
-  });
+  return catchMethods(port, fail);
 }
 
 /** Joins the configs of all nodes, because Kubernetes can quote any of them. */

@@ -3,7 +3,7 @@
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
 import type { OperationIntent } from "../../health/intent.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isOutage, UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import { isOnlyLate } from "../rules/classify-failure.ts";
 import { tooLong } from "../rules/wait-or-pause.ts";
@@ -96,6 +96,12 @@ export function reasonOf(error: unknown, signal: AbortSignal): Reason {
   return { code: "cancelled", message: "Cancelled in the middle of a step", hint: "Run `continue` to resume." };
 }
 
+/** Returns the reason for an error as `reasonOf` does, but turns an outage into a reason to pause. */
+export function reasonToEnd(error: unknown, signal: AbortSignal): Reason {
+  const reason = reasonOf(error, signal);
+  return isOutage(error) ? tooLong(reason.message, reason.hint) : reason;
+}
+
 /**
  * Turns an error into a failed or cancelled result, and marks the node that has failed.
  *
@@ -115,7 +121,7 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
 
 /** As `fail`, for an error between two rollouts. If it only means "not yet" or "unknown", the operation pauses. */
 export function conclude(error: unknown, execution: Execution, node?: Node): ExecutionResult {
-  const reason = reasonOf(error, execution.signal);
+  const reason = reasonToEnd(error, execution.signal);
   const mayPause = isOnlyLate(reason) && !execution.signal.aborted && !execution.journal.nodes().some(mayBeCordoned);
   return mayPause ? { state: "paused", reason: tooLong(reason.message, reason.hint) } : fail(error, execution, node);
 }

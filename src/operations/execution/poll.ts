@@ -1,5 +1,5 @@
 import type { Abortable } from "../../health/probes.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isOutage, outageSeconds, UserError, type UserErrorOptions } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 
 export interface Timing extends Abortable {
@@ -135,6 +135,22 @@ export function retryNode<T>(call: () => Promise<T>, timing: Timing): Promise<T>
   return retry(call, timing, apiSeconds, ({ code }) => code === "unreachable");
 }
 
+/**
+ * Retries an idempotent call while an external service is unavailable.
+ *
+ * The time counts from the first failure, because a download may have run for minutes before the outage began.
+ * Each pause has the full length, because the service may be limiting our requests.
+ */
+export async function retryOutage<T>(call: () => Promise<T>, { clock, signal }: Timing): Promise<T> {
+  try {
+    return await call();
+  } catch (error) {
+    if (!isOutage(error)) throw error;
+    const slowClock: Clock = { now: () => clock.now(), sleep: () => clock.sleep(longestMs, signal) };
+    return retry(call, { clock: slowClock, signal }, outageSeconds, isOutage);
+  }
+}
+
 /** Retries an idempotent call while it throws a UserError. After the timeout, it throws the last one. */
 export async function retry<T>(
   call: () => Promise<T>,
@@ -169,11 +185,15 @@ export async function withTimeout<T>(
   { clock, signal }: Timing,
   seconds: number,
   run: (signal: AbortSignal) => Promise<T>,
+  errorOptions?: Partial<UserErrorOptions>,
 ): Promise<T> {
   const overdue = new AbortController();
   const finished = new AbortController();
   const timer = clock.sleep(seconds * 1000, finished.signal).then(() => {
-    const error = new UserError(`${what} took longer than ${seconds} seconds`, { code: "node_timeout" });
+    const error = new UserError(`${what} took longer than ${seconds} seconds`, {
+      code: "node_timeout",
+      ...errorOptions,
+    });
     overdue.abort(error);
     throw error;
   });
@@ -185,3 +205,10 @@ export async function withTimeout<T>(
     finished.abort();
   }
 }
+
+/** Runs a download or an upload as `withTimeout` does. Its timeout counts as an outage, and not as a faulty change. */
+export const withTransferTimeout: typeof withTimeout = (what, timing, seconds, run) =>
+  withTimeout(what, timing, seconds, run, {
+    isOutage: true,
+    hint: "Check the network. If it is only slow, increase `operations.installTimeout` in the settings.",
+  });

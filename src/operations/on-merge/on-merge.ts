@@ -4,6 +4,7 @@ import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { OperatePorts, OperationPlan } from "../engine/planning/operation-spec.ts";
+import { retryOutage } from "../execution/poll.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
 import { isAborted, isFromGit } from "../state/approval.ts";
 import type { MergeState, Push } from "../state/merge-schema.ts";
@@ -52,21 +53,24 @@ const hiccupPausesMs = [5_000, 10_000, 15_000, 30_000, 30_000];
 
 /** Waits out a hiccup, such as a restart of the API server, because the next run may be a day away. */
 async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
+  const decide = () => retryOutage(() => decideNow(context), { clock: context.ports.clock, signal: context.signal });
   for (const pauseMs of hiccupPausesMs) {
     try {
-      const decision = await decideNow(context);
+      const decision = await decide();
       if (decision.kind === "execute" || !errorsOf(decision.plan?.findings ?? []).some(obstacleOf)) return decision;
     } catch (error) {
-      if (!(error instanceof UserError && isTransient(error))) throw error;
+      if (!(error instanceof UserError && isTransient(error)) || error.isOutage) throw error;
     }
     await context.ports.clock.sleep(pauseMs, context.signal);
   }
-  return decideNow(context);
+  return decide();
 }
 
 /** Checks whether the cause of an error or a refusal may be gone a moment later. */
-export function isTransient({ code }: { readonly code: string }): boolean {
-  return /^(lock_held|gate_refused|plan_changed|github_failed|secret_store_failed)$|unreachable$/.test(code);
+export function isTransient({ code, isOutage }: { readonly code: string; readonly isOutage?: boolean }): boolean {
+  return (
+    isOutage || /^(lock_held|gate_refused|plan_changed|github_failed|secret_store_failed)$|unreachable$/.test(code)
+  );
 }
 
 async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
@@ -181,7 +185,7 @@ function noticeOf(
   if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
 
   const { code = "", message = "" } = reason ?? {};
-  const isRetried = resumes !== undefined || (isFromGit(origin) && isTransient({ code }));
+  const isRetried = resumes !== undefined || (isFromGit(origin) && isTransient(reason ?? { code }));
 
   if (code === "lock_held" && isRetried) return undefined;
   if (state === "refused" && code === "cancelled") return { kind: "cancelled", nodes, reason: message };

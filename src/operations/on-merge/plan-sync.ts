@@ -4,6 +4,7 @@ import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import { recordedCommand } from "../continue-operation.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { requireLookups } from "../engine/planning/require-lookups.ts";
 import { prepareOperation } from "../operate.ts";
 import type { OnMergeContext } from "./merge-ports.ts";
 
@@ -15,7 +16,9 @@ export async function planSync(
   const files = history.filesAt(sha);
   const command = recordedCommand({ command: commandText });
   const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
-  const plan = await prepareOperation({ ...spec, isReviewed: true }, { ...ports, isUnattended: true }, { signal });
+  const plan = await requireLookups({ ...ports, isUnattended: true }, (watched) =>
+    prepareOperation({ ...spec, isReviewed: true }, watched, { signal }),
+  );
   return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
 }
 
@@ -25,7 +28,7 @@ function asUnattended(finding: GateFinding): GateFinding {
 }
 
 /**
- * Plans a sync, and returns undefined after any UserError but a failure of GitHub.
+ * Plans a sync, and returns undefined after any UserError but an outage or a failure of GitHub.
  *
  * Use it for commits other than the default branch's head. They may not render with today's settings.
  */

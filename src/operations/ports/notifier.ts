@@ -2,6 +2,7 @@
 
 import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { Retry } from "./clock.ts";
 
 /** A message for a person. Its texts are redacted, and plain apart from backticks around commands. */
 export interface Notice {
@@ -39,8 +40,8 @@ export interface NoticeDelivery {
 
 /** Every method ends within seconds, and returns its failures. */
 export interface Notifier {
-  /** Sends the notice to each target that wants its event. */
-  send(notice: Notice): Promise<readonly NoticeDelivery[]>;
+  /** Sends the notice to each target that wants its event. `retry` applies to each target separately. */
+  send(notice: Notice, retry?: Retry): Promise<readonly NoticeDelivery[]>;
   /** Creates or extends the silences in the settings. They end by themselves after `seconds`. */
   holdSilences(seconds: number): Promise<readonly NoticeDelivery[]>;
   /** Ends the cluster's silences, also those of another process. */

@@ -2,6 +2,7 @@
 
 import type { Abortable } from "../../health/probes.ts";
 import type { UserError } from "../../shared/errors.ts";
+import type { Retry } from "./clock.ts";
 
 export interface SnapshotRequest {
   /** `main-20261123T084026Z`, without extension. If it ends in `-before-restore`, it is never `latest`. */
@@ -9,6 +10,8 @@ export interface SnapshotRequest {
   readonly chunks: AsyncIterable<Uint8Array>;
   /** Skips the retention, which could delete the snapshot that is about to be restored. */
   readonly keepsOld?: boolean;
+  /** For each upload, and for the retention. */
+  readonly retry?: Retry;
 }
 
 export interface KeptSnapshot {

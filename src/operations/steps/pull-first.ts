@@ -4,9 +4,9 @@ import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult, setState } from "../execution/execution.ts";
-import { withTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { PullOptions } from "../ports/node-control.ts";
+import { pullWithRetries } from "./pull-image.ts";
 
 export interface ImagePull {
   readonly node: Node;
@@ -80,10 +80,10 @@ async function pullOne(pull: ImagePull, execution: Execution): Promise<void> {
   const { node, image, store } = pull;
   const { cluster, journal, ports, pulled } = execution;
 
-  await journal.hold(execution);
-  await withTimeout(`Pulling ${image} on ${node.name}`, execution, cluster.operations.installSeconds, (signal) =>
-    ports.nodeControl.pullImage(node, image, { signal, store }).catch(skipUnable),
-  );
+  await pullWithRetries({ node, image, seconds: cluster.operations.installSeconds }, execution, async (signal) => {
+    await journal.hold(execution);
+    await ports.nodeControl.pullImage(node, image, { signal, store }).catch(skipUnable);
+  });
   pulled.add(keyOf(pull));
 }
 

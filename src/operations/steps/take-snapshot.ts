@@ -3,8 +3,9 @@ import { etcdSources, hasLeader } from "../../health/etcd-members.ts";
 import type { ClusterObservation, EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
-import { withTimeout } from "../execution/poll.ts";
+import { retryOutage, withTransferTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
+import type { Retry } from "../ports/clock.ts";
 
 /** Takes the snapshot that is due before the first control plane node changes. */
 export async function snapshotOnce(observation: ClusterObservation, execution: Execution): Promise<void> {
@@ -13,11 +14,19 @@ export async function snapshotOnce(observation: ClusterObservation, execution: E
   }
 }
 
-/** Saves a snapshot from the best etcd member that can give one. It needs no quorum. */
+/**
+ * Saves a snapshot from the best etcd member that can give one. It needs no quorum.
+ *
+ * During an outage, the store retries its upload. If that doesn't help, a new snapshot is taken under a new name,
+ * because an interrupted upload can block the name of a workflow artifact.
+ */
 export async function takeSnapshot(observation: ClusterObservation, execution: Execution): Promise<void> {
   execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
-    withTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) =>
-      saveFromFirst(rankMembers(observation), { ...execution, signal }, detail),
+    withTransferTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) =>
+      retryOutage(() => saveFromFirst(rankMembers(observation), { ...execution, signal }, detail), {
+        ...execution,
+        signal,
+      }),
     ),
   );
 }
@@ -28,6 +37,7 @@ async function saveFromFirst(
   { cluster, intent, ports, clock, signal }: Execution,
   detail: Detail,
 ) {
+  const retry: Retry = (call) => retryOutage(call, { clock, signal });
   let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
     code: "operation_refused",
     hint: "Run `etcd status`.",
@@ -39,7 +49,7 @@ async function saveFromFirst(
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });
       const kept = await ports.snapshots.keep(
-        { name, chunks, keepsOld: intent.traits.keepsOldSnapshots === true },
+        { name, chunks, retry, keepsOld: intent.traits.keepsOldSnapshots === true },
         { signal },
       );
       detail(`${name} from ${node.name}${kept.temporary ? ", temporary" : ""}`);
@@ -47,7 +57,7 @@ async function saveFromFirst(
     } catch (error) {
       if (signal.aborted || !(error instanceof UserError)) throw error;
       // Another member wouldn't help.
-      if (error.code === "snapshot_store_failed" || error.code === "snapshot_refused") throw error;
+      if (error.isOutage || error.code === "snapshot_store_failed" || error.code === "snapshot_refused") throw error;
       failure = error;
     }
   }

@@ -7,7 +7,7 @@ import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { hasFeature } from "../../talos/releases.ts";
 import { factsOf, type NodeContext, type NodeTask, type WaitContext } from "../execution/node-task.ts";
-import { retryNode, withTimeout } from "../execution/poll.ts";
+import { retryNode } from "../execution/poll.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import {
   awaitInstaller,
@@ -19,6 +19,7 @@ import {
   type UpgradeTarget,
 } from "../steps/boot-entries.ts";
 import { afterFailure, disruptNode, takeDown, uncordonCurrentNode } from "../steps/disrupt-node.ts";
+import { pullWithRetries } from "../steps/pull-image.ts";
 import { describeReboot } from "../steps/reboot-node.ts";
 import { waitUntilBack } from "../steps/wait-for-node.ts";
 
@@ -216,7 +217,7 @@ async function pull(context: NodeContext, image: string): Promise<string> {
   await context.snapshot();
   return context.write("pull", (detail) => {
     const onProgress = (percent: number) => detail(`${Math.floor(percent)} %`);
-    return withTimeout(`Pulling the image on ${node.name}`, context, limits.installSeconds, (signal) => {
+    return pullWithRetries({ node, image, seconds: limits.installSeconds }, context, (signal) => {
       const pullOnce = () =>
         context.holdLock().then(() => ports.nodeControl.pullImage(node, image, { signal, onProgress }));
       return retryNode(pullOnce, { ...context, signal });

@@ -4,6 +4,7 @@
  */
 
 import type { OperatePorts, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
+import { systemErrorCode } from "../../shared/errors.ts";
 import { describeDeliveries } from "../notice/describe-deliveries.ts";
 import { type Aftermath, describeEnding, type Ending } from "../notice/describe-ending.ts";
 import { beforeChanges } from "../notice/read-aftermath.ts";
@@ -27,11 +28,17 @@ export async function announceOperation<Result>(
   let followers: readonly ProgressListener[] = [];
   let hasLock = false;
 
+  let hasWarned = false;
   const onOperation = (progress: Progress) => {
-    ports.onOperation(progress);
     const before = latest;
     latest = progress;
-    if (before !== undefined) for (const follower of followers) follower.update(before, progress);
+    try {
+      if (before !== undefined) for (const follower of followers) follower.update(before, progress);
+      ports.onOperation(progress);
+    } catch (error) {
+      if (!hasWarned) announcer.warn(`Cannot report the progress: ${systemErrorCode(error) || "internal error"}`);
+      hasWarned = true;
+    }
   };
   const onStart = async (start: OperationStart) => {
     hasLock = start.hasLock;

@@ -111,6 +111,25 @@ it.each([
   await expect(executeCommand(verified, job, cancel)).rejects.toMatchObject({ code: row.code });
 });
 
+it.each(["comment", "cluster"])("syncMerges() obeys an abort during the review that the %s shows", async (source) => {
+  const { job, lock, world, repository, workflowRun: run } = await openOperateJob({});
+  run.reviews.push({ state: "approved", user: world.addUser("bob"), environment: "talos-main", comment: "" });
+  const plan = addJob(
+    { state: world.state, repository, run },
+    { name: "plan", labels: [], environment: "", steps: [] },
+  );
+  plan.startedAt = new Date(Date.now() - 60_000).toISOString();
+
+  if (source === "comment") {
+    world.comment(repository.issues.get(1) ?? expect.unreachable(), { author: "alice", body: "/talos abort" });
+    await expect(syncMerges(job, cancel)).rejects.toMatchObject({ code: "cancelled" });
+  } else {
+    vi.spyOn(lock, "read").mockResolvedValue({ kind: "free", abortedAt: Date.now() - 30_000 });
+    await syncMerges(job, cancel);
+    expect(job.publisher.failures).toEqual([expect.stringContaining("an abort reached the cluster")]);
+  }
+});
+
 describe("after queueing for the lock,", () => {
   it("executeCommand() refuses a requester who has lost permission", async () => {
     const reboot = { command: "reboot talos-m02", environment: "" };

@@ -30,7 +30,7 @@ const settle = () => new Promise<void>((resolve) => setImmediate(resolve));
 function start() {
   const written: string[] = [];
   const { clock, pass } = manualClock();
-  const write = async (text: string) => void written.push(text);
+  const write = async (render: () => string) => void written.push(render());
   return { written, pass, updates: throttleUpdates(write, { ...commentPacing, clock }) };
 }
 
@@ -67,31 +67,30 @@ describe("throttleUpdates()", () => {
     expect(written).toEqual(["for 0 s", "for 30 s"]);
   });
 
-  it("never loses the final text, and writes nothing after it", async () => {
+  it("writes nothing after it is stopped", async () => {
     const { written, pass, updates } = start();
     updates.update(() => "one");
     await settle();
     updates.update(() => "two");
-    await updates.finish("end");
+    await updates.stop();
     await pass(60_000);
-    expect(written).toEqual(["one", "end"]);
+    expect(written).toEqual(["one"]);
   });
 
-  it("writes the final text after the current write", async () => {
+  it("stops only after the current write", async () => {
     const written: string[] = [];
     let release = () => {};
-    const write = (text: string) =>
+    const write = (render: () => string) =>
       new Promise<void>((resolve) => {
         release = () => {
-          written.push(text);
+          written.push(render());
           resolve();
         };
       });
     const updates = throttleUpdates(write, { clock: manualClock().clock, ...commentPacing });
     updates.update(() => "one");
     await settle();
-    const ended = updates.finish("end");
-    release();
+    const ended = updates.stop().then(() => written.push("end"));
     await settle();
     release();
     await ended;

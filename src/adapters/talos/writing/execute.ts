@@ -14,6 +14,8 @@ export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> 
   readonly roles: readonly string[];
   /** Explains the node's errors. The first match wins. */
   readonly refusals?: readonly TalosRefusal[];
+  /** The node waits for an external service, so a timeout counts as an outage. */
+  readonly isDownload?: boolean;
 }
 
 /** Reports that the node may have received the call, but no response arrived. */
@@ -89,7 +91,7 @@ const codes: Readonly<Record<NodeProblem["kind"], ErrorCode>> = {
   unsupported: "operation_unsupported",
 };
 
-function failureOf(failure: NodeCallError, node: Node, { action, once }: ControlCall<unknown>): UserError {
+function failureOf(failure: NodeCallError, node: Node, { action, once, isDownload }: ControlCall<unknown>): UserError {
   const { problem, unanswered, namesAction } = failure;
   const lead = namesAction ? failure.lead : `Cannot ${action} on ${node.name}`;
   const cannot = namesAction ? problem.message : `${lead}: ${problem.message}`;
@@ -98,7 +100,7 @@ function failureOf(failure: NodeCallError, node: Node, { action, once }: Control
     const hint = "Check the node's state before you try again.";
     return new UnansweredError(`${cannot}. The node may have received the request`, { code, hint, lead });
   }
-  return new UserError(cannot, { code, hint: problem.hint, lead });
+  return new UserError(cannot, { code, hint: problem.hint, lead, isOutage: isDownload && code === "timeout" });
 }
 
 /** Explains one gRPC status. Its text may contain secrets, so it is matched but never shown. */
@@ -108,6 +110,8 @@ export interface TalosRefusal extends Problem {
   readonly text?: RegExp;
   readonly as: Extract<ErrorCode, "config_rejected" | "node_busy" | "operation_refused" | "operation_unsupported">;
   /** Follows the node's name: "is busy with another apply". */
+  readonly message: string;
+  readonly isOutage?: boolean;
 }
 
 export const notInstalled: TalosRefusal = {
@@ -128,8 +132,9 @@ export function refusalIn(error: unknown, { node, action, refusals }: FailedCall
   const isFromNode = error.metadata.has("grpc-status") && !connectionCodes.has(error.code);
   if (!isFromNode) return undefined;
 
-  const { as, message, hint } = refusals.find((refusal) => matches(refusal, error)) ?? generalRefusal(error.code);
-  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: as, hint });
+  const { as, message, hint, isOutage } =
+    refusals.find((refusal) => matches(refusal, error)) ?? generalRefusal(error.code);
+  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: as, hint, isOutage });
 }
 
 const connectionCodes: ReadonlySet<Code> = new Set([

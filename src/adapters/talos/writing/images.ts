@@ -65,27 +65,54 @@ const needsLaterTalos = ({ name }: Node): UserError =>
     code: "operation_unsupported",
   });
 
-const pullRefusals: readonly TalosRefusal[] = [
+/**
+ * Only a missing image has its own status, so other definite answers are recognized by their text.
+ * See internal/app/images/images.go and internal/pkg/containers/image/pull.go in Talos 1.14.
+ */
+const permanentPullFailures = [
+  {
+    text: /\b(401 Unauthorized|403 Forbidden)|pull access denied/,
+    message: "was denied access by the registry",
+    hint: "Check the image name and the node's registry credentials.",
+  },
+  {
+    text: /failed to parse image reference|\b400 Bad Request/,
+    message: "reported that the image reference is invalid",
+    hint: "Check the image name. An extension may not exist for that version.",
+  },
+  {
+    text: /verification denied by matched rule|x509: /,
+    message: "doesn't trust the image or its registry",
+    hint: "Check the node's image verification rules and the registry's certificate.",
+  },
+  { text: /no space left on device/, message: "has no disk space left", hint: "Free up space on the node." },
+];
+
+/** Explains the errors of a pull. */
+export const pullRefusals: readonly TalosRefusal[] = [
   {
     code: Code.NotFound,
     as: "operation_refused",
     message: "didn't find it in the registry",
     hint: "Check the image name. An extension may not exist for that version.",
   },
-  ...[Code.Unknown, Code.Internal].map(
-    (code): TalosRefusal => ({
+  ...[Code.Unknown, Code.Internal].flatMap((code): TalosRefusal[] => [
+    ...permanentPullFailures.map((failure): TalosRefusal => ({ ...failure, code, as: "operation_refused" })),
+    {
       code,
       as: "operation_refused",
+      isOutage: true,
       message: "failed to download it",
-      hint: "Check the image name, and that the node can reach the registry.",
-    }),
-  ),
+      hint: "Check that the registry is available, and that the node can reach it.",
+    },
+  ]),
 ];
 
 const modernPull = (image: string, store: Store, onProgress?: (percent: number) => void): ControlCall<string> => ({
   action: "pull the image",
   roles: ["os:operator"],
   refusals: pullRefusals,
+  isDownload: true,
   run: async (transport, options) => {
     const meter = createPullMeter(onProgress);
     const answers = createClient(ImageService, transport).pull({ containerd: stores[store], imageRef: image }, options);
@@ -106,6 +133,7 @@ const legacyPull = (image: string, store: Store): ControlCall<string> => ({
   action: "pull the image",
   roles: ["os:operator"],
   refusals: pullRefusals,
+  isDownload: true,
   run: async (transport, options) => {
     const { namespace } = stores[store];
     await createClient(MachineService, transport).imagePull({ namespace, reference: image }, options);

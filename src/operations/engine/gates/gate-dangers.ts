@@ -16,6 +16,7 @@ import { runningComponents } from "../../../health/kubernetes-objects.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
 import type { Note } from "../../../shared/errors.ts";
+import { ignoreUserError } from "../../../shared/errors.ts";
 import { memoize } from "../../../shared/memoize.ts";
 import { isCustomInstaller } from "../../../talos/images/image-reference.ts";
 import { atLeast, minorsBetween } from "../../../talos/images/talos-version.ts";
@@ -38,7 +39,9 @@ export async function gateDangers(
 
   // The Image Factory builds its installers for all architectures.
   const architecturesOf = memoize(async (image) =>
-    isCustomInstaller(image) ? ports.access.registry.architecturesOf(image, inputs.revision.context) : undefined,
+    isCustomInstaller(image)
+      ? ports.access.registry.architecturesOf(image, inputs.revision.context).catch(ignoreUserError)
+      : undefined,
   );
   const examine = async (planned: NodeIntent) => ({
     node: planned.node,

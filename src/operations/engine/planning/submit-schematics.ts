@@ -9,6 +9,7 @@ import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import type { ImageFactory } from "../../../talos/schematic/image-factory.ts";
+import { retryOutage } from "../../execution/poll.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "./executable-plan.ts";
 import type { PreparePorts } from "./operation-spec.ts";
 
@@ -19,6 +20,7 @@ interface Submission {
 
 /**
  * Replaces `image_missing` by a warning if the schematic is new, and submits it before the first node changes.
+ * If the factory was unreachable, the schematic may be new, so it is submitted too.
  *
  * Planning doesn't submit it, because the factory keeps it for good, and nobody has approved that yet.
  */
@@ -29,7 +31,7 @@ export async function withNewSchematics(
 ): Promise<ExecutablePlan> {
   const { factory } = ports;
   const { findings } = plan.prepared;
-  const missing = findings.filter(({ code }) => code === "image_missing");
+  const missing = findings.filter(({ code }) => code === "image_missing" || code === "image_unverified");
   if (missing.length === 0 || factory === undefined) return plan;
 
   const { host } = new URL(inputs.revision.cluster.factory);
@@ -45,7 +47,7 @@ export async function withNewSchematics(
   return {
     ...replaceFindings(plan, [...others, ...submissions.map((submission) => describeSubmission(submission, host))]),
     changeNodes: async (execution) => {
-      for (const submission of submissions) await submit(submission, factory, execution);
+      for (const submission of submissions) await retryOutage(() => submit(submission, factory, execution), execution);
       return plan.changeNodes(execution);
     },
   };

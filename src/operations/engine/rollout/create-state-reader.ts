@@ -26,6 +26,7 @@ import type { Waiting } from "./waiting.ts";
 const concurrency = 8;
 /** While workers overlap, one ends every few seconds. GitHub isn't asked for a newer commit that often. */
 const holdValidMs = 30_000;
+const observationValidMs = 10_000;
 
 /** What goes on between two observations. */
 export interface Activity {
@@ -53,7 +54,7 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
   const readHold = createHoldReader(execution);
   let readAllAt = startedAt;
 
-  const readAll = async (): Promise<ObservedState> => {
+  const readAll = async ({ trustsCommit = false } = {}): Promise<ObservedState> => {
     readAllAt = clock.now();
     const running = new Set(actions.running.keys());
     const { cluster, currentNodes } = await readCluster(running);
@@ -67,7 +68,10 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
     const apps = await readDueApps(scope, execution);
     const waitsAtEnd = next.length === 0 && (Boolean(checks?.length) || listMissing(apps).length > 0);
     const hasMoreToDo = next.some(({ task }) => !task.unchanged) || waitsAtEnd;
-    const hold = hasMoreToDo ? await readHold(next, scope) : undefined;
+    const observedAt = clock.now();
+    const hold = hasMoreToDo ? await readHold(next, scope, trustsCommit) : undefined;
+    // GitHub can take minutes to respond, and another node may have failed in that time.
+    if (!trustsCommit && clock.now() - observedAt > observationValidMs) return readAll({ trustsCommit: true });
 
     return {
       ...{ cluster, statuses, checks, apps, hold, running, startedAt },
@@ -160,8 +164,12 @@ async function readChecks(
 function createHoldReader({ reasonToPause, clock }: Execution) {
   let clearedAt = Number.NEGATIVE_INFINITY;
 
-  return async (next: readonly RolloutNode<PlannedTask>[], scope: RolloutScope<ClusterAndActions>) => {
-    const isRecent = scope.state.running.size > 0 && clock.now() - clearedAt < holdValidMs;
+  return async (
+    next: readonly RolloutNode<PlannedTask>[],
+    scope: RolloutScope<ClusterAndActions>,
+    trustsCommit: boolean,
+  ) => {
+    const isRecent = trustsCommit || (scope.state.running.size > 0 && clock.now() - clearedAt < holdValidMs);
     const disrupts = next.some((node) => needsWindow(node, scope));
     const reason = await reasonToPause?.({ disrupts, trustsCommit: isRecent });
     if (reason !== undefined) clearedAt = Number.NEGATIVE_INFINITY;

@@ -2,7 +2,7 @@
 
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { bugOf, type Execution, reasonOf } from "../../execution/execution.ts";
+import { bugOf, type Execution, reasonToEnd } from "../../execution/execution.ts";
 import { type NodeTask, type NodeView, viewOf } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
@@ -157,7 +157,7 @@ export class RunningActions {
       // A revert keeps the symptoms that it was for.
       const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
       const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
-      this.#ended.set(name, () => this.failures.set(name, { ...reasonOf(error, signal), ...cause }));
+      this.#ended.set(name, () => this.failures.set(name, { ...reasonToEnd(error, signal), ...cause }));
       this.#hasUncollectedFailure = true;
     } finally {
       underWay.delete(name);
