@@ -67,14 +67,19 @@ export const clusterSettings = settings;
 
 const ignore = async () => undefined;
 
-/** Connects a job to an in-memory cluster. */
-export function inMemory(connector: Connector, world = new World({})) {
-  const ports = {
+/** Opens the ports of a job on an in-memory cluster. */
+export function memoryPorts(world: World) {
+  return {
     ...portsOf(world, world.process("job"), {}),
     timeLimitSeconds: 3600,
     audit: { readHistory: async () => [], saveEntry: ignore, removeEntry: ignore, postEvent: ignore },
     notifier: { send: async () => [], holdSilences: async () => [], endSilences: async () => [] },
   };
+}
+
+/** Connects a job to an in-memory cluster. */
+export function inMemory(connector: Connector, world = new World({})) {
+  const ports = memoryPorts(world);
   const withCluster: Connector["withCluster"] = (_cluster, _files, work) =>
     withSecretScope((scope) => work(ports, scope));
   return { connector: { ...connector, withCluster }, lock: ports.write.lock };

@@ -32,9 +32,11 @@ export function useVirtualTime(otherWork: () => Promise<void>): VirtualTime {
     return new Promise((_, reject) => init?.signal?.addEventListener("abort", () => reject(init.signal?.reason)));
   });
 
-  // An App's JWT is signed on another thread.
-  const sign = crypto.subtle.sign.bind(crypto.subtle);
-  vi.spyOn(crypto.subtle, "sign").mockImplementation((...args) => track(sign(...args)));
+  // An App's JWT and S3 requests are signed on another thread.
+  for (const name of ["sign", "digest", "importKey"] as const) {
+    const original: (...args: never[]) => Promise<unknown> = crypto.subtle[name].bind(crypto.subtle);
+    vi.spyOn(crypto.subtle, name).mockImplementation(((...args: never[]) => track(original(...args))) as never);
+  }
   fakeTimers();
   isolateLimiters();
 
@@ -42,6 +44,7 @@ export function useVirtualTime(otherWork: () => Promise<void>): VirtualTime {
     do {
       await Promise.allSettled([...pending, otherWork()]);
       await setImmediate();
+      await otherWork();
     } while (pending.size > 0);
   };
 
