@@ -63,6 +63,8 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
   const start = starts[scenario] ?? updateStart;
   const settings = [syncSettings, phoneSettings, accident ? accidentSettings : ""];
   const pace = (text: string, names: readonly string[]) => withPace(text, names, timeLapse);
+  // A time lapse requires a new process for each step. Without one, the steps reuse a process, which is much cheaper.
+  const clockVariables = timeLapse === 1 ? {} : timeLapseVariables(timeLapse);
   const jobs = watchJobs();
   const { signal } = new AbortController();
   const ntfy = await startHttpService(() => ({ status: 200 }));
@@ -76,10 +78,9 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     clock: timeLapse === 1 ? systemClock : accelerate(systemClock, timeLapse),
     settings: (text) => `${pace(text, hasBadFlag ? ["rebootTimeout"] : [])}${settings.join("")}`,
     environments: {
-      runner: { ...runnerEnvironment, ...timeLapseVariables(timeLapse), TALOS_NTFY_URL: `${ntfy.url}/talos` },
+      runner: { ...runnerEnvironment, ...clockVariables, TALOS_NTFY_URL: `${ntfy.url}/talos` },
     },
     onStart: jobs.onStart,
-    newProcesses: true,
     cancelTimes: { terminateMs: 100, killMs: 200 },
     signal,
   }).catch(async (error: unknown) => {

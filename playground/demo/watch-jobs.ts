@@ -26,11 +26,16 @@ export function watchJobs(): Jobs {
       killed = current?.run;
       current?.kill();
     },
-    onStart({ child }, run) {
-      const kill = () => void child.kill("SIGKILL");
+    onStart({ child, ended }, run) {
+      // After this step has ended, its process may run a step of another job.
+      let hasEnded = false;
+      const kill = () => {
+        if (!hasEnded) child.kill("SIGKILL");
+      };
       if (run === killed) return kill();
       if (run.inputs["phase"] !== "operate" || child.stdout === null) return;
-      createInterface({ input: child.stdout }).on("line", (line) => {
+
+      const lines = createInterface({ input: child.stdout }).on("line", (line) => {
         const step = parseStep(line);
         if (step === undefined) return;
         if (current?.run !== run) steps = [];
@@ -40,7 +45,13 @@ export function watchJobs(): Jobs {
         );
         steps[index < 0 ? steps.length : index] = step;
       });
-      child.on("close", () => {
+
+      void ended.then(() => {
+        hasEnded = true;
+        // Closing the reader also pauses the stream, which the next step needs.
+        lines.close();
+        child.stdout?.resume();
+
         if (current?.run !== run) return;
         steps = steps.map((step) => (step.state === "running" ? { ...step, state: "failed" } : step));
       });
