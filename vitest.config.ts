@@ -22,7 +22,7 @@ const limitMs = 600_000;
 const realFiles = "test/real/**/*.test.ts";
 
 // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
-const env = { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "", FAST_RUN: "" };
+const env = { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "", FAST_RUN: "", QUICK_RETRIES: "1" };
 
 /** Without earlier results, Vitest starts small files last. Journeys are small, but take longest. */
 class JourneysFirst extends BaseSequencer {
@@ -55,8 +55,12 @@ function suiteOf(mode: string): TestUserConfig {
   }
   if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()], execArgv };
   if (mode === "sample") return { include: journeySample, execArgv };
-  // These tests often wait. But with many of them at once, real servers could miss their own deadlines.
-  if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 3 };
+  if (mode === "real") {
+    // A real server may need the full pause between two attempts.
+    const realEnv = { ...env, ...programVariables, QUICK_RETRIES: "" };
+    // These tests often wait. But with many of them at once, real servers could miss their own deadlines.
+    return { include: [realFiles], env: realEnv, maxWorkers: 3 };
+  }
   if (mode !== "safety") return { exclude: [realFiles] };
 
   const { sources, guards, tests } = chooseSafetyArea();

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { Socket } from "node:net";
 import type { Readable } from "node:stream";
-import { clockAheadVariables, loopbackFlag, spawnNode } from "./spawn-node.ts";
+import { clockAheadVariables, loopbackFlag, quickRetriesFlag, spawnNode } from "./spawn-node.ts";
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -41,7 +41,8 @@ export function runInReusedProcess(script: string, environment: Environment): Ru
   const aheadMs = Number(environment["CLOCK_AHEAD_MS"] ?? 0);
   const child = takeIdle(aheadMs) ?? startProcess();
   keepAlive(child, "ref");
-  child.send({ script, environment: { PATH: process.env["PATH"], ...environment }, endMark });
+  const { PATH, QUICK_RETRIES = "" } = process.env;
+  child.send({ script, environment: { PATH, QUICK_RETRIES, ...environment }, endMark });
 
   const ended = Promise.all([readExitCode(child), readOutput(child, endMark)]).then(([exitCode, output]) => {
     release({ child, aheadMs });
@@ -62,7 +63,8 @@ function takeIdle(aheadMs: number): ChildProcess | undefined {
 }
 
 function startProcess(): ChildProcess {
-  const execArgv = [loopbackFlag, clockAheadFlag, "--min-semi-space-size=16", "--single-threaded-gc"];
+  const preloads = [loopbackFlag, clockAheadFlag, quickRetriesFlag];
+  const execArgv = [...preloads, "--min-semi-space-size=16", "--single-threaded-gc"];
   const env = { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] };
   return fork(new URL("serve-scripts.js", import.meta.url), { execArgv, env, silent: true });
 }

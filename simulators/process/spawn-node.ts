@@ -8,6 +8,9 @@ export interface SpawnOptions {
 /** The Node.js flag that keeps a process from connecting to anything outside loopback. */
 export const loopbackFlag = `--import=${new URL("loopback-only.js", import.meta.url)}`;
 
+/** The Node.js flag that shortens the pauses between retries while `QUICK_RETRIES` is set. */
+export const quickRetriesFlag = `--import=${new URL("quick-retries.js", import.meta.url)}`;
+
 /** Returns the variables that make the operations of a Node.js program run `factor` times as fast. */
 export function timeLapseVariables(factor: number): Readonly<Record<string, string>> {
   return { NODE_OPTIONS: `--import=${new URL("time-lapse.js", import.meta.url)}`, TIME_LAPSE: String(factor) };
@@ -26,10 +29,10 @@ export function spawnNode(
   args: readonly string[],
   { environment, directory }: SpawnOptions = {},
 ): ChildProcessWithoutNullStreams {
-  const { PATH, NODE_COMPILE_CACHE, SPAWNED_NODE_FLAGS } = process.env;
+  const { PATH, NODE_COMPILE_CACHE, QUICK_RETRIES, SPAWNED_NODE_FLAGS } = process.env;
   const flags = SPAWNED_NODE_FLAGS?.split(" ") ?? [];
-  return spawn(process.execPath, [loopbackFlag, ...flags, ...args], {
+  return spawn(process.execPath, [loopbackFlag, quickRetriesFlag, ...flags, ...args], {
     cwd: directory,
-    env: { PATH, NODE_COMPILE_CACHE, ...environment },
+    env: { PATH, NODE_COMPILE_CACHE, QUICK_RETRIES, ...environment },
   });
 }

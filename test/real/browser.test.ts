@@ -1,7 +1,7 @@
 /** Uses the demo page in a real browser. */
 import { readFileSync } from "node:fs";
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startDemo } from "../../playground/demo/start-demo.ts";
 import { runExampleWorkflow } from "../../playground/example-workflow.ts";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
@@ -14,6 +14,9 @@ import { findBrowser } from "./support/find-browser.ts";
 const axe = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 let browser: Browser | undefined;
 
+// Only the browser is real here. The nodes are simulated, so they don't need the full pause between retries.
+beforeAll(() => void vi.stubEnv("QUICK_RETRIES", takesPictures ? "" : "1"));
+afterAll(() => void vi.unstubAllEnvs());
 afterAll(() => browser?.close());
 
 describe("the demo page", () => {
