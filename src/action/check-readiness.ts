@@ -15,7 +15,7 @@ import { plural } from "../shared/plain-text.ts";
 import type { UnverifiedSetup } from "./find-setup.ts";
 import { isHostedRunner } from "./job/inputs.ts";
 import type { Job } from "./job/open-job.ts";
-import { keepingAll, takeSnapshot } from "./operate-phase/scheduled-snapshot.ts";
+import { takeSnapshot } from "./operate-phase/scheduled-snapshot.ts";
 import { diffCluster } from "./plan-phase/diff-cluster.ts";
 
 type Result = Omit<ReadinessCheck, "subject">;
@@ -159,6 +159,8 @@ function checkSecrets(names: readonly string[]): readonly ReadinessCheck[] {
 const waitingBackup = { subject: "Backup", summary: "tried again when the checks above pass", problems: undefined };
 
 async function storeBackup(cluster: Cluster, branch: DefaultBranch, job: Job): Promise<Result> {
-  const { isSuccess, text } = await takeSnapshot(keepingAll(cluster), branch, job);
+  // The plan job has no permission to delete artifacts, so retention is left to the next backup.
+  const snapshots = { ...cluster.snapshots, keep: undefined };
+  const { isSuccess, text } = await takeSnapshot({ ...cluster, snapshots }, branch, job);
   return isSuccess ? { summary: text, problems: [] } : { summary: "failed", problems: [{ message: text }] };
 }

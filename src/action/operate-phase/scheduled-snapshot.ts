@@ -38,11 +38,10 @@ export async function takeScheduledSnapshots(eventName: string | undefined, job:
   }
 
   const selection = { selectors: ["all"], name: inputs.cluster };
-  const isScheduled = eventName === "schedule" && run.attempt === "1";
   const failures: string[] = [];
 
   for (const cluster of chooseClusters(await repository.settingsAt(branch.sha), selection)) {
-    const { isSuccess, text } = await takeSnapshot(isScheduled ? cluster : keepingAll(cluster), branch, job);
+    const { isSuccess, text } = await takeSnapshot(cluster, branch, job);
     const line = publisher.redactor.text(`${cluster.name}: ${text}`);
     if (isSuccess) publisher.log.info(line);
     else failures.push(line);
@@ -51,15 +50,6 @@ export async function takeScheduledSnapshots(eventName: string | undefined, job:
 
   writeOutputs({ outcome: failures.length === 0 ? "succeeded" : "failed" });
   publisher.conclude(failures);
-}
-
-/**
- * Returns the cluster without its limit on the number of snapshots.
- *
- * Anyone with write access can start runs. They must not be able to push out the older snapshots.
- */
-export function keepingAll({ snapshots: { keep: _, ...snapshots }, ...cluster }: Cluster): Cluster {
-  return { ...cluster, snapshots };
 }
 
 /** Saves a snapshot of one cluster, and says in a sentence where it is, or why it has failed. */

@@ -3,6 +3,7 @@ import type { SnapshotSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Retry } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
+import { findDailySnapshots, isIntact } from "./daily-snapshots.ts";
 import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 
 type Retention = NonNullable<SnapshotSettings["keep"]>;
@@ -10,7 +11,7 @@ type Retention = NonNullable<SnapshotSettings["keep"]>;
 const dayMs = 86_400_000;
 /** With only `days`, the first snapshot after a long outage would delete all earlier ones. */
 const defaultLast = 7;
-/** The new snapshot may be that of an empty cluster. */
+/** All of today's snapshots may be those of an empty or broken cluster. */
 const minLast = 2;
 
 /** Deletes the snapshots that have expired. A failure is only a warning, because the new snapshot is safe. */
@@ -39,7 +40,13 @@ export async function deleteOld(
   }
 }
 
-/** Lists the signed snapshots that have expired, oldest first. */
+/**
+ * Lists the signed snapshots that have expired, oldest first.
+ *
+ * The newest snapshot stays, as do the first snapshots of the `last` most recent days, and all that are at most `days` old.
+ * Days without a snapshot don't count. With `last: 2` and snapshots from Monday at 02:00 and 15:00 and from Friday at
+ * 02:00, 18:00 and 19:00, only those from 15:00 and 18:00 expire.
+ */
 async function findExpired(
   saved: string,
   { last = defaultLast, days = 0 }: Retention,
@@ -51,6 +58,10 @@ async function findExpired(
   if (newest?.snapshot.name !== saved) return [];
 
   const timeOf = ({ snapshot }: SnapshotFile) => Date.parse(snapshot.takenAt ?? "");
-  const older = signed.slice(Math.max(last, minLast));
-  return older.filter((stored) => timeOf(newest) - timeOf(stored) > days * dayMs).toReversed();
+  const isRecent = (stored: SnapshotFile) => timeOf(newest) - timeOf(stored) <= days * dayMs;
+
+  // If a day's first snapshot is recent, the whole day stays, so there is no need to download it.
+  const daily = await findDailySnapshots(signed, async (stored) => isRecent(stored) || isIntact(stored, abortable));
+  const kept = daily.slice(0, Math.max(last, minLast));
+  return signed.filter((stored) => !isRecent(stored) && !kept.includes(stored)).toReversed();
 }

@@ -1,12 +1,13 @@
 /** Makes room in a full store. */
 import type { Abortable } from "../../health/probes.ts";
-import { ignoreUserError, type StoreFullError, UserError } from "../../shared/errors.ts";
+import { type StoreFullError, UserError } from "../../shared/errors.ts";
 import { plural } from "../../shared/plain-text.ts";
+import { findDailySnapshots, isIntact } from "./daily-snapshots.ts";
 import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
-import { hashFile } from "./snapshot-signature.ts";
+import { isBeforeRestore } from "./parse-file-name.ts";
 
 /**
- * Deletes the older half of this cluster's snapshots, and returns the store's error with what was done.
+ * Deletes some of this cluster's snapshots, and returns the store's error with what was done.
  *
  * A store can stay full for weeks, whatever we delete: others share it, and GitHub adds up the usage of a month.
  * So this happens only once. The deleted snapshots' signatures stay as the record, until `deleteOld` follows a new snapshot.
@@ -33,18 +34,28 @@ export async function freeSpace(full: StoreFullError, refused: string, place: Sn
   return new UserError(sentences.join(". "), { code: full.code, hint: full.hint });
 }
 
-/** Lists the snapshots to delete, oldest first. Each is older than a snapshot that can be restored. */
+/**
+ * Lists the snapshots to delete, oldest first. Each is older than a snapshot that can be restored.
+ *
+ * These are the snapshots that aren't the first of their day or, if there are none, the older half of the days.
+ */
 async function findExpendable(refused: string, place: SnapshotPlace, abortable: Abortable) {
   const signed = await listSigned(refused, place, abortable);
-  const half = Math.ceil(signed.length / 2);
-  for (const [index, stored] of signed.slice(0, -1).entries()) {
-    if (await isGood(stored, abortable)) return signed.slice(Math.max(half, index + 1)).toReversed();
-  }
-  return [];
+  const candidates = await listOlderThanRestorable(signed, abortable);
+  const daily = await findDailySnapshots(signed, (stored) => isIntact(stored, abortable));
+
+  const additional = candidates.filter((stored) => !daily.includes(stored));
+  if (additional.length > 0) return additional;
+
+  const olderDays = daily.slice(Math.ceil(daily.length / 2));
+  return candidates.filter((stored) => olderDays.includes(stored));
 }
 
-/** Checks that `restore latest` would take the snapshot. This reads the whole file, but needs no private key. */
-async function isGood({ snapshot, file, signedHash }: SnapshotFile, abortable: Abortable): Promise<boolean> {
-  if (snapshot.name.endsWith("-before-restore")) return false;
-  return (await hashFile(file, abortable).catch(ignoreUserError)) === signedHash;
+/** Lists the snapshots before the newest one that `restore latest` would accept, oldest first. */
+async function listOlderThanRestorable(signed: readonly SnapshotFile[], abortable: Abortable) {
+  for (const [index, stored] of signed.slice(0, -1).entries()) {
+    if (isBeforeRestore(stored.snapshot.name)) continue;
+    if (await isIntact(stored, abortable)) return signed.slice(index + 1).toReversed();
+  }
+  return [];
 }

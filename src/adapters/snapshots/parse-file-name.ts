@@ -6,3 +6,8 @@ export function parseFileName(fileName: string) {
   const takenAt = `${year}-${month}-${day}T${hour}:${minute}:${second}Z`;
   return Number.isNaN(Date.parse(takenAt)) ? undefined : { name, cluster, takenAt };
 }
+
+/** Checks whether a restore took this snapshot of the data that it was about to replace. */
+export function isBeforeRestore(snapshotName: string): boolean {
+  return snapshotName.endsWith("-before-restore");
+}

@@ -10,7 +10,7 @@ import { decryptAge, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
 import { gunzipIfCompressed } from "./gzip.ts";
 import { examineFile, listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
-import { parseFileName } from "./parse-file-name.ts";
+import { isBeforeRestore, parseFileName } from "./parse-file-name.ts";
 import { hashFile, signatureSuffix } from "./snapshot-signature.ts";
 import { createSnapshotCheck } from "./snapshot-stream.ts";
 
@@ -46,7 +46,7 @@ async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<S
   const skipped: SnapshotFile[] = [];
   for await (const found of listSnapshots(place, abortable)) {
     // A second `restore latest` must choose the same snapshot as the first.
-    if (found.snapshot.name.endsWith("-before-restore")) continue;
+    if (isBeforeRestore(found.snapshot.name)) continue;
     if (found.snapshot.signed) return { ...found, snapshot: { ...found.snapshot, newerUnsigned: skipped.length } };
     skipped.push(found);
   }

@@ -16,8 +16,9 @@ import { type Finding, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning } = findingsOf("settings");
 
+const dayMs = 86_400_000;
 /** An older gap is history, and nobody can fill it. */
-const recentMs = 7 * 86_400_000;
+const recentMs = 7 * dayMs;
 
 /**
  * Checks that the cluster has a signed snapshot of every recent day.
@@ -76,7 +77,9 @@ export function checkStored(
 
   let later = newest;
   for (const earlier of times) {
-    if (now - later <= recentMs && later - earlier > maxBackupGapMs) {
+    // Retention keeps the first snapshot of each day, so those of consecutive days can be almost 48 hours apart.
+    const skipsDay = Math.floor(later / dayMs) - Math.floor(earlier / dayMs) > 1;
+    if (now - later <= recentMs && skipsDay && later - earlier > maxBackupGapMs) {
       return warning(
         "backup_gap",
         `The cluster ${name} has no snapshot between ${timeText(earlier)} and ${timeText(later)}`,

@@ -268,9 +268,9 @@ const retention = z
   .strictObject({
     last: optional(
       z.int().check(z.minimum(1, "must be at least 1")),
-      "Keep this many of the newest snapshots, but never fewer than two (default: 7).",
+      "Keep the first snapshot of each of this many days (at least two), plus the newest snapshot. Days without a snapshot don't count (default: 7).",
     ),
-    days: optional(z.int().check(z.minimum(1, "must be at least 1")), "Keep all snapshots of this many days."),
+    days: optional(z.int().check(z.minimum(1, "must be at least 1")), "Also keep every snapshot for this many days."),
   })
   .check(z.refine(({ last, days }) => (last ?? days) !== undefined, "must have last or days"));
 

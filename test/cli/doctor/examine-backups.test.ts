@@ -12,6 +12,11 @@ test.each([
   { name: "none", snapshots: [], code: "backup_empty" },
   { name: "a foreign file in place of the newest", snapshots: [takenAgo(9, false), takenAgo(33)], code: "backup_old" },
   { name: "one from a wrong clock", snapshots: [takenAgo(-900), takenAgo(33)], code: "backup_old" },
+  {
+    name: "an early and a late one on consecutive days",
+    snapshots: [takenAgo(14), takenAgo(57)],
+    code: "backup_recent",
+  },
   { name: "a missing night", snapshots: [takenAgo(9), takenAgo(57)], code: "backup_gap" },
   {
     name: "a gap before last week",

@@ -4,7 +4,7 @@ import { lastWithinQuota } from "../../../src/cli/setup/artifact-quota.ts";
 import { cloneExample } from "../../support/setup-scene.ts";
 
 test("lastWithinQuota() shares the quota between the clusters", () => {
-  expect([1, 2, 3].map(lastWithinQuota)).toEqual([3, 2, undefined]);
+  expect([1, 2, 3].map(lastWithinQuota)).toEqual([3, undefined, undefined]);
 });
 
 test.each([
