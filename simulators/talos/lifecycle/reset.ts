@@ -44,7 +44,11 @@ function leavePhase(machine: Machine): Phase {
     name: "leaveEtcd",
     ms: machine.timing.stopMs,
     end: () => {
-      if (!machine.disk.etcdData || !machine.etcd.isRunning(machine.name)) return undefined;
+      // As `LeaveEtcd` in Talos 1.14. Only a healthy service publishes its member's ID (controllers/etcd/member.go).
+      const service = machine.services.find(({ id }) => id === "etcd");
+      if (!machine.disk.etcdData || !["Running", "Stopping", "Failed"].includes(service?.state ?? "")) return undefined;
+      if (!service?.healthy)
+        return "failed to leave cluster: failed to get local etcd member ID: context deadline exceeded";
       const refusal = leaveEtcd(machine);
       return refusal === undefined ? undefined : `failed to leave cluster: ${refusal}`;
     },

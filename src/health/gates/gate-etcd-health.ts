@@ -9,6 +9,7 @@ import {
   newestRaftIndex,
 } from "../etcd-members.ts";
 import { findEtcdOutage } from "../etcd-outage.ts";
+import { damagedMemberHint } from "../etcd-repair.ts";
 import { defragmentHint } from "../etcd-space.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
@@ -60,7 +61,8 @@ export function gateRedundancy(nodes: readonly ObservedNode[]): readonly GateFin
   const margin = healthy === quorum ? "can't survive another failure" : `can lose only ${healthy - quorum} more`;
   const message = `etcd has ${healthy} of ${voters} voting members and ${margin}`;
   const evidence = members.filter(({ problem }) => problem !== undefined).map(describeMember);
-  const hint = "Repair or replace each unhealthy member before you change another control plane node.";
+  const hint =
+    damagedMemberHint(nodes) ?? "Repair or replace each unhealthy member before you change another control plane node.";
   return [{ code: "etcd_degraded", severity: "error", message, evidence, hint }];
 }
 

@@ -1,6 +1,7 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { describeMember, type EtcdMemberView, etcdMembers, quorumOf } from "../etcd-members.ts";
+import { describeMember, etcdMembers, quorumOf } from "../etcd-members.ts";
 import { findEtcdOutage } from "../etcd-outage.ts";
+import { damagedMemberHint } from "../etcd-repair.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ObservedNode } from "../observation.ts";
@@ -23,16 +24,16 @@ export function gateEtcdLoss(
   const isLearner = members.some((member) => member.isLearner && member.node?.name === name);
   if (isLearner || findEtcdOutage(nodes) !== undefined) return healthFindings;
 
-  const voters = members.filter((member) => !member.isLearner);
-  return [...healthFindings, ...gateLoss(voters, planned, intent)];
+  return [...healthFindings, ...gateLoss(nodes, planned, intent)];
 }
 
 function gateLoss(
-  voters: readonly EtcdMemberView[],
+  nodes: readonly ObservedNode[],
   planned: NodeIntent,
   intent: OperationIntent,
 ): readonly GateFinding[] {
   const { node, leavesEtcd } = planned;
+  const voters = etcdMembers(nodes).filter((member) => !member.isLearner);
   if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(planned, intent);
 
   const evidence = voters.map(describeMember);
@@ -46,7 +47,7 @@ function gateLoss(
   const needed = quorumOf(voters.length);
   if (remaining < needed) {
     const message = `Without ${node.name} etcd has ${remaining} of ${voters.length} members, its quorum is ${needed}`;
-    const hint = "Bring the other members back first.";
+    const hint = damagedMemberHint(nodes) ?? "Bring the other members back first.";
     return [{ code: "etcd_quorum", severity: "error", message, evidence, hint, node: node.name }];
   }
 

@@ -2,6 +2,7 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { countVotes, describeMember, etcdMembers } from "../../health/etcd-members.ts";
 import { findEtcdOutage } from "../../health/etcd-outage.ts";
+import { damagedMemberHint } from "../../health/etcd-repair.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateQuorum } from "../../health/gates/gate-etcd-health.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
@@ -40,7 +41,10 @@ export function gateOldMachine(observation: ClusterObservation, node: Node): rea
   const { name, address } = node;
   const finding = { code: "node_still_running", severity: "error", evidence: [], node: name } as const;
   if (factsIn(observation, name) !== undefined) {
-    const hint = `Power the old machine off. If this is the new machine, run \`join ${name}\`.`;
+    const repair = damagedMemberHint(observation.nodes, name);
+    const hint = repair
+      ? `${repair} To replace the machine instead, power it off first.`
+      : `Power the old machine off. If this is the new machine, run \`join ${name}\`.`;
     return [{ ...finding, message: `${name} still answers at ${address}`, hint }];
   }
 

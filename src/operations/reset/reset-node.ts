@@ -1,7 +1,7 @@
 /** Wipes partitions of one node, and removes its etcd member. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { etcdMembers } from "../../health/etcd-members.ts";
+import { etcdMembers, etcdService } from "../../health/etcd-members.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView, rebootedSince } from "../execution/node-task.ts";
 import type { ResetRequest } from "../ports/node-control.ts";
@@ -72,15 +72,19 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
   const facts = factsOf(node, reading);
   checkRequest(node, request);
   const member = memberOf(observation, node);
+  // Talos knows its member's ID only while etcd is healthy, and a graceful reset can fail without that ID.
+  // See `LeaveEtcd` in v1alpha1_sequencer_tasks.go, and controllers/etcd/member.go (Talos 1.14).
+  const cannotLeave = isMember && etcdService({ node, reading })?.healthy !== true;
+  const graceful = request.graceful && !cannotLeave;
 
   await disruptNode(context, {
     act: async () => {
       // A node with an empty database can't join while its old member is listed.
-      if (isMember && !request.graceful && comesBack) {
+      if (isMember && !graceful && comesBack) {
         await removeMember(context, member);
         await context.gate();
       }
-      await context.write("reset", () => ports.nodeControl.reset(node, request, { signal }));
+      await context.write("reset", () => ports.nodeControl.reset(node, { ...request, graceful }, { signal }));
     },
     wait: async () => {
       if (comesBack)

@@ -470,6 +470,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         // Talos also resets a node that is still booting.
         const one = configured(world, node);
         world.requireGate(process, `reset ${node.name}`, node.name, "changed");
+        if (graceful && one.broken.has("etcd")) throw failure("node_failed", "failed to get local etcd member ID");
         if (graceful && one.memberId !== undefined) removeMember(world, one.memberId);
         if (partitions.includes(etcdPartitionOf(one.config))) one.etcdData = undefined;
         if (!reboot) return world.takeDown(one, "off");

@@ -2,6 +2,7 @@
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
+import { damagedMemberHint } from "../../../health/etcd-repair.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
 import type { Symptom } from "../../../health/node-symptoms.ts";
@@ -190,9 +191,12 @@ async function explain(error: unknown, context: NodeContext, { journal, isPublis
   }
 
   const isStillUnhealthy = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
+  const repair = context.task.intent.wipes
+    ? undefined
+    : damagedMemberHint(context.observation.nodes, context.node.name);
   throw new UserError(error.message, {
     code: error.code,
-    hint: isStillUnhealthy ? stillUnhealthyHint : error.hint,
+    hint: isStillUnhealthy ? (repair ?? stillUnhealthyHint) : error.hint,
     log,
     cause: error,
   });
