@@ -34,7 +34,7 @@ export function reportFailures({ hook }: Pick<Octokit, "hook">, { onFailure }: G
   });
   hook.error("request", (error) => {
     const description = describeRequestError(error);
-    if (description !== undefined) onFailure?.(description, failureStatus(error));
+    if (description !== undefined && failureStatus(error) !== 304) onFailure?.(description, failureStatus(error));
     throw error;
   });
 }
