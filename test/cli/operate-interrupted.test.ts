@@ -31,6 +31,24 @@ describe("talos-chatops, changing a cluster", () => {
     });
   });
 
+  test("finishes the current node and releases the lock after a closed pipe and an unhandled rejection", async () => {
+    const { reach, cluster } = await start();
+    const preload = 'process.on("SIGUSR2", () => Promise.reject(new Error("a bug")))';
+    const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(preload)}`;
+    const child = startCli(["reboot", "k8s-1", "k8s-2", "--yes", ...reach], { environment: { NODE_OPTIONS } });
+    child.stdout.resume();
+    child.stderr.on("data", (chunk) => {
+      if (!String(chunk).includes(": drain")) return;
+      child.stderr.destroy();
+      child.kill("SIGUSR2");
+    });
+
+    expect(await once(child, "exit")).toEqual([1, null]);
+    expect(cluster.writes().filter(({ method }) => method.endsWith("Reboot"))).toHaveLength(1);
+    const lease = cluster.kubernetes.get("leases", "talos-chatops", "talos-chatops") ?? expect.unreachable();
+    expect(viewAs(leaseSchema, lease).spec.holderIdentity).toBeFalsy();
+  });
+
   test("resumes a destructive operation only with the node's name", async () => {
     const { run, cluster } = await start();
     cluster.kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] });

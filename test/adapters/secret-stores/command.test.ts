@@ -39,6 +39,18 @@ describe("createCommandStore()", () => {
     expect(await read("a/b/c", "d/e/f")).toEqual([found("line 1\n\nline 3\n"), found("")]);
   });
 
+  test.each([
+    { stderr: "dial tcp 192.0.2.1:443: i/o timeout", isOutage: true },
+    { stderr: "(429) Too Many Requests", isOutage: true },
+    { stderr: "could not find op://a/timeout/c", isOutage: false },
+  ])("reports isOutage: $isOutage for '$stderr', without quoting it", async ({ stderr, isOutage }) => {
+    const read = await start(`console.error("${stderr} hunter2"); process.exitCode = 1`);
+    await expect(read("a/timeout/c")).rejects.toMatchObject({
+      isOutage,
+      message: expect.not.stringContaining("hunter2"),
+    });
+  });
+
   test("puts braces around a reference with spaces", async () => {
     const read = await start(`write(input.replace("{{ op://My Vault/b/c }}", "x"))`);
     expect(await read("My Vault/b/c")).toEqual([found("x")]);

@@ -37,7 +37,7 @@ function storeWith(...names: string[]) {
     free: () => freeSpace(new StoreFullError("Full"), at(30, 23), place, abortable),
     save(name: string, keep: Parameters<typeof deleteOld>[1] = { last: 3 }) {
       add(name);
-      return deleteOld(name, keep, place, abortable);
+      return deleteOld(name, keep, { ...place, retry: (call) => call() }, abortable);
     },
   };
 }

@@ -1,0 +1,109 @@
+import { Code, ConnectError } from "@connectrpc/connect";
+import { describe, expect, it, vi } from "vitest";
+import { refusalIn } from "../../src/adapters/talos/writing/execute.ts";
+import { pullRefusals } from "../../src/adapters/talos/writing/images.ts";
+import { type OperatePorts, operate } from "../../src/operations/operate.ts";
+import { UserError } from "../../src/shared/errors.ts";
+import { operateScene, portsOf } from "../support/world/operate-scene.ts";
+import { syncing } from "../support/world/sync-configs.ts";
+
+const { signal } = new AbortController();
+const outage = new UserError("The service responded with 503", { code: "factory_failed", isOutage: true });
+
+async function start(change: Parameters<typeof syncing>[1] = { talos: "v1.13.9" }) {
+  const { world, request } = await operateScene(syncing({}, change));
+  const ports = portsOf(world, world.process("laptop"), {});
+  const run = async (line: string, extra: Partial<OperatePorts> = {}) =>
+    (await world.time.pass(operate(request(line), { ...ports, ...extra }, undefined, { signal, stop: signal })))
+      ?.progress;
+
+  const failPulls = (text: string, code: Code, seconds = Number.POSITIVE_INFINITY) => {
+    const { pullImage } = ports.write.nodes;
+    const endsAt = world.time.now() + seconds * 1000;
+    return vi.spyOn(ports.write.nodes, "pullImage").mockImplementation(async (node, ...rest) => {
+      if (world.time.now() >= endsAt) return pullImage(node, ...rest);
+      const error = new ConnectError(text, code, { "grpc-status": String(code) });
+      throw refusalIn(error, { node, action: "pull the image", refusals: pullRefusals });
+    });
+  };
+  const changes = () => world.log.filter((write) => /^(cordon|apply|install)/.test(write));
+  return { world, ports, run, failPulls, changes };
+}
+
+describe("an image pull", () => {
+  it("is retried for three minutes, and precedes every change", async () => {
+    const { world, run, failPulls } = await start({ kubernetes: "v1.34.2" });
+    failPulls("503 Service Unavailable", Code.Unknown, 180);
+
+    expect(await run("upgrade-k8s")).toMatchObject({ state: "succeeded" });
+    expect(world.log.find((write) => /^(pull|apply)/.test(write))).toMatch(/^pull/);
+  });
+
+  it.each([
+    { text: "not found", code: Code.NotFound },
+    { text: "unexpected status: 401 Unauthorized", code: Code.Unknown },
+  ])("fails at once and names the image after '$text'", async ({ text, code }) => {
+    const { run, failPulls } = await start();
+    const pulls = failPulls(text, code);
+
+    expect(await run("upgrade w1")).toMatchObject({
+      state: "failed",
+      reason: { message: expect.stringMatching(/metal-installer.*:v1\.13\.9/) },
+    });
+    expect(pulls).toHaveBeenCalledOnce();
+  });
+
+  it("pauses the operation if it never ends", async () => {
+    const { world, run, changes } = await start();
+    world.pullMs = 86_400_000;
+
+    expect(await run("sync")).toMatchObject({ state: "paused" });
+    expect(changes()).toEqual([]);
+  });
+
+  it("isn't skipped because the default branch was unreadable for a moment", async () => {
+    const { run, changes } = await start();
+    const reasonToPause = vi.fn().mockResolvedValueOnce({ code: "superseded", message: "Cannot read the branch" });
+
+    expect(await run("sync", { reasonToPause })).toMatchObject({ state: "paused" });
+    expect(changes()).toEqual([]);
+  });
+});
+
+it("doesn't drain a node on an observation from before a slow GitHub call", async () => {
+  const { world, run, changes } = await start();
+  const reasonToPause = async () => {
+    if (!world.log.includes("uncordon w1") || world.at("m3").phase !== "running") return undefined;
+    world.takeDown(world.at("m3"), "off");
+    await world.time.sleep(180_000, signal);
+    return undefined;
+  };
+
+  expect(await run("sync", { reasonToPause })).toMatchObject({ state: "paused" });
+  expect(changes()).not.toContain("cordon m2");
+});
+
+it("doesn't start without the registry's answer about its image", async () => {
+  const { world, ports, run, changes } = await start();
+  vi.spyOn(ports.access.registry, "hasImage").mockRejectedValue(outage);
+
+  await expect(run("upgrade w1")).rejects.toBe(outage);
+  expect([changes(), world.lease]).toEqual([[], undefined]);
+});
+
+it.each([
+  { line: "reboot m2", state: "paused" },
+  { line: "etcd snapshot", state: "failed" },
+])("`$line` ends as $state if its snapshot can't be stored", async ({ line, state }) => {
+  const { ports, run, changes } = await start();
+  vi.spyOn(ports.write.snapshots, "keep").mockRejectedValue(outage);
+
+  expect(await run(line)).toMatchObject({ state });
+  expect(changes()).toEqual([]);
+});
+
+it.each(["onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {
+  const { world, run } = await start();
+  await expect(run("reboot w1", { [port]: () => expect.fail("a bug") })).rejects.toThrow("a bug");
+  expect(world.lease).toBeUndefined();
+});
