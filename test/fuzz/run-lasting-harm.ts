@@ -66,8 +66,9 @@ type HarmScene = Awaited<ReturnType<typeof openScene>>;
 
 async function failAndRecover(scene: HarmScene, { cause, triesAgain, extra, kill, resumes }: Schedule): Promise<void> {
   const { world, isBad } = scene;
-  const first = await run(scene, "sync");
-  const failure = triesAgain ? await run(scene, triesAgain) : first;
+  const sync = cause.change === "mtu" ? "sync --allow network" : "sync";
+  const first = await run(scene, sync);
+  const failure = triesAgain ? await run(scene, triesAgain.replace("sync", sync)) : first;
   assert(failure !== undefined && failure.state !== "succeeded", "false done: the bad change succeeded");
   assert(world.nodes.filter(isBad).length <= 2, "the change went on after its harm");
 

@@ -16,7 +16,7 @@ async function changeNode({ cluster }: ChatopsScene, name: string): Promise<void
   const talos = await connectTalos({ talosconfig: { text: cluster.talosconfig }, now: () => new Date() });
   const { machine } = cluster.node(name);
   const text = Buffer.from(machine.activeConfig ?? []).toString("utf8");
-  const config = Buffer.from(text.replace(/mtu: "?9000"?/, "mtu: 1300"));
+  const config = Buffer.from(text.replace(/mtu: "?9000"?/, "mtu: 9100"));
   const abortable = { signal: AbortSignal.timeout(20_000) };
   const known = { name, role: "controlplane", address: machine.address } as const;
   await talos.control.apply(known, { config, mode: "no-reboot" }, abortable);

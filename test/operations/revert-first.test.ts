@@ -229,7 +229,7 @@ describe("the revert of an MTU", () => {
     const isJumbo = keepMtu(world);
     const jumbo = () => world.nodes.filter(isJumbo).map(({ node }) => node.name);
     world.work.lacks = ({ node }, skill) => skill === "agent" && jumbo().length > 1 && node.name === "m3";
-    return { ...scene, jumbo, failure: (await scene.operate("sync"))?.progress.reason };
+    return { ...scene, jumbo, failure: (await scene.operate("sync --allow network"))?.progress.reason };
   }
 
   it("says that it isn't in effect, with the commands that finish it", async () => {

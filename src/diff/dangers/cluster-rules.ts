@@ -19,6 +19,8 @@ import {
   readMatching,
   withDefault,
 } from "./config-rule.ts";
+import { findRaisedMtus } from "./find-raised-mtus.ts";
+import { losesDhcpHostname } from "./loses-dhcp-hostname.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 const endpoint = "cluster.controlPlane.endpoint";
@@ -75,6 +77,13 @@ export const clusterRules: readonly ConfigRule[] = [
     reason:
       "Kubernetes sees a new Node. Local volumes stay bound to the old one. If the settings list the node, rename it there too.",
     find: findRename,
+  },
+  {
+    consent: "identity",
+    change: "The node stops getting its hostname from DHCP",
+    reason:
+      "If its current name comes from DHCP, the node is renamed and all of its pods stop. To keep the name, set it in a `HostnameConfig` or in `machine.network.hostname`.",
+    find: findLostDhcpName,
   },
   {
     consent: "identity",
@@ -147,6 +156,13 @@ export const clusterRules: readonly ConfigRule[] = [
     change: "A link gets a new or changed ingress filter",
     reason: "The link drops packets for other addresses, such as those of load balancers and of directly routed pods.",
     find: added(ingressFilters),
+  },
+  {
+    consent: "network",
+    change: "An MTU is raised",
+    reason:
+      "If a switch drops the larger packets, new connections between nodes hang, and the health checks can miss that. Test the switch first: between two other hosts on it that use the new MTU, run `ping -M do -s SIZE HOST`, where SIZE is the MTU minus 28 (8972 for 9000).",
+    find: findRaisedMtus,
   },
   {
     consent: "control-plane",
@@ -264,6 +280,16 @@ export function role(config: MachineConfig): readonly WatchedValue[] {
   });
 }
 
+const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
+
+/** Finds a hostname that may depend on DHCP. A single file can't show that, because another file may set the name. */
+function findLostDhcpName(pair: ConfigPair): readonly WatchedValue[] {
+  const isConfigured = [pair.live, pair.desired].flatMap(at("machine.network.hostname")).length > 0;
+  if (pair.role === undefined || isConfigured || generatedHostname.test(pair.hostname)) return [];
+
+  return losesDhcpHostname(pair) ? [{ text: "", place: "the config sets no hostname" }] : [];
+}
+
 /** Finds a change of the hostname. Writing down the name that a node got from DHCP changes nothing. */
 function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedValue[] {
   const read = at("machine.network.hostname");
@@ -275,7 +301,7 @@ function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedVa
   if (after !== undefined) return nodeName(after.text) === nodeName(before?.text ?? hostname) ? [] : [after];
   if (before !== undefined) return [{ ...before, origin: undefined }];
 
-  const isGenerated = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/.test(hostname);
+  const isGenerated = generatedHostname.test(hostname);
   const isStable = (config: MachineConfig) =>
     hasValue(config, "true", "machine.features.stableHostname") || hasValue(config, "stable", "HostnameConfig:auto");
   return isGenerated && isStable(live) !== isStable(desired) ? [{ text: "", place: "the generated hostname" }] : [];

@@ -15,6 +15,8 @@ export interface ConfigPair extends Pick<DesiredNode, "keys" | "trusted">, Pick<
   readonly desired: MachineConfig;
   /** What the node calls itself. Offline, its name in the repository. */
   readonly hostname: string;
+  /** The address at which we reach the node, if it is known. */
+  readonly address?: string;
 }
 
 export interface ConfigRule extends DangerRule {

@@ -57,7 +57,16 @@ export interface Risks {
 export function findDangers(node: Node, current: CurrentNode, change: NodeConfigChange): Risks {
   const { config: live, hostname, etcdAddresses } = current;
   const { config: desired, keys, trusted } = change;
-  const configs = desired && { live, desired, hostname, etcdAddresses, keys, trusted, role: node.role };
+  const configs = desired && {
+    live,
+    desired,
+    hostname,
+    etcdAddresses,
+    keys,
+    trusted,
+    role: node.role,
+    address: node.address,
+  };
   const images = pairImages(node, current, change);
 
   const inConfig = configs ? findConfigDangers(node.role, configs) : [];

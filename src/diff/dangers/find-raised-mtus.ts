@@ -1,0 +1,165 @@
+import { parseNumber } from "../../talos/fields/parse-scalar.ts";
+import { effectiveSettings } from "../../talos/forms/effective-config.ts";
+import { byDefault, flagOf, textOf, writtenAt } from "../../talos/forms/values.ts";
+import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
+import { hasProposal, matchItems } from "../limit-guesses.ts";
+import type { ConfigPair } from "./config-rule.ts";
+import { type Links, linkKey, listLinks, lowerLinkNames } from "./list-links.ts";
+import { valuesAt, type WatchedValue } from "./watched-value.ts";
+
+interface Mtu extends Pick<WatchedValue, "text" | "origin"> {
+  /** NaN for a secret or an unresolved reference, so that any change of it counts as an increase. */
+  readonly bytes: number;
+}
+
+interface MtuChange {
+  readonly place: string;
+  readonly before: Mtu;
+  readonly after: Mtu;
+}
+
+const ethernet: Mtu = { text: "1500", bytes: 1500 };
+const wireguard: Mtu = { text: "1420", bytes: 1420 };
+
+/**
+ * Finds the links, routes and tunnels whose effective MTU increases.
+ *
+ * For example, removing `mtu: 1500` from a VLAN is an increase if its parent has 9000. Adding a VLAN to that parent
+ * isn't, because the parent already sends frames of that size.
+ */
+export function findRaisedMtus({ live, desired }: ConfigPair): readonly WatchedValue[] {
+  const changes = [
+    ...compareLinks(listLinks(live), listLinks(desired)),
+    { place: "KubeSpan", before: kubeSpanMtu(live) ?? wireguard, after: kubeSpanMtu(desired) },
+    { place: "Flannel", before: flannelMtu(live) ?? ethernet, after: flannelMtu(desired) },
+  ];
+
+  return changes.flatMap(({ place, before, after }) => {
+    const isSafe = after === undefined || after.text === before.text || after.bytes <= before.bytes;
+    return isSafe ? [] : [{ text: "", place, origin: after.origin }];
+  });
+}
+
+function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
+  const [liveMtus, desiredMtus] = [readLinkMtus(live), readLinkMtus(desired)];
+  const pairs = pairLinks(liveMtus, desiredMtus);
+  const previousMtu = (link: MapNode) => liveMtus.get(pairs.get(link) ?? link);
+
+  const changes = [...desiredMtus].flatMap(([link, after]) => {
+    // A new link is compared with the links below it. If those are new too, they get their own comparison.
+    const below = lowerLinks(link, desired).flatMap((lower) => previousMtu(lower) ?? desiredMtus.get(lower) ?? []);
+    const before = previousMtu(link) ?? smallest(below) ?? defaultMtu(link);
+    const change = { place: `link ${writtenAt(link, "name")}`, before, after };
+    return [change, ...compareRoutes(pairs.get(link), link, change)];
+  });
+
+  const kept = new Set(pairs.values());
+  const removed = [...liveMtus].filter(([link]) => isPhysical(link) && !kept.has(link));
+  const place = "a link that returns to the default of 1500";
+  return [...changes, ...removed.map(([, before]) => ({ place, before, after: ethernet }))];
+}
+
+type LinkMtus = ReadonlyMap<MapNode, Mtu>;
+
+/** Reads the MTU of each link. A bond passes its MTU to its ports. Other links inherit from the links below them. */
+function readLinkMtus(links: Links): LinkMtus {
+  const bonds = [...links.values()].filter((link) => writtenAt(link, "kind") === "BondConfig");
+  const mtus = new Map<MapNode, Mtu>();
+  for (const bond of bonds) {
+    for (const link of [bond, ...lowerLinks(bond, links)]) mtus.set(link, mtuAt(link) ?? mtuAt(bond) ?? ethernet);
+  }
+
+  const resolve = (link: MapNode): Mtu => {
+    const known = mtus.get(link);
+    if (known !== undefined) return known;
+
+    // This entry ends the recursion if an invalid config has a cycle.
+    mtus.set(link, ethernet);
+    const mtu = mtuAt(link) ?? smallest(lowerLinks(link, links).map(resolve)) ?? defaultMtu(link);
+    mtus.set(link, mtu);
+    return mtu;
+  };
+  return new Map([...links.values()].map((link) => [link, resolve(link)]));
+}
+
+/** Maps desired links to live links: by name first, and then those that may only have been renamed. */
+function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapNode> {
+  const pairs = new Map(matchBy("name", [...desired.keys()], [...live.keys()]));
+  const unpaired = new Set(live.keys());
+  for (const old of pairs.values()) unpaired.delete(old);
+
+  for (const needsSameMtu of [true, false]) {
+    for (const [link, { text }] of [...desired].filter(([one]) => !pairs.has(one))) {
+      const old = [...unpaired].find(
+        (one) => mayBeRenamed(one, link) && (!needsSameMtu || live.get(one)?.text === text),
+      );
+      if (old === undefined) continue;
+      pairs.set(link, old);
+      unpaired.delete(old);
+    }
+  }
+  return pairs;
+}
+
+/** Checks whether two names can mean the same link. A config doesn't say which physical link a selector matches. */
+function mayBeRenamed(old: MapNode, link: MapNode): boolean {
+  const isSameType = ["kind", "vlanID"].every((key) => writtenAt(old, key) === writtenAt(link, key));
+  const hasSelector = [old, link].some((one) => scalarAt(one, "name")?.value instanceof Secret);
+  return isSameType && (hasSelector || !isPhysical(link));
+}
+
+/** Compares the routes that set an MTU in either config. Without such a route, the MTU of the link applies. */
+function compareRoutes(old: MapNode | undefined, link: MapNode, { place, before, after }: MtuChange) {
+  const routesOf = (one?: MapNode) => itemsAt(one, "routes").filter((route) => mtuAt(route) !== undefined);
+  const pairs = matchBy("destination", routesOf(link), routesOf(old));
+  const kept = new Set(pairs.values());
+  const removed = routesOf(old).filter((route) => !kept.has(route));
+
+  const compare = (from?: ConfigNode, to?: ConfigNode): MtuChange => {
+    return { place: `a route of ${place}`, before: mtuAt(from) ?? before, after: mtuAt(to) ?? after };
+  };
+  return [
+    ...routesOf(link).map((route) => compare(pairs.get(route), route)),
+    ...removed.map((route) => compare(route)),
+  ];
+}
+
+function matchBy<Item extends ConfigNode>(key: string, desired: readonly Item[], live: readonly Item[]) {
+  return matchItems(desired, live, {
+    groupOf: () => undefined,
+    keyOf: (item) => textOf(nodeAt(item, key)),
+    isProposed: (item) => hasProposal(nodeAt(item, key)),
+    isExclusive: true,
+  });
+}
+
+function kubeSpanMtu(config: MachineConfig): Mtu | undefined {
+  const settings = effectiveSettings(config, "KubeSpanConfig");
+  return flagOf(settings, "enabled") === false ? undefined : (mtuAt(settings) ?? wireguard);
+}
+
+function flannelMtu(config: MachineConfig): Mtu | undefined {
+  const [document] = valuesAt(config, "KubeFlannelCNIConfig:");
+  return document && (mtuAt(document.node, "backendMTU") ?? ethernet);
+}
+
+/** Reads an explicit MTU. Talos treats 0 as unset. */
+function mtuAt(settings: ConfigNode | undefined, key = "mtu"): Mtu | undefined {
+  const node = scalarAt(settings, key);
+  const text = textOf(node);
+  if (node === undefined || text === "" || node.text === "0") return undefined;
+
+  const bytes = node.value instanceof Secret ? undefined : parseNumber(text);
+  return { text, bytes: bytes ?? Number.NaN, origin: node.origin === byDefault ? undefined : node.origin };
+}
+
+const lowerLinks = (link: MapNode, links: Links) =>
+  lowerLinkNames(link).flatMap((name) => links.get(linkKey(name)) ?? []);
+
+const smallest = (mtus: readonly Mtu[]) => mtus.toSorted((a, b) => a.bytes - b.bytes)[0];
+
+const defaultMtu = (link: MapNode) => (writtenAt(link, "kind") === "WireguardConfig" ? wireguard : ethernet);
+
+const isPhysical = (link: MapNode) => writtenAt(link, "kind") === "LinkConfig";

@@ -1,0 +1,50 @@
+import { effectiveConfig } from "../../talos/forms/effective-config.ts";
+import { defaultDhcp, linkForms } from "../../talos/forms/link-forms.ts";
+import { flagOf, writtenAt } from "../../talos/forms/values.ts";
+import { itemsAt, type MapNode, nodeAt } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import type { ConfigPair } from "./config-rule.ts";
+import { linkKey, listLinks } from "./list-links.ts";
+import { valuesAt } from "./watched-value.ts";
+
+/**
+ * Checks whether a node stops requesting its hostname from DHCP, in any form of the config.
+ *
+ * A config doesn't say which link supplies the hostname, so we assume that the node's main link does. A static address
+ * on a storage link therefore doesn't count. Source: `network/operator_config.go` in Talos 1.14.
+ */
+export function losesDhcpHostname({ live, desired, address }: ConfigPair): boolean {
+  const [before, after] = [readDhcp(live, address), readDhcp(desired, address)];
+
+  if (!before.requestsByV4 && !before.requestsByV6) {
+    const usedDefault = before.hasDefault && !before.hasStaticMainLink;
+    return usedDefault && (after.hasStaticMainLink || (after.hasV4Client && !after.requestsByV4));
+  }
+
+  const stillRequests = before.requestsByV4 ? after.requestsByV4 || after.hasDefaultOnAllLinks : after.requestsByV6;
+  return !stillRequests || (after.hasStaticMainLink && !before.hasStaticMainLink);
+}
+
+function readDhcp(config: MachineConfig, address: string | undefined) {
+  const { documents } = effectiveConfig(config, linkForms);
+  const ofKind = (kind: string) => documents.filter(({ id }) => id.kind === kind).map(({ root }) => root);
+  const requesting = (kind: string) => ofKind(kind).filter((client) => !flagOf(client, "ignoreHostname"));
+  const dhcpLinks = new Set(requesting("DHCPv4Config").map((client) => linkKey(nodeAt(client, "name"))));
+  const hasDefault = ofKind(defaultDhcp).length > 0;
+
+  return {
+    requestsByV4: dhcpLinks.size > 0,
+    requestsByV6: requesting("DHCPv6Config").length > 0,
+    hasV4Client: ofKind("DHCPv4Config").length > 0,
+    hasDefault,
+    hasDefaultOnAllLinks: hasDefault && valuesAt(config, "machine.network.interfaces.*").length === 0,
+    hasStaticMainLink: [...listLinks(config)].some(([key, link]) => !dhcpLinks.has(key) && isMainLink(link, address)),
+  };
+}
+
+/** Checks whether a link has the node's address or a default route. */
+function isMainLink(link: MapNode, address: string | undefined): boolean {
+  const hasAddress = itemsAt(link, "addresses").some((item) => writtenAt(item, "address").split("/")[0] === address);
+  const routes = itemsAt(link, "routes").filter((route) => writtenAt(route, "table") === "main");
+  return hasAddress || routes.some((route) => nodeAt(route, "destination") === undefined);
+}
