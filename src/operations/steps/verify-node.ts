@@ -92,7 +92,7 @@ export async function waitUntilStable(context: NodeWatch, detail: Detail, option
 
 const describeHealthy = (seconds: number) => (seconds === 0 ? "healthy" : `healthy for ${seconds} s`);
 
-/** A service can fail a few times while the machine boots. */
+/** While the machine boots, a service can fail a few times, and the hostname from DHCP can arrive late. */
 const finalSeconds = 30;
 
 /**
@@ -349,7 +349,11 @@ function findNewIdentity(node: Node, before: Baseline | undefined, reading: Node
   const { kubernetesName: name, etcd } = reading.facts;
 
   const isRenamed = name !== undefined && name !== (before.kubernetesName ?? name) && !matchesName(name, node.name);
-  if (isRenamed) return [{ kind: "identity", text: `its name changed from ${before.kubernetesName} to ${name}` }];
+  if (isRenamed) {
+    const text = `its name changed from ${before.kubernetesName} to ${name}`;
+    const advice = `Set the hostname in the node's config. Once the node has its old name again, check \`kubectl get nodes\` for a leftover Node named ${name}.`;
+    return [{ kind: "identity", text, advice, isFinal: true }];
+  }
 
   const isNewMember = etcd !== undefined && etcd.memberId !== (before.memberId ?? etcd.memberId);
   return isNewMember ? [{ kind: "identity", text: "it has another etcd member than before" }] : [];

@@ -103,6 +103,19 @@ describe("a node isn't done", () => {
     expect(statesOf(await scene.operate("sync m2"))).toEqual({ m2: "failed" });
   });
 
+  it("if its config renames it, and fails without waiting for the timeout", async () => {
+    const { world, operate } = await operateScene({ ...sysctl, settings: "    operations: { restartTimeout: 1h }\n" });
+    const node = world.at("w1");
+    const original = String(node.config);
+    Object.defineProperty(node, "hostname", { get: () => (String(node.config) === original ? "w1" : "talos-abc-123") });
+    const start = world.time.now();
+
+    const reason = (await operate("sync w1"))?.progress.reason;
+
+    expect(reason).toMatchObject({ code: "canary_failed", hint: expect.stringContaining("talos-abc-123") });
+    expect(world.time.now() - start).toBeLessThan(3 * 60_000);
+  });
+
   it("under another name", async () => {
     const scene = await operateScene();
     const renamed = afterWrite(scene, "reboot w1", () =>
