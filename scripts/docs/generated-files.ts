@@ -101,10 +101,10 @@ function conditionTables(): Tables {
 }
 
 function probeTables(): Tables {
-  const rows = [...probes.values()].map(({ seen, isSlow, use, consents = [] }) => [
+  const rows = [...probes.values()].map(({ seen, isSlow, use, onlyWarns, consents = [] }) => [
     seen,
     isSlow ? "`restartTimeout`" : `${quickSeconds} s`,
-    { always: "error", health: "warning", change: "" }[use],
+    { always: "error", health: onlyWarns ? "warning" : "error", change: "" }[use],
     consents.map((name) => `\`--allow ${name}\``).join(", "),
   ]);
   return { probes: [["Probe", "Time without a reboot", "In `health`", "Skipped with"], ...rows] };

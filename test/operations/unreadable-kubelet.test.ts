@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { codesOf } from "../support/observed-cluster.ts";
+import { inspect } from "../support/world/inspect-scene.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
@@ -61,4 +62,17 @@ describe("while Talos can't read the kubelet", () => {
     scene.world.unreachable.add("kubernetes");
     expect(codesOf((await scene.prepare("sync")).findings)).toContain("error lock_unavailable");
   });
+});
+
+it("health fails and points to the network if the API server can't reach a kubelet", async () => {
+  const scene = await operateScene();
+  scene.world.at("w1").isKubeletUnreadable = true;
+  scene.world.work.lacks = (_, skill) => skill === "time";
+
+  const { healthy, findings } = await inspect(scene);
+
+  expect(healthy).toBe(false);
+  expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([
+    { code: "probe_failed", node: "w1", hint: expect.stringMatching(/MTU.*10250/) },
+  ]);
 });

@@ -1,6 +1,5 @@
 /** Kubelets and controllers use any API server that answers them. So the other nodes hide one that doesn't. */
 import type { ApiClient } from "../probes.ts";
-import { servingCertificateHint } from "../static-pods.ts";
 import { type Outcome, type Probe, toOutcome } from "./probe.ts";
 
 const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
@@ -34,7 +33,8 @@ export const kubeletRoute: Probe = {
   isSlow: true,
   use: "health",
   describeProbeFailure: () => "the API server cannot reach its kubelet",
-  advice: servingCertificateHint,
+  advice:
+    "Check the network between the nodes: the switch must carry their MTU, and firewalls must allow TCP port 10250. If you use `rotate-server-certificates`, also look for a pending certificate with `kubectl get csr`.",
   test: async ({ node, facts: { kubernetesName }, pods, kubernetes, server, suspects, signal }) => {
     if (kubernetesName === undefined) return { state: "gone" };
     if (pods === undefined) return { state: "unknown" };

@@ -52,12 +52,14 @@ function listOptional(source: ProbeSource): readonly ProbeTarget[] {
 }
 
 function toFindings(name: string, results: readonly ProbeResult[]): readonly GateFinding[] {
-  const failed = results.filter(({ state }) => state === "fails");
+  const errors = results.filter(({ state, probe }) => state === "fails" && !probe.onlyWarns);
+  const warnings = results.filter(({ state, probe }) => state === "fails" && probe.onlyWarns);
+  const failed = [...errors, ...warnings];
   const unknown = results.filter(({ state, whyUntested }) => state === "unknown" && whyUntested === undefined);
   const texts = [...failed, ...unknown].map(describeProbeFailure);
   if (texts.length === 0) return [];
 
-  const severity = failed.some(({ probe }) => probe.use === "always") ? "error" : "warning";
+  const severity = errors.length > 0 ? "error" : "warning";
   const message = `${name} runs, but ${texts[0]}`;
   const evidence = texts.slice(1).map((text) => `${name}: ${text}`);
   return [{ code: "probe_failed", severity, message, evidence, hint: failed[0]?.probe.advice, node: name }];

@@ -12,6 +12,7 @@ export const names: Probe = {
   seen: "A nameserver answers the node",
   needsOtherHost: true,
   use: "health",
+  onlyWarns: true,
   describeProbeFailure: () => "it can't resolve names",
   test: async ({ node, nodes, signal }) => toOutcome(await nodes.reachesNameserver(node, { signal })),
 };
@@ -24,6 +25,7 @@ export const registries: Probe = {
   seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
   needsOtherHost: true,
   use: "health",
+  onlyWarns: true,
   subjects: listRepositories,
   // The host can be a private domain, which no config has taught the redactor.
   describeProbeFailure: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
@@ -84,6 +86,7 @@ export const time: Probe = {
   seen: "One of its time servers answers the node",
   needsOtherHost: true,
   use: "health",
+  onlyWarns: true,
   describeProbeFailure: () => "none of its time servers answers",
   test: async (source) => {
     const { node, nodes, signal } = source;

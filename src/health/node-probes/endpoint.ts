@@ -17,6 +17,7 @@ export const endpoint: Probe = {
   needsOtherHost: true,
   isShared: true,
   use: "health",
+  onlyWarns: true,
   consents: ["control-plane", "identity", "network"],
   subjects: onControlPlane,
   describeProbeFailure: () => "the cluster's endpoint doesn't answer",

@@ -18,10 +18,12 @@ export interface Probe {
    * Every change uses every probe. This says who else does.
    *
    * - `always`: a node that fails it is unhealthy, so `status`, `health` and plans run it too.
-   * - `health`: only `health` does, and warns. A healthy cluster may fail it, such as one without a route to the internet.
+   * - `health`: only `health` does, so a failure never blocks a plan.
    * - `change`: nobody, because it starts a pod, or means something only beside an earlier result.
    */
   readonly use: "always" | "health" | "change";
+  /** `health` only warns, because a healthy cluster may fail it, such as one without a route to the internet. */
+  readonly onlyWarns?: true;
   /** What there is to test on a node, such as its registries. Default: one test without a subject. */
   subjects?(source: ProbeSource): readonly string[];
   /** Set if it needs the test pod: what that pod has to try. */
