@@ -31,7 +31,7 @@ export interface BareMachine {
   readonly endpoint: string;
   /** Of its public key, as on its console. It changes with each boot, and after 12 hours. */
   readonly fingerprint: string;
-  /** The Talos that it has booted. Unknown before Talos 1.13. */
+  /** The Talos that it has booted. Unknown before Talos 1.10. */
   readonly version?: string;
   /** Talos installs nothing in a container. */
   readonly isContainer: boolean;

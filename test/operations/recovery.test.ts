@@ -102,6 +102,28 @@ test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: Worl
   ]);
 });
 
+describe.each([
+  { line: "join m2", lost: ["m2"], haveLeft: true },
+  { line: "replace m2", lost: ["m2"] },
+  { line: restore, lost: ["m2", "m3"] },
+])("$line from an older ISO", ({ line, ...options }) => {
+  const needs112 = `${installConfig}---\napiVersion: v1alpha1\nkind: DHCPv4Config\nname: eth0\n`;
+
+  test.each([
+    { version: "v1.12.6", errors: [] },
+    { version: "v1.11.5", errors: ["machine_too_old"] },
+    { version: undefined, errors: ["machine_too_old"] },
+  ])("with $version has the errors $errors in its plan", async ({ version, errors }) => {
+    const { world, prepare } = await recoveryScene({ ...options, desired: needs112 });
+    const machine = world.at("m2");
+    Object.assign(machine, { runs: { ...machine.runs, version } });
+
+    const { findings } = await prepare(line);
+
+    expect(errorsOf(findings).map(({ code }) => code)).toEqual(errors);
+  });
+});
+
 test("an approval doesn't cover another machine at the same address", async () => {
   const { world, prepare, operate } = await recoveryScene({ lost: ["m2"] });
   const { value: digest, parts } = (await prepare("replace m2")).digest;

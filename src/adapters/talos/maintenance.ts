@@ -65,6 +65,11 @@ export async function applyFirstConfig(node: Node, { config, fingerprint }: Firs
     await callOver(socket, options, (call) =>
       apply(node, { config, mode: "auto" }, { execute: createExecute(call, () => ["os:admin"]), signal }),
     );
+  } catch (error) {
+    if (!(error instanceof UserError) || error.code !== "config_rejected") throw error;
+
+    const hint = `Check whether the machine has booted an older ISO than the one from \`download-image ${node.name}\`. To see Talos' reason, run \`talosctl apply-config --insecure --dry-run\`.`;
+    throw new UserError(error.message, { code: error.code, lead: error.lead, hint });
   } finally {
     socket.destroy();
   }

@@ -8,6 +8,12 @@ export const machineCodes = {
     when: "no machine answers for a node, or it has the config of another cluster",
     fix: "Boot it from the Talos ISO. Set `maintenanceAddresses` if DHCP gave it another address.",
   },
+  machine_too_old: {
+    areas: [],
+    severity: "error",
+    when: "a machine in maintenance mode has booted a Talos version that is too old for its config",
+    fix: "Boot it from the ISO that `download-image` provides.",
+  },
   machine_unverified: {
     areas: [],
     severity: "warning",

@@ -95,3 +95,19 @@ test("bootstrap() isn't sent again if its answer is lost", async () => {
   await expect(control.bootstrap(node, { recover: false }, abortable)).rejects.toMatchObject({ code: "unreachable" });
   expect(cluster.node("m1").calls.filter(({ method }) => method.endsWith("/Bootstrap"))).toHaveLength(1);
 });
+
+test.each(["v1.11.5", "v1.12.6", "v1.13.8"])(
+  "an ISO with %s reports its version, and a rejection mentions it",
+  async (version) => {
+    const { control, node, machine } = await start(version);
+    const newer = Buffer.from(`${config}---\napiVersion: v1alpha1\nkind: SysctlConfig\n`);
+
+    expect(machine.version).toBe(version);
+    await expect(
+      control.applyFirstConfig(node, { config: newer, fingerprint: machine.fingerprint }, abortable),
+    ).rejects.toMatchObject({
+      code: "config_rejected",
+      hint: expect.stringContaining("download-image m1"),
+    });
+  },
+);

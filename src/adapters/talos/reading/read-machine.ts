@@ -4,7 +4,7 @@ import * as z from "zod/mini";
 import type { DiskVolume } from "../../../health/bare-machine.ts";
 import { versionCall } from "./node-calls.ts";
 import { statusCall } from "./observe-node.ts";
-import { type ApiCall, type CallTalosApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
+import { type ApiCall, type CallTalosApi, getResource, ifPresent, listResources, parseSpec } from "./query-node.ts";
 
 /** Reads the version and disks of a machine in maintenance mode. Returns undefined in any other stage. */
 export async function readMachine(callApi: CallTalosApi) {
@@ -19,14 +19,24 @@ export async function readMachine(callApi: CallTalosApi) {
     callApi(listCall("SystemDisks", z.object({ devPath: z.string() }))),
   ]);
 
+  const tag = version?.version ?? (await ifPresent(callApi(versionResourceCall)));
   const all = [...volumes, ...undiscovered(devices, volumes)];
   return {
-    version: version?.version.slice(0, 64),
+    version: tag?.slice(0, 64),
     isContainer: version?.platform === "container",
     disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, all) })),
     systemDisk: system?.devPath,
   };
 }
+
+/** Talos has this resource since 1.10. Source: `VersionController` in its `controllers/runtime/version.go`. */
+const versionResourceCall: ApiCall<string> = {
+  action: "read the version",
+  run: async (transport, options) => {
+    const resource = { namespace: "runtime", type: "Versions.runtime.talos.dev", id: "version" };
+    return parseSpec(await getResource(transport, resource, options), z.object({ version: z.string() })).version;
+  },
+};
 
 const text = z._default(z.string(), "");
 const flag = z._default(z.boolean(), false);

@@ -72,6 +72,13 @@ const refusals: readonly TalosRefusal[] = [
     hint: "Run talosctl apply-config --dry-run to see why. The reason may contain secrets.",
   },
   {
+    // Source: `internal/app/maintenance/server.go` in Talos 1.12.
+    code: Code.Unknown,
+    text: /^failed to parse config/,
+    as: "config_rejected",
+    message: "cannot parse it",
+  },
+  {
     code: Code.FailedPrecondition,
     text: /until next reboot|rebooting/i,
     as: "node_busy",

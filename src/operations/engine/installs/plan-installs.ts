@@ -19,6 +19,7 @@ import { gateFirstConfig } from "../gates/gate-configs.ts";
 import { unplannable } from "../gates/gate-plan.ts";
 import { gateTrustdOfNew } from "../gates/gate-trustd.ts";
 import type { ReadAccess } from "../planning/operation-spec.ts";
+import { gateBootedVersion } from "./gate-booted-version.ts";
 import { gateHostnames } from "./gate-hostnames.ts";
 import { matchInstallDisks } from "./match-install-disks.ts";
 
@@ -114,7 +115,8 @@ async function planInstall(
 
   const findings: GateFinding[] = [];
   if (!machine.isContainer) findings.push(...gateDisks(node, machine, matches));
-  findings.push(...gateKeptVersion(node, machine, target.version));
+  const tooOld = await gateBootedVersion(desired, machine);
+  findings.push(...(tooOld.length > 0 ? tooOld : gateKeptVersion(node, machine, target.version)));
   if (needsInstall) {
     const imageFindings = await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context);
     findings.push(...imageFindings);
