@@ -15,7 +15,13 @@ interface RestartRule {
 const listedRules: readonly RestartRule[] = [
   {
     restarts: ["kubelet"],
-    fields: ["machine.kubelet", "KubeletConfig", "KubeCredentialProviderConfig", "WorkloadResourceConfig.kubepods"],
+    fields: [
+      "machine.kubelet",
+      "KubeletConfig",
+      "KubeCredentialProviderConfig",
+      "WorkloadResourceConfig.kubepods",
+      "WorkloadResourceConfig.reserved",
+    ],
   },
   {
     restarts: ["kube-apiserver"],

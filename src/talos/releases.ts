@@ -152,7 +152,7 @@ const table = [
   {
     minor: 13,
     kubernetes: { oldest: 31, newest: 36 },
-    defaultPatches: [0, 0, 0, 1, 1, 2, 2, 2, 2, 3, 3, undefined, undefined, undefined],
+    defaultPatches: [0, 0, 0, 1, 1, 2, 2, 2, 2, 3, 3, undefined, undefined, undefined, undefined],
     etcd: 6,
     upgradesFrom: 11,
     unreadFrom: 10,
@@ -182,7 +182,7 @@ const table = [
   {
     minor: 14,
     kubernetes: { oldest: 32, newest: 37 },
-    defaultPatches: [0, 0, undefined, 1, 1, undefined, undefined, undefined, undefined],
+    defaultPatches: [0, 0, undefined, 1, 1, 1, undefined, undefined, undefined],
     etcd: 7,
     upgradesFrom: 12,
     unreadFrom: 2,
@@ -223,10 +223,14 @@ const table = [
         /** A patch can have the same document twice. */
         "patch-repeats-documents",
       ],
+      5: [
+        /** A patch keeps the selectors that it omits. */
+        "patch-keeps-selectors",
+      ],
     },
   },
   {
-    // Read at commit 987903dc of siderolabs/talos, which is from the time of the betas.
+    // Read at commit 987903dc of siderolabs/talos, which is from the time of the betas. docs/status.md lists later sources.
     minor: 15,
     kubernetes: { oldest: 33, newest: 38 },
     defaultPatches: [0],
@@ -239,11 +243,13 @@ const table = [
         "etcd-documents",
         /** A generated config has a `DiskSMARTConfig`, and lets KubePrism ask for `/readyz`. */
         "generates-health-checks",
+        /** A generated config has a `WorkloadResourceConfig` with the memory that Talos reserves by default. */
+        "generates-reserved-memory",
         /** trustd's certificate has a key usage of its own. The generated config of a worker insists on it. */
         "trustd-key-usage",
         /** A bond can have a primary link, and Talos warns of `primaryReselect` without one. */
         "bond-primary",
-        /** A patch keeps the sizes and selectors that it omits, and a percentage replaces a size in bytes. */
+        /** A patch keeps the sizes that it omits, and a percentage replaces a size in bytes. */
         "patch-keeps-sizes",
         /** A user volume that is a whole disk can have `grow`. */
         "grows-disk-volumes",
@@ -331,6 +337,11 @@ export function knownOnlyUpTo(version: string): string | undefined {
 export function mayHaveMoreFields(version: string): boolean {
   const { minor, unreadFrom } = findRelease(version) ?? {};
   return unreadFrom !== undefined && atLeast(version, `1.${minor}.${unreadFrom}`);
+}
+
+/** Checks whether we know a minor version only from the source code before its release. */
+export function isKnownFromDraft(version: string): boolean {
+  return findRelease(version)?.unreadFrom === 0;
 }
 
 /** Returns the Kubernetes minor versions that a Talos version supports, or undefined for an unknown one. */

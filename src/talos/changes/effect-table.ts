@@ -29,7 +29,12 @@ const kinds = (stems: string) => stems.split(/\s+/).map((stem) => `${stem}Config
 const table = {
   kubelet: {
     seen: "The kubelet has started with its latest config, and has an address in `validSubnets`",
-    fields: ["machine.kubelet", ...kinds("Kubelet KubeCredentialProvider"), "WorkloadResourceConfig.kubepods"],
+    fields: [
+      "machine.kubelet",
+      ...kinds("Kubelet KubeCredentialProvider"),
+      "WorkloadResourceConfig.kubepods",
+      "WorkloadResourceConfig.reserved",
+    ],
     stoppedBy: /^k8s\.Kubelet(Config|Spec|Service)Controller$/,
     isNeededToBoot: true,
   },
@@ -132,7 +137,7 @@ const table = {
       ...below("cluster", "token clusterName discovery network.cni adminKubeconfig proxy"),
       ...below("SecurityProfileConfig", "ignoreCtrlAltDelete selinuxCategories"),
       ...below("WorkloadResourceConfig", "taloscontainers virtualMachines"),
-      ...kinds("VirtualMachine VirtualMachineProfile ContentLibrary StoragePool"),
+      ...kinds("VirtualMachine VirtualMachineProfile ContentLibrary StoragePool InlineDataVolume"),
       ...kinds("CPUPartition CPUScaling SeccompProfile StaticEndpoints"),
       "WireguardConfig.peers",
       ...kinds(`DHCPv4 DHCPv6 KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe

@@ -32,9 +32,14 @@ const bgpNeighbor = object({
   bfd: pointer(bfd),
   authPassword: since("1.15", shown("secret", "string")),
   ebgpMultiHop: since("1.15", uint8),
+  gracefulRestart: since("1.15", pointer(object({ enabled: pointer("bool"), notification: pointer("bool") }))),
 });
 
-const address = object({ address: required(kept("cidr")), routePriority: pointer(uint32) });
+const address = object({
+  address: required(kept("cidr")),
+  routePriority: pointer(uint32),
+  scope: since("1.15", "string"),
+});
 
 const route = object({
   destination: "cidr",
@@ -96,6 +101,7 @@ const hostDNS = object({
   enabled: pointer("bool"),
   forwardKubeDNSToHost: pointer("bool"),
   resolveMemberNames: pointer("bool"),
+  logLevel: since("1.15", "string"),
 });
 
 const ntp = object({ servers: list("string"), useNTS: since("1.14", pointer("bool")) });
@@ -204,6 +210,7 @@ export const networkFields = {
     "1.10",
     object({
       name: requiredString,
+      selector: since("1.15", object({ match: "cel" })),
       features: map("bool"),
       rings: pointer(ethernetRings),
       channels: pointer(ethernetChannels),

@@ -117,6 +117,14 @@ const filesystem = object({
   xfs: since("1.14", pointer(xfs)),
 });
 
+const userMount = object({
+  disableAccessTime: pointer("bool"),
+  secure: pointer("bool"),
+  owner: since("1.15", pointer("any")),
+  group: since("1.15", pointer("any")),
+  mode: since("1.15", pointer("any")),
+});
+
 const mount = object({ secure: pointer("bool"), disableAccessTime: since("1.14", pointer("bool")) });
 
 export const storageFields = {
@@ -179,7 +187,7 @@ export const storageFields = {
       provisioning: optionalProvisioning,
       filesystem,
       encryption,
-      mount: since("1.13", object({ disableAccessTime: pointer("bool"), secure: pointer("bool") })),
+      mount: since("1.13", userMount),
       trim: since("1.14", pointer(trim)),
       scrub: since("1.14", pointer(scrub)),
     }),

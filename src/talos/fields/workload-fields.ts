@@ -3,6 +3,7 @@ import {
   int,
   kept,
   list,
+  map,
   merged,
   object,
   oneOf,
@@ -35,6 +36,7 @@ const containerSecurity = object({
   profile: oneOf("restricted", "privileged"),
   capabilities: pointer(object({ add: list("string"), drop: list("string") })),
   machinedAccess: "bool",
+  readOnlyRootFS: since("1.15", pointer("bool")),
   seccompProfile: since("1.15", shorthand("type", pointer(object({ type: "string", localhostProfile: "string" })))),
 });
 
@@ -77,7 +79,9 @@ const cpuSet = pointer(object({ cpus: kept("string") }));
 
 const cpuSlice = object({ name: kept("string"), cpus: kept("string"), exclusive: "bool" });
 
-const memoryLimit = pointer(object({ memory: pointer(object({ limit: "byte-size" })) }));
+const memoryLimit = pointer(object({ memory: pointer(object({ limit: "byte-size-or-percent" })) }));
+
+const inlineFile = object({ mode: pointer("file-mode"), contents: shown("text", kept("string")) });
 
 const toggle = object({ enabled: pointer("bool") });
 
@@ -115,7 +119,17 @@ const guestDisk = object({
   provision: kept(object({ blank: pointer(object({})), fromImage: pointer(guestImage) })),
 });
 
-const guestInterface = object({ name: kept("string"), link: kept("string"), hardwareAddr: "mac" });
+const guestInterface = object({
+  name: kept("string"),
+  link: kept("string"),
+  hardwareAddr: "mac",
+  attachment: "any",
+  trustGuestRxFilters: pointer("bool"),
+});
+
+const guestTimer = pointer(object({ tickPolicy: "string" }));
+
+const guestTimers = object({ rtc: guestTimer, pit: guestTimer, hpet: pointer(toggle) });
 
 const cloudInit = object({
   pool: kept("string"),
@@ -168,6 +182,7 @@ export const workloadFields = {
       virtualMachines: pointer(object({ cpus: kept("string"), slices: merged("replace", list(cpuSlice)) })),
     }),
   ),
+  InlineDataVolumeConfig: since("1.15", object({ name: requiredString, secret: "bool", files: kept(map(inlineFile)) })),
   StoragePoolConfig: since("1.15", object({ name: requiredString, volume: kept(object({ name: kept("string") })) })),
   VirtualMachineConfig: since(
     "1.15",
@@ -187,10 +202,15 @@ export const workloadFields = {
   ),
   VirtualMachineProfileConfig: since(
     "1.15",
-    object({ name: requiredString, machine: kept("string"), cpu: kept(cpuModel) }),
+    object({ name: requiredString, machine: kept("string"), cpu: kept(cpuModel), timers: guestTimers }),
   ),
   WorkloadResourceConfig: since(
     "1.15",
-    object({ kubepods: memoryLimit, taloscontainers: memoryLimit, virtualMachines: memoryLimit }),
+    object({
+      reserved: pointer(object({ memory: "byte-size" })),
+      kubepods: memoryLimit,
+      taloscontainers: memoryLimit,
+      virtualMachines: memoryLimit,
+    }),
   ),
 };

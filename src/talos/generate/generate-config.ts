@@ -175,6 +175,7 @@ function multiDocumentForm(input: GeneratorInput, has: Contract): readonly MapDa
     labels: { [controlPlaneRole]: "", ...noLoadBalancers },
     taints: { [controlPlaneRole]: "NoSchedule" },
   };
+  const reserved = { memory: isControlPlane ? "512MiB" : "384MiB" };
   const install = { kind: "UnattendedInstallConfig", installer: { image: input.installImage }, provisioning };
 
   return [
@@ -187,6 +188,7 @@ function multiDocumentForm(input: GeneratorInput, has: Contract): readonly MapDa
     { kind: "FilesystemTrimConfig", interval: "168h0m0s" },
     ...(has("generates-health-checks") ? [{ kind: "DiskSMARTConfig", interval: "30m0s" }] : []),
     { kind: "SecurityProfileConfig", workloadIsolation: true },
+    ...(has("generates-reserved-memory") ? [{ kind: "WorkloadResourceConfig", reserved }] : []),
     hostname,
     { kind: "KubeClusterConfig", clusterName: input.clusterName, endpoint: input.endpoint },
     { kind: "KubeNodeConfig", nodeIP: {}, ...(isControlPlane && marks) },

@@ -107,7 +107,7 @@ function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
 }
 
 function sizeOrSelectorRule({ kind }: Field, talosVersion: string): MergeRule | undefined {
-  if (hasFeature(talosVersion, "patch-keeps-sizes")) return undefined;
+  if (hasFeature(talosVersion, kind === "cel" ? "patch-keeps-selectors" : "patch-keeps-sizes")) return undefined;
   return kind === "byte-size-or-percent" && hasFeature(talosVersion, "percent-sizes") ? "size" : "cleared";
 }
 

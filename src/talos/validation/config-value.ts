@@ -4,7 +4,7 @@ import { childField, existsIn, findField } from "../fields/find-field.ts";
 import { parseBoolean, parseDuration, parseNumber } from "../fields/parse-scalar.ts";
 import { sopsValue } from "../references/check-references.ts";
 import { findReferences } from "../references/find-references.ts";
-import { type Feature, firstWith } from "../releases.ts";
+import { type Feature, firstWith, isKnownFromDraft } from "../releases.ts";
 import { type ConfigNode, type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
 import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
@@ -165,8 +165,18 @@ export class ConfigValue {
     return !existsIn({ since: version }, this.validation.talosVersion);
   }
 
-  /** Reports an error. `problem` continues a sentence that starts with the value's name. */
+  /**
+   * Reports an error. `problem` continues a sentence that starts with the value's name.
+   *
+   * If we know the document only from a draft, a wrong value is a warning, because the release may accept it.
+   */
   error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
+    const isAboutValue = this.path.length > 0 && valueCodes.includes(code);
+    if (isAboutValue && isKnownFromDraft(findField(this.kind)?.since ?? "")) {
+      this.warn(code, `${problem}, according to a pre-release of Talos`, hint);
+      return;
+    }
+
     if (this.validation.ignores?.(this)) return;
     this.validation.notes.push(finding("error", code, `${this.name} ${problem}`, { written: this, hint }));
   }
@@ -198,6 +208,8 @@ export class ConfigValue {
     return this.origin?.line === undefined ? this.name : `${this.name} (${this.origin.file}:${this.origin.line})`;
   }
 }
+
+const valueCodes = ["expression_invalid", "type_wrong", "value_invalid", "value_missing"];
 
 /** After a typo like `{password:hunter2}`, the key contains the value. */
 const plainKey = /^[\w./*$-]{1,100}(:\d{1,5})?$/;

@@ -56,6 +56,12 @@ describe("validateConfig()", () => {
     "VirtualMachineProfileConfig {name: a, machine: q35, cpu: {mode: host-model}}",
     "VolumeConfig {name: EPHEMERAL, trim: {chunkDelay: 0s}}",
     "WorkloadResourceConfig {kubepods: {memory: {limit: 8GiB}}}",
+    "WorkloadResourceConfig {reserved: {memory: 1GiB}, kubepods: {memory: {limit: 90%}}}",
+    "InlineDataVolumeConfig {name: a, secret: true, files: {a.ini: {mode: 0o600, contents: b}}}",
+    "EthernetConfig {name: a, selector: {match: 'link.mtu > 0u'}}",
+    "LinkConfig {name: a, addresses: [{address: 10.0.0.1/8, scope: link}]}",
+    "UserVolumeConfig {name: a, volumeType: directory, mount: {owner: 1, group: 1, mode: 0o750}}",
+    container("security: {readOnlyRootFS: true}"),
     machine("powerState: running, cpu: {count: 2}, memory: {size: 1GiB}, firmware: {type: uefi}"),
     container("mounts: [{volume: {name: a, destination: /a}, userVolume: {name: a, destination: /a}}]"),
     container("security: {seccompProfile: unconfined}"),
@@ -94,6 +100,15 @@ describe("validateConfig()", () => {
   ])("finds %s in %s", async (code, change) => {
     expect(await codes(change)).toEqual([code]);
   });
+
+  test.each([
+    ["warning", "WorkloadResourceConfig {reserved: {memory: 5%}}"],
+    ["warning", machine("cpu: {count: auto}")],
+    ["warning", "MacVLANConfig {name: a}"],
+    ["error", "LinkConfig {name: a, mtu: auto}"],
+  ])("rejects values only in released documents: %s for %s", async (severity, change) => {
+    expect(await validateConfig(parse(change), { talosVersion: version })).toMatchObject([{ severity }]);
+  });
 });
 
 test.each([
@@ -105,6 +120,8 @@ test.each([
     volume,
   ],
   [before, "minSize: 1GB", "grow: true", "grow: true", volume],
+  ["v1.14.4", "diskSelector: {match: a}", "grow: true", "diskSelector: {}, grow: true", volume],
+  ["v1.14.5", "diskSelector: {match: a}", "grow: true", "diskSelector: {match: a}, grow: true", volume],
   [version, "maxSize: 1GB", "maxSize: 50%", "maxSize: 50%", volume],
   [version, "args: [a]", "args: [b]", "args: [b]", container],
   [before, "args: [a]", "args: [b]", "args: [a, b]", container],
@@ -149,7 +166,7 @@ test.each([
   { live: nfs("server: a"), desired: nfs("server: b"), found: ["disks"] },
   { live: nfs("server: a"), desired: nfs("server: a, connections: 4"), found: [] },
   { live: "StoragePoolConfig {name: a, volume: {name: a}}", desired: nothing, found: ["disks"] },
-  { live: vxlan("mtu: 1400"), desired: vxlan(), found: ["reboot"] },
+  { live: vxlan("mtu: 1400"), desired: vxlan(), found: ["network", "reboot"] },
   { live: "EthernetConfig {name: eth0, flowControl: {rx: false}}", desired: nothing, found: ["reboot"] },
   { live: seccompInRoot, desired: seccomp("a"), found: [] },
 ])("a change from $live to $desired means $found", ({ live, desired, found }) => {
@@ -177,6 +194,7 @@ test.each([
 test.each([
   ["BGPInstanceConfig", "neighbors.0.authPassword", "secret"],
   ["KubeAuthenticationWebhookConfig", "kubeconfig", "text"],
+  ["InlineDataVolumeConfig", "files.a.contents", "text"],
   ["KubeAuthorizerConfig", "kubeconfig", "text"],
   ["KubeCredentialProviderConfig", "configFiles.0.content", "text"],
   ["VirtualMachineConfig", "guest.cloudInit.userData", "text"],

@@ -51,6 +51,8 @@ describe("config.generate", () => {
         kind: "DiskSMARTConfig",
         interval: "30m0s",
       });
+      const reserved = { memory: role === "worker" ? "384MiB" : "512MiB" };
+      expected.splice(positionOf("HostnameConfig"), 0, { apiVersion, kind: "WorkloadResourceConfig", reserved });
       if (role === "worker") {
         machine.features.trustdCheckExtKeyUsage = true;
       } else {
