@@ -145,7 +145,13 @@ export function isInterrupted(error: unknown): boolean {
 export function isNetworkFailure(error: unknown): boolean {
   const connectCodes =
     /^(EAI_AGAIN|ECONNREFUSED|E(HOST|NET)(DOWN|UNREACH)|ENOTFOUND|ETIMEDOUT|UND_ERR_CONNECT_TIMEOUT)$/;
-  return isInterrupted(error) || connectCodes.test(causeCode(error)) || findProxyError(error) !== undefined;
+  return isInterrupted(error) || connectCodes.test(causeCode(error)) || isProxyDown(error);
+}
+
+/** A wrong address, a rejected login and a 403 are definite answers. */
+function isProxyDown(error: unknown): boolean {
+  const proxy = findProxyError(error);
+  return proxy !== undefined && !/\b403\b|password|valid/.test(proxy.message);
 }
 
 function isTimeout(error: unknown): boolean {

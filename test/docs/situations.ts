@@ -90,9 +90,9 @@ function behindGit(reader: Reader, line = "") {
 
 async function failedUpgrade(reader: Reader): Promise<void> {
   const node = (await behindGit(reader)).node("talos-w01");
-  node.setFault({ kind: "pull-fails" });
+  node.setFault({ kind: "pull-denied" });
   await runFirst(reader, "upgrade talos-w01", 1);
-  node.repair("pull-fails");
+  node.repair("pull-denied");
 }
 
 /** The node holds the call until the abort is in the Lease. */

@@ -68,7 +68,7 @@ describe.concurrent("Renovate's pull request", () => {
   it("needs a review if no reviewer has merged it, and reports a failure", async () => {
     const { scene, pull, review, lastComment } = await start();
     await pull.plan();
-    for (const node of scene.cluster.nodes) await node.setFault({ kind: "pull-fails" });
+    for (const node of scene.cluster.nodes) await node.setFault({ kind: "pull-denied" });
     const jobs = await pull.merge(
       "rebase",
       {

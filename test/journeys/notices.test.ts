@@ -59,7 +59,7 @@ describe.concurrent("without a pull request", () => {
   it("each failed operation gets a comment, which a success resolves", async () => {
     const scene = await startChatops({ speed: 200, drift: { "talos-m02": beforeUpdate["talos-m02"] } });
     const node = scene.cluster.node("talos-m02");
-    await node.setFault({ kind: "pull-fails" });
+    await node.setFault({ kind: "pull-denied" });
     await scene.dispatch({ command: "upgrade talos-m02" });
     await scene.dispatch({ command: "upgrade talos-m02" });
 
@@ -69,7 +69,7 @@ describe.concurrent("without a pull request", () => {
       { state: "open", body: mention },
     ]);
 
-    node.repair("pull-fails");
+    node.repair("pull-denied");
     await scene.dispatch({ command: "upgrade talos-m02" });
     expect(noticesOf(scene)).toMatchObject([{ state: "ended" }, { state: "ended" }]);
   });

@@ -2,16 +2,17 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { describe, expect, it, vi } from "vitest";
 import { refusalIn } from "../../src/adapters/talos/writing/execute.ts";
 import { pullRefusals } from "../../src/adapters/talos/writing/images.ts";
-import { type OperatePorts, operate } from "../../src/operations/operate.ts";
+import { continueOperation, type OperatePorts, operate } from "../../src/operations/operate.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
+import { recoveryScene } from "../support/world/recovery-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
 
 const { signal } = new AbortController();
 const outage = new UserError("The service responded with 503", { code: "factory_failed", isOutage: true });
 
-async function start(change: Parameters<typeof syncing>[1] = { talos: "v1.13.9" }) {
-  const { world, request } = await operateScene(syncing({}, change));
+async function start(change: Parameters<typeof syncing>[1] = { talos: "v1.13.9" }, live = {}) {
+  const { world, request } = await operateScene(syncing(live, change));
   const ports = portsOf(world, world.process("laptop"), {});
   const run = async (line: string, extra: Partial<OperatePorts> = {}) =>
     (await world.time.pass(operate(request(line), { ...ports, ...extra }, undefined, { signal, stop: signal })))
@@ -27,7 +28,10 @@ async function start(change: Parameters<typeof syncing>[1] = { talos: "v1.13.9" 
     });
   };
   const changes = () => world.log.filter((write) => /^(cordon|apply|install)/.test(write));
-  return { world, ports, run, failPulls, changes };
+  const spec = request("sync");
+  const resume = () =>
+    world.time.pass(continueOperation({ ...spec, openFiles: async () => spec.files }, ports, { signal, stop: signal }));
+  return { resume, world, ports, run, failPulls, changes };
 }
 
 describe("an image pull", () => {
@@ -51,6 +55,16 @@ describe("an image pull", () => {
       reason: { message: expect.stringMatching(/metal-installer.*:v1\.13\.9/) },
     });
     expect(pulls).toHaveBeenCalledOnce();
+  });
+
+  it("precedes the drain of a resumed upgrade before Talos 1.13", async () => {
+    const { world, run, failPulls, resume } = await start({ talos: "v1.12.6" }, { talos: "v1.12.5" });
+    const reasonToPause = async () => (world.log.includes("uncordon w1") ? { code: "held", message: "" } : undefined);
+    await run("sync", { reasonToPause });
+    failPulls("connection reset by peer", Code.Unknown);
+
+    expect(await resume()).toMatchObject({ progress: { state: "paused" } });
+    expect(world.log).not.toContain("cordon m2");
   });
 
   it("pauses the operation if it never ends", async () => {
@@ -106,4 +120,24 @@ it.each(["onStart", "approvalFor"])("releases the lock after an internal error i
   const { world, run } = await start();
   await expect(run("reboot w1", { [port]: () => expect.fail("a bug") })).rejects.toThrow("a bug");
   expect(world.lease).toBeUndefined();
+});
+
+it.each([180, 3600])("obeys an abort during %i seconds without the snapshot store", async (seconds) => {
+  const { world, ports, run, changes } = await start();
+  const keep = vi.spyOn(ports.write.snapshots, "keep").mockRejectedValue(outage);
+  world.time.after(seconds * 1000, () => keep.mockReset());
+  world.time.after(20_000, () => void ports.write.lock.requestAbort("alice", { signal }));
+
+  expect(await run("reboot m2")).toMatchObject({ state: "cancelled" });
+  expect(changes()).toEqual([]);
+});
+
+it("a restore retries both downloads of its snapshot", async () => {
+  const { world, request } = await recoveryScene({ lost: ["m1", "m2", "m3"] });
+  const ports = portsOf(world, world.process("laptop"), {});
+  vi.spyOn(ports.access.storedSnapshots, "fetch").mockRejectedValueOnce(outage);
+  vi.spyOn(ports.write.nodes, "uploadSnapshot").mockRejectedValueOnce(outage);
+
+  const restoring = operate(request("restore latest --confirm main"), ports, undefined, { signal, stop: signal });
+  expect(await world.time.pass(restoring)).toMatchObject({ progress: { state: "succeeded" } });
 });

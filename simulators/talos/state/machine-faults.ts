@@ -14,6 +14,8 @@ export type MachineFault =
   /** An install or upgrade stream is interrupted after this many messages, which kills the installer. */
   | { readonly kind: "installer-interrupted"; readonly messages: number }
   | { readonly kind: "pull-fails" }
+  /** Unlike `pull-fails`, this is a definite answer from the registry. */
+  | { readonly kind: "pull-denied" }
   /** No time server answers, so Bootstrap is refused. */
   | { readonly kind: "time-not-synced" }
   /** The kubelet works, but Talos can't ask it about the static pods, as with an unapproved serving certificate. */
@@ -37,6 +39,7 @@ const kinds: Readonly<Record<MachineFaultKind, true>> = {
   "member-unhealthy": true,
   "never-returns": true,
   "not-ready": true,
+  "pull-denied": true,
   "pull-fails": true,
   "rolled-back": true,
   "slow-boot": true,

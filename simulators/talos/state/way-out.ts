@@ -75,6 +75,7 @@ export function whyNoTime(machine: Machine, server: string): string | undefined 
 /** Returns Go's error if neither a mirror nor the registry of an image answers the machine. */
 export function whyNoRegistry(machine: Machine, reference: string): string | undefined {
   if (machine.faults.has("pull-fails")) return "connection reset by peer";
+  if (machine.faults.has("pull-denied")) return "403 Forbidden";
 
   const registry = /^([^/]*[.:][^/]*|localhost)\//.exec(reference)?.[1] ?? "docker.io";
   const errors = listEndpoints(viewConfig(machine.activeConfig), registry).map((url) => whyUndialled(machine, url));

@@ -45,7 +45,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const name = `${repo.owner}/${repo.repo}`;
   // These aren't warnings, because some failures are expected, such as a 404 for a label that was already removed.
   const onFailure = (description: string) => log.info(`GitHub API: ${description}`);
-  const outlastsOutages = inputs.phase === "operate" || inputs.phase === "close" || inputs.mode === "snapshot";
+  const outlastsOutages = ["operate", "close"].includes(inputs.phase) || ["snapshot", "sync"].includes(inputs.mode);
   const connect = (token: string) =>
     connectToolkit({ token, apiUrl, repository: name, log, onFailure, outlastsOutages });
   const github = connect(inputs.token);

@@ -18,8 +18,13 @@ export type ProgramResult =
   | { readonly kind: "failed"; readonly reason: string };
 
 /** Exit codes don't tell an outage from a missing secret, but most programs print the network error or the HTTP status. */
-const outageText =
-  /connection (refused|reset)|no such host|server misbehaving|could not resolve|unreachable|unexpected EOF|\btimeout\b|timed out|deadline exceeded|too many requests|rate.?limit|bad gateway|service unavailable|internal server error|\b(429|50[0234])\b/i;
+const outagePatterns = [
+  /connection (refused|reset)|no route to host|unreachable|(unexpected|:) EOF/i,
+  /no such host|server misbehaving|could not resolve host|name resolution/i,
+  /\btimeout\b|timed out|deadline exceeded/i,
+  /too many requests|rate.?limit|bad gateway|service unavailable|internal server error/i,
+  /(\(|status|code|HTTP)[: =]*(429|50[0234])\b/i,
+];
 
 const maxErrorLength = 8192;
 
@@ -68,8 +73,7 @@ export async function runProgram(
   // A daemon that the program has started may keep stderr open, which would delay `close` forever.
   child.on("exit", () => setTimeout(() => child.stderr.destroy(), 500).unref());
   child.on("close", (code, killedBy) => {
-    // A reference is chosen by the user, and may contain a word such as "timeout".
-    const isOutage = code !== 0 && outageText.test(errorText.replaceAll(/\S+:\/\/\S+/g, ""));
+    const isOutage = code !== 0 && reportsOutage(errorText);
     resolve(isOutage ? { kind: "outage" } : finish(code, killedBy, Buffer.concat(chunks)));
   });
 
@@ -82,6 +86,12 @@ export async function runProgram(
   } finally {
     signal.removeEventListener("abort", cancel);
   }
+}
+
+function reportsOutage(errorText: string): boolean {
+  // References and quoted names are chosen by the user, and may contain a word such as "timeout".
+  const text = errorText.replaceAll(/\b\w+:\/\/[^\s"']+|["'][\w/.-]+["']/g, "");
+  return outagePatterns.some((pattern) => pattern.test(text));
 }
 
 function finish(code: number | null, killedBy: string | null, output: Buffer): ProgramResult {

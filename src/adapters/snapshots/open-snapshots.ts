@@ -104,9 +104,8 @@ async function upload(path: string, destination: Destination, retry: Retry, abor
     await retry(() => send(path + signatureSuffix, abortable));
     return url;
   } catch (error) {
-    // Without its signature, the file would take up the last space for good.
-    if (url && error instanceof StoreFullError)
-      await removeUploaded(url, destination, abortable).catch(ignoreUserError);
+    // Retention never deletes a file that has no signature.
+    if (url) await removeUploaded(url, destination, abortable).catch(ignoreUserError);
     throw error;
   } finally {
     await removeLocal(path);

@@ -26,6 +26,8 @@ export const registries: Probe = {
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,
+  // A registry can fail or limit requests for just one node, so the wait has to outlast an outage.
+  isSlow: true,
   subjects: listRepositories,
   // The host can be a private domain, which no config has taught the redactor.
   describeProbeFailure: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,

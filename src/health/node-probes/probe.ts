@@ -39,7 +39,7 @@ export interface Probe {
   readonly advice?: string;
   /** It needs a host outside the node. So the node alone can't show whose fault a failure is. */
   readonly needsOtherHost?: true;
-  /** It comes back only when a program has started, which can take minutes. */
+  /** Its recovery can take minutes, for example because a program has to start. */
   readonly isSlow?: true;
   /** It is about the whole cluster, so a test on another node may still lead through this one. */
   readonly isShared?: true;

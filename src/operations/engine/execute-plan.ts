@@ -348,11 +348,11 @@ function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal,
 }
 
 /**
- * Lets a stop win over a pause for the time limit, which would start another run.
+ * Lets a stop win over a pause, which another run would resume.
  * A stop for an unhandled exception is a failure, because no user has cancelled anything.
  */
 function unlessStopped(result: ExecutionResult, execution: Execution): ExecutionResult {
-  const ending = result.reason?.code === timeLimitCode ? (checkStop(execution) ?? result) : result;
+  const ending = result.state === "paused" ? (checkStop(execution) ?? result) : result;
   const { reason } = execution.stop;
   return ending.state === "cancelled" && reason instanceof UnhandledError ? fail(reason.cause, execution) : ending;
 }

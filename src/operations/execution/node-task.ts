@@ -110,6 +110,8 @@ export interface NodeContext extends NodeView, WaitContext {
   readonly task: NodeTask;
   /** Takes an etcd snapshot once in each run, before the first control plane node. */
   snapshot(): Promise<void>;
+  /** Pulls an image before the drain, unless the operation has already done so. */
+  pullAhead(image: string): Promise<void>;
   /**
    * Call it after the slow preparations, and before the node is disturbed. It notes the apps that a drain will move.
    *

@@ -11,7 +11,7 @@ import { factsIn } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
 import type { WaitContext } from "../execution/node-task.ts";
-import { retry, waitWhile } from "../execution/poll.ts";
+import { retry, retryOutage, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
 import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
@@ -38,7 +38,7 @@ export interface RestorePlan {
 /** Sets up the new machines, wipes old etcd data, restores the snapshot on one node and waits for the others. */
 export async function restoreEtcd(plan: RestorePlan, execution: Execution): Promise<void> {
   const { observation } = plan;
-  const snapshot = await execution.progress.step(undefined, "verify", plan.fetchSnapshot);
+  const snapshot = await execution.progress.step(undefined, "verify", () => retryOutage(plan.fetchSnapshot, execution));
   // A survivor's data is newer than any snapshot, and it can give that data only until it restarts.
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
 
@@ -160,7 +160,8 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
 
   return context.write("restore", async (detail) => {
     detail(`uploading ${snapshot.name}`);
-    const upload = () => nodeControl.uploadSnapshot(node, () => snapshot.chunks(context), context);
+    const upload = () =>
+      retryOutage(() => nodeControl.uploadSnapshot(node, () => snapshot.chunks(context), context), context);
     await retry(upload, context, uploadRetrySeconds, ({ code }) => code === "unreachable" || code === "node_busy");
 
     const isSent = await bootstrapEtcd(execution, detail, () =>

@@ -8,11 +8,13 @@
 import { type Cluster, hasChecks } from "../../desired/cluster/cluster.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 
-const validMs = 10_000;
+const checksValidMs = 10_000;
+/** Without checks, another node may still have failed, or a user may have aborted the operation. */
+const validMs = 60_000;
 
 /** Checks whether `decide` has to be asked again, before a node that was started this long ago is disturbed. */
 export function isStale(ageMs: number, cluster: Pick<Cluster, "checks" | "jobs">): boolean {
-  return hasChecks(cluster) && ageMs > validMs;
+  return ageMs > (hasChecks(cluster) ? checksValidMs : validMs);
 }
 
 /** Checks whether the maintenance window has closed since the decision. Both times are Unix milliseconds. */

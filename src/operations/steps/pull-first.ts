@@ -76,9 +76,11 @@ async function pullAll(pulls: readonly ImagePull[], execution: Execution, failur
   if (failures[0]) throw failures[0].error;
 }
 
-async function pullOne(pull: ImagePull, execution: Execution): Promise<void> {
+/** Pulls an image, unless this process has already pulled it on that node. */
+export async function pullOne(pull: ImagePull, execution: Execution): Promise<void> {
   const { node, image, store } = pull;
   const { cluster, journal, ports, pulled } = execution;
+  if (pulled.has(keyOf(pull))) return;
 
   await pullWithRetries({ node, image, seconds: cluster.operations.installSeconds }, execution, async (signal) => {
     await journal.hold(execution);

@@ -236,6 +236,7 @@ async function upgradeAtOnce(
   // Talos drains the node itself, and gives up if it can't. Only a staged upgrade skips that.
   const isStaging = stage || !context.task.intent.drains || context.observation.kubernetes.kind !== "read";
 
+  await context.pullAhead(target.image);
   await disruptNode(context, {
     afterDrain: async () => beforeReboot?.(context),
     act: () =>

@@ -42,6 +42,8 @@ describe("createCommandStore()", () => {
   test.each([
     { stderr: "dial tcp 192.0.2.1:443: i/o timeout", isOutage: true },
     { stderr: "(429) Too Many Requests", isOutage: true },
+    { stderr: "connect: no route to host", isOutage: true },
+    { stderr: "line 502: the item has no field 'timeout'", isOutage: false },
     { stderr: "could not find op://a/timeout/c", isOutage: false },
   ])("reports isOutage: $isOutage for '$stderr', without quoting it", async ({ stderr, isOutage }) => {
     const read = await start(`console.error("${stderr} hunter2"); process.exitCode = 1`);

@@ -1,6 +1,7 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { connectNodes, nodeOf } from "../../support/connect-nodes.ts";
 import { wipeEtcd } from "../../support/etcd-scenarios.ts";
 import { ManualClock } from "../../support/manual-clock.ts";
@@ -80,6 +81,12 @@ test("a restore brings back the Kubernetes objects of the snapshot", async () =>
   const snapshot = await Readable.from(control.snapshot(node, abortable)).toArray();
   create("after");
   await wipeEtcd({ cluster, clock }, "m1");
+  const outage = new UserError("The bucket is unavailable", { code: "snapshot_store_failed", isOutage: true });
+  const interrupted = async function* () {
+    yield* snapshot;
+    throw outage;
+  };
+  await expect(control.uploadSnapshot(node, interrupted, abortable)).rejects.toBe(outage);
   await control.uploadSnapshot(node, () => Readable.from(snapshot), abortable);
   await control.bootstrap(node, { recover: true }, abortable);
   await pass(60_000);

@@ -500,7 +500,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
       const key = `${node.name} ${image}`;
       if (world.pullMs > 0 && !world.pulled.has(key)) await world.time.sleep(world.pullMs, signal);
       return act(node, "pull", (one) => {
-        if (takeFault(one, "pull-fails")) throw failure("node_failed", "the registry does not answer");
+        if (takeFault(one, "pull-fails")) throw failure("node_failed", "the registry denies access");
         world.pulled.add(key);
         return `${image}@sha256:${createHash("sha256").update(image).digest("hex")}`;
       });

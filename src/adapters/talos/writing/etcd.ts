@@ -68,7 +68,19 @@ const upload = (read: () => AsyncIterable<Uint8Array>): ControlCall<void> => ({
   roles: ["os:admin"],
   refusals: [{ code: Code.FailedPrecondition, as: "node_busy", message: "is still booting" }],
   run: async (transport, options) => {
-    await createClient(MachineService, transport).etcdRecover(toMessages(read()), options);
+    // The gRPC client would report a failed download from the snapshot store as its own error.
+    let readError: unknown;
+    async function* readMessages() {
+      try {
+        yield* toMessages(read());
+      } catch (error) {
+        if (error instanceof UserError) readError = error;
+        throw error;
+      }
+    }
+    await createClient(MachineService, transport)
+      .etcdRecover(readMessages(), options)
+      .catch((error: unknown) => Promise.reject(readError ?? error));
   },
 });
 

@@ -21,6 +21,7 @@ import type { Write } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { cordonAndDrain, type DrainOptions } from "../../steps/cordon-and-drain.ts";
+import { pullOne } from "../../steps/pull-first.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
@@ -87,6 +88,10 @@ export function createNodeContext(
     cordonAndDrain: async () => {
       await cordonAndDrain(context, { operation: id, drains, policy: intent.consents.drain, runnerPod, awaitCordons });
       await completeProbeBaseline(view, execution);
+    },
+    pullAhead: async (image) => {
+      // An unhealthy node may be unable to pull, and the upgrade may be what repairs it.
+      if (!repairs) await pullOne({ node, image }, execution);
     },
     snapshot: async () => {
       if (repairs && isSoleMemberDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
