@@ -137,4 +137,4 @@ new ResizeObserver(() => {
   document.documentElement.style.setProperty("--cluster-height", `${cluster.offsetHeight}px`);
 }).observe(cluster);
 
-poll();
+void poll();

@@ -167,7 +167,7 @@ describe("createLog()", () => {
     .filter((text) => new Set(text).size > 5);
 
   it("never logs a secret, in any encoding or field", () => {
-    fc.assert(
+    return fc.assert(
       fc.property(fc.uniqueArray(secretText, { minLength: 1, maxLength: 3 }), (secrets) => {
         const lines: string[] = [];
         const log = createLog({ level: "debug", secrets, write: (line) => lines.push(line) });

@@ -56,6 +56,11 @@ it.each<Omit<Outage, "seconds">>([
   ]);
 });
 
+it("a sync survives an outage during the query that compares its pushes", async () => {
+  const { ending } = await run("sync", { service: "GitHub", at: 5, fault: "rate limit", seconds: 180 });
+  expect(ending.outcome).toBe("succeeded");
+});
+
 describe("a longer outage", () => {
   const lasting = { fault: "5xx", seconds: 86_400 } as const;
   const safe = { cordoned: 0, isLocked: false, isPushRefused: false, violations: [] };

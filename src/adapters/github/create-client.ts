@@ -7,7 +7,7 @@ import { outageSeconds } from "../../shared/errors.ts";
 import { untilAborted } from "../../shared/network.ts";
 import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from "./describe-request.ts";
 import type { GitHubConnection } from "./github-connection.ts";
-import { failureStatus } from "./github-error.ts";
+import { failureStatus, isUnavailable } from "./github-error.ts";
 import { limitWrites } from "./limit-writes.ts";
 
 const Client = Octokit.plugin(retry, throttling);
@@ -18,6 +18,7 @@ const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
 /** The plugin waits n² seconds before retry n, which adds up to 204 seconds. */
 const outageRetries = 8;
+const definiteStatuses = [400, 401, 403, 404, 405, 409, 410, 422, 451];
 
 /** Creates an Octokit client with timeouts, retries and rate limit handling. */
 export function createClient(connection: GitHubConnection): RepositoryClient {
@@ -61,7 +62,7 @@ export function limitRetries({ hook }: Pick<Octokit, "hook">): void {
       return response;
     } catch (error) {
       if (signal.aborted) throw abortError();
-      isDown ||= request["retryCount"] > outageRetries;
+      isDown = isUnavailable(error) && (isDown || request["retryCount"] > outageRetries);
       throw error;
     }
   });
@@ -89,7 +90,10 @@ export function clientOptions(connection: GitHubConnection) {
     // Octokit's messages can quote untrusted text.
     log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
     request: { fetch: fetchWithin(requestTimeoutMs) },
-    retry: { retryAfterBaseValue: retryUnitMs, ...(outlastsOutages && { retries: outageRetries }) },
+    retry: {
+      retryAfterBaseValue: retryUnitMs,
+      ...(outlastsOutages && { retries: outageRetries, doNotRetry: definiteStatuses }),
+    },
     throttle: {
       enabled: paced,
       id: apiUrl,

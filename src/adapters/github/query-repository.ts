@@ -1,5 +1,6 @@
 import { blobId } from "../../shared/blob-id.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { isUnavailable } from "./github-error.ts";
 
 /** A file in a GraphQL answer. It is null if there is none. */
 export type QueriedBlob = { readonly oid?: string; readonly text?: string | null } | null;
@@ -15,15 +16,29 @@ export async function queryRepository<Fields>(
   options: GitHubCallOptions,
 ): Promise<Fields | undefined> {
   try {
-    return await sendRepositoryQuery<Fields>(github, fields, options);
+    return await sendQuery<Fields>(github, fields, options);
   } catch {
     options.signal?.throwIfAborted();
     return undefined;
   }
 }
 
-/** Queries fields of the repository, and throws if any part of the query fails. */
+/** Queries fields that have no REST fallback. It retries during an outage, and throws if any part of the query fails. */
 export async function sendRepositoryQuery<Fields>(
+  github: GitHub,
+  fields: readonly string[],
+  options: GitHubCallOptions,
+): Promise<Fields> {
+  try {
+    return await sendQuery<Fields>(github, fields, options);
+  } catch (error) {
+    if (!github.outlastsOutages || !isUnavailable(error)) throw error;
+    const { graphql } = await github.octokit();
+    return sendQuery<Fields>({ ...github, query: graphql }, fields, options);
+  }
+}
+
+async function sendQuery<Fields>(
   github: GitHub,
   fields: readonly string[],
   options: GitHubCallOptions,

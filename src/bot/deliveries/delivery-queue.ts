@@ -47,7 +47,7 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
       length--;
       bytes -= delivery.bytes;
       working++;
-      work(delivery).finally(() => release(delivery.lane));
+      void work(delivery).finally(() => release(delivery.lane));
     }
     if (working === 0) {
       for (const resolve of idleListeners) resolve();

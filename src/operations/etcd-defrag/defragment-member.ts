@@ -30,7 +30,7 @@ async function defragment(context: NodeContext): Promise<void> {
 
   // A snapshot can take minutes, and another member may have failed since.
   await context.snapshot();
-  context.endPreparation();
+  await context.endPreparation();
   await context.gate();
 
   await context.write("defragment", () => ports.nodeControl.defragment(node, { signal }));

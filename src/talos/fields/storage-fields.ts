@@ -120,9 +120,9 @@ const filesystem = object({
 const userMount = object({
   disableAccessTime: pointer("bool"),
   secure: pointer("bool"),
-  owner: since("1.15", pointer("any")),
-  group: since("1.15", pointer("any")),
-  mode: since("1.15", pointer("any")),
+  owner: since("1.15", pointer("string")),
+  group: since("1.15", pointer("string")),
+  mode: since("1.15", pointer("string")),
 });
 
 const mount = object({ secure: pointer("bool"), disableAccessTime: since("1.14", pointer("bool")) });

@@ -123,7 +123,7 @@ const guestInterface = object({
   name: kept("string"),
   link: kept("string"),
   hardwareAddr: "mac",
-  attachment: "any",
+  attachment: "string",
   trustGuestRxFilters: pointer("bool"),
 });
 

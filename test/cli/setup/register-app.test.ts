@@ -27,7 +27,7 @@ async function startApi(webhookSecret: string | null) {
     return { status: 201, body: { ...app, pem, webhook_secret: webhookSecret } };
   };
   const server = createServer((request, response) => {
-    answer(request).then(({ status, body }) => {
+    void answer(request).then(({ status, body }) => {
       response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
     });
   });

@@ -67,7 +67,7 @@ describe("pulling images first", () => {
     expect(pullsBeforeFirstCordon(scene)).toHaveLength(4);
   });
 
-  it("doesn't pull again when it resumes", async () => {
+  it("pulls only before each remaining drain when it resumes", async () => {
     const scene = await operateScene(syncing({ talos: "v1.12.6" }, { talos: "v1.13.9" }));
     const process = scene.world.process("killed");
     process.afterWrite = (what) => {
@@ -78,7 +78,8 @@ describe("pulling images first", () => {
     const result = await scene.continue();
 
     expect(result?.progress.state).toBe("succeeded");
-    expect(nodeWrites(scene).filter(isPull)).toHaveLength(4);
+    const writes = scene.world.log.filter((write) => /^(pull|cordon) /.test(write));
+    expect(writes.slice(5)).toEqual(["m2", "m3", "m1"].flatMap((name) => [`pull ${name}`, `cordon ${name}`]));
   });
 
   it("repairs a damaged node before it pulls on the others", async () => {

@@ -4,7 +4,7 @@ import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
-import { failedCall, type UserError } from "../../../shared/errors.ts";
+import { failedCall, UserError } from "../../../shared/errors.ts";
 import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { readBootstrap } from "../reading/read-bootstrap.ts";
