@@ -55,10 +55,12 @@ function takesCommands({ body, user, author_association }) {
   return hasMarker && (Object(user).type === "Bot" || isAssociated(author_association));
 }
 
-// src/action/payload.ts
+// src/shared/untrusted-json.ts
 function fieldsOf(value) {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : {};
+  return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
 }
+
+// src/action/payload.ts
 function isBot(user) {
   return fieldsOf(user)["type"] === "Bot";
 }

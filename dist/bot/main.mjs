@@ -63,7 +63,7 @@ var require_promises = __commonJS({
 
 // src/shared/errors.ts
 function isAboutFiles(error) {
-  return error instanceof UserError && error.code !== "github_failed";
+  return error instanceof UserError && !error.isOutage && error.code !== "github_failed";
 }
 function formatLocation(location) {
   return [location.file, location.line, location.column].filter((part) => part !== void 0).join(":");
@@ -85,6 +85,7 @@ var init_errors = __esm({
       log;
       lead;
       location;
+      isOutage;
       constructor(message, options2) {
         super(message, options2.cause === void 0 ? void 0 : { cause: options2.cause });
         this.code = options2.code;
@@ -92,6 +93,7 @@ var init_errors = __esm({
         this.lead = options2.lead;
         this.hint = options2.hint;
         this.location = options2.location;
+        this.isOutage = options2.isOutage ?? false;
       }
     };
   }
@@ -2752,12 +2754,42 @@ var init_mini = __esm({
 });
 
 // src/shared/network.ts
+async function untilAborted(start, signal) {
+  signal.throwIfAborted();
+  const { promise: aborted2, reject } = Promise.withResolvers();
+  const onAbort = () => reject(signal.reason);
+  signal.addEventListener("abort", onAbort, { once: true });
+  try {
+    return await Promise.race([start(), aborted2]);
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+  }
+}
+function isOutageStatus(status) {
+  return status === 408 || status === 429 || status >= 500;
+}
+function isInterrupted(error) {
+  return isTimeout(error) || /^(ECONNRESET|EPIPE|UND_ERR_(SOCKET|BODY_TIMEOUT|HEADERS_TIMEOUT))$/.test(causeCode(error));
+}
+function isNetworkFailure(error) {
+  const connectCodes = /^(EAI_AGAIN|ECONNREFUSED|E(HOST|NET)(DOWN|UNREACH)|ENOTFOUND|ETIMEDOUT|UND_ERR_CONNECT_TIMEOUT)$/;
+  return isInterrupted(error) || connectCodes.test(causeCode(error)) || isProxyDown(error);
+}
+function isProxyDown(error) {
+  const proxy2 = findProxyError(error);
+  return proxy2 !== void 0 && !/\b403\b|password|valid/.test(proxy2.message);
+}
+function isTimeout(error) {
+  return error instanceof DOMException && error.name === "TimeoutError";
+}
+function causeCode(error) {
+  return error instanceof Error ? causeCode(error.cause) || systemErrorCode(error) : "";
+}
 function describeFailure(error, timeoutMs) {
-  if (error instanceof DOMException && error.name === "TimeoutError") return `no response within ${timeoutMs / 1e3} s`;
+  if (isTimeout(error)) return `no response within ${timeoutMs / 1e3} s`;
   const proxy2 = findProxyError(error);
   if (proxy2 !== void 0) return proxy2.message;
-  const cause = error instanceof Error ? error.cause ?? error : void 0;
-  const code2 = systemErrorCode(cause);
+  const code2 = causeCode(error);
   return /^[A-Z][A-Z0-9_]+$/.test(code2) ? code2 : "the connection failed";
 }
 var import_promises4, manifestTypes;
@@ -2823,6 +2855,20 @@ var init_plain_text = __esm({
   }
 });
 
+// src/shared/untrusted-json.ts
+function field(body, name3) {
+  if (typeof body !== "object" || body === null) return void 0;
+  return Object.hasOwn(body, name3) ? Reflect.get(body, name3) : void 0;
+}
+function fieldsOf(value) {
+  return typeof value === "object" && !Array.isArray(value) ? Object(value) : {};
+}
+var init_untrusted_json = __esm({
+  "src/shared/untrusted-json.ts"() {
+    "use strict";
+  }
+});
+
 // src/adapters/github/describe-request.ts
 function describeRequestError(error) {
   const { name: name3, request: request3, response, cause } = fieldsOf(error);
@@ -2865,15 +2911,13 @@ function detailOf(entry) {
 function joinStrings(parts, separator) {
   return parts.filter((part) => typeof part === "string" && part !== "").join(separator);
 }
-function fieldsOf(value) {
-  return Object(value);
-}
 var requestTimeoutMs, tokenPattern, maxQuoteLength;
 var init_describe_request = __esm({
   "src/adapters/github/describe-request.ts"() {
     "use strict";
     init_network();
     init_plain_text();
+    init_untrusted_json();
     requestTimeoutMs = 3e4;
     tokenPattern = /\bgh[a-z]_[\w.-]{16,}|\bgithub_pat_\w{16,}|\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,}/g;
     maxQuoteLength = 300;
@@ -2887,7 +2931,12 @@ async function awaitApi(call, what, needs) {
   } catch (cause) {
     if (isAbort(cause) || cause instanceof UserError) throw cause;
     const hint = hintFor(cause, needs);
-    throw new UserError(`Cannot ${what}: ${failureReason(cause, needs)}`, { code: "github_failed", hint, cause });
+    throw new UserError(`Cannot ${what}: ${failureReason(cause, needs)}`, {
+      code: "github_failed",
+      hint,
+      cause,
+      isOutage: isUnavailable(cause)
+    });
   }
 }
 function ignoreStatus(...statuses) {
@@ -2903,11 +2952,12 @@ function mayHaveHappened(error) {
   return !isAbort(error) && (status === void 0 || status >= 500);
 }
 function isRefused(error) {
-  const answer2 = error instanceof UserError ? answerOf(error.cause) : void 0;
-  if (answer2 === void 0 || answer2.status >= 500) return false;
-  const isTimeout = answer2.status === 408;
-  const isThrottled = answer2.status === 429 || answer2.status === 403 && isRateLimit(answer2);
-  return !isTimeout && !isThrottled;
+  return error instanceof UserError && answerOf(error.cause) !== void 0 && !error.isOutage;
+}
+function isUnavailable(error) {
+  const answer2 = answerOf(error);
+  if (answer2 === void 0) return error instanceof Error && isNetworkFailure(error.cause);
+  return isOutageStatus(answer2.status) || answer2.status === 403 && isRateLimit(answer2);
 }
 function failureReason(error, needs) {
   const reason = describeRequestError(error) ?? `unexpected ${error instanceof Error ? error.name : "error"}`;
@@ -2944,8 +2994,39 @@ var init_github_error = __esm({
   "src/adapters/github/github-error.ts"() {
     "use strict";
     init_errors();
+    init_network();
     init_proxy_error();
     init_describe_request();
+  }
+});
+
+// src/shared/memoize.ts
+function memoize(compute) {
+  const results = /* @__PURE__ */ new Map();
+  let totalLength = 0;
+  return (text3) => {
+    const result = results.get(text3) ?? compute(text3);
+    if (!results.delete(text3)) totalLength += text3.length;
+    results.set(text3, result);
+    for (const oldest of results.keys()) {
+      if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
+      results.delete(oldest);
+      totalLength -= oldest.length;
+    }
+    return result;
+  };
+}
+function once2(cache, key, compute) {
+  const result = cache.get(key) ?? compute();
+  cache.set(key, result);
+  return result;
+}
+var maxEntries, maxTotalLength;
+var init_memoize = __esm({
+  "src/shared/memoize.ts"() {
+    "use strict";
+    maxEntries = 256;
+    maxTotalLength = 1024 * 1024;
   }
 });
 
@@ -10210,7 +10291,7 @@ var init_control_commands = __esm({
         args: [],
         flags: [],
         summary: "stop after the current nodes, or give up an operation",
-        description: "The current node or batch finishes. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
+        description: "The current node or batch finishes, and commands that are already planned don't start. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
         examples: [{ line: "abort", does: "stop after this node" }]
       }
     };
@@ -11535,9 +11616,9 @@ var init_settings_schema = __esm({
     retention = strictObject({
       last: optional2(
         int().check(_gte(1, "must be at least 1")),
-        "Keep this many of the newest snapshots, but never fewer than two (default: 7)."
+        "Keep the first snapshot of each of this many days (at least two), plus the newest snapshot. Days without a snapshot don't count (default: 7)."
       ),
-      days: optional2(int().check(_gte(1, "must be at least 1")), "Keep all snapshots of this many days.")
+      days: optional2(int().check(_gte(1, "must be at least 1")), "Also keep every snapshot for this many days.")
     }).check(refine(({ last, days }) => (last ?? days) !== void 0, "must have last or days"));
     snapshotFields = strictObject({
       directory: optional2(nonEmpty, "Folder for snapshots (default: the run's temporary folder)."),
@@ -11853,31 +11934,6 @@ var init_parse_env_file = __esm({
     "use strict";
     maxLength = 1e6;
     assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
-  }
-});
-
-// src/shared/memoize.ts
-function memoize(compute) {
-  const results = /* @__PURE__ */ new Map();
-  let totalLength = 0;
-  return (text3) => {
-    const result = results.get(text3) ?? compute(text3);
-    if (!results.delete(text3)) totalLength += text3.length;
-    results.set(text3, result);
-    for (const oldest of results.keys()) {
-      if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
-      results.delete(oldest);
-      totalLength -= oldest.length;
-    }
-    return result;
-  };
-}
-var maxEntries, maxTotalLength;
-var init_memoize = __esm({
-  "src/shared/memoize.ts"() {
-    "use strict";
-    maxEntries = 256;
-    maxTotalLength = 1024 * 1024;
   }
 });
 
@@ -21867,12 +21923,12 @@ var require_wrappy = __commonJS({
 var require_once = __commonJS({
   "node_modules/once/once.js"(exports2, module2) {
     var wrappy = require_wrappy();
-    module2.exports = wrappy(once4);
+    module2.exports = wrappy(once5);
     module2.exports.strict = wrappy(onceStrict);
-    once4.proto = once4(function() {
+    once5.proto = once5(function() {
       Object.defineProperty(Function.prototype, "once", {
         value: function() {
-          return once4(this);
+          return once5(this);
         },
         configurable: true
       });
@@ -21883,7 +21939,7 @@ var require_once = __commonJS({
         configurable: true
       });
     });
-    function once4(fn) {
+    function once5(fn) {
       var f = function() {
         if (f.called) return f.value;
         f.called = true;
@@ -21910,7 +21966,7 @@ var require_once = __commonJS({
 // node_modules/end-of-stream/index.js
 var require_end_of_stream = __commonJS({
   "node_modules/end-of-stream/index.js"(exports2, module2) {
-    var once4 = require_once();
+    var once5 = require_once();
     var noop4 = function() {
     };
     var qnt = global.Bare ? queueMicrotask : process.nextTick.bind(process);
@@ -21923,7 +21979,7 @@ var require_end_of_stream = __commonJS({
     var eos = function(stream, opts, callback) {
       if (typeof opts === "function") return eos(stream, null, opts);
       if (!opts) opts = {};
-      callback = once4(callback || noop4);
+      callback = once5(callback || noop4);
       var ws = stream._writableState;
       var rs = stream._readableState;
       var readable = opts.readable || opts.readable !== false && stream.readable;
@@ -21993,7 +22049,7 @@ var require_end_of_stream = __commonJS({
 // node_modules/pump/index.js
 var require_pump = __commonJS({
   "node_modules/pump/index.js"(exports2, module2) {
-    var once4 = require_once();
+    var once5 = require_once();
     var eos = require_end_of_stream();
     var fs3;
     try {
@@ -22015,7 +22071,7 @@ var require_pump = __commonJS({
       return stream.setHeader && isFn(stream.abort);
     };
     var destroyer = function(stream, reading, writing, callback) {
-      callback = once4(callback);
+      callback = once5(callback);
       var closed2 = false;
       stream.on("close", function() {
         closed2 = true;
@@ -34121,24 +34177,29 @@ function fetchWithin(timeoutMs) {
     const deadline = AbortSignal.timeout(timeoutMs);
     const signal = init2?.signal ? AbortSignal.any([init2.signal, deadline]) : deadline;
     try {
-      return await fetch(input, { ...init2, signal });
+      const response = await fetch(input, { ...init2, signal });
+      await response.clone().arrayBuffer();
+      return response;
     } catch (error) {
-      if (init2?.signal?.aborted) throw new DOMException("The request was aborted", "AbortError");
+      if (init2?.signal?.aborted) throw abortError();
       throw error;
     }
   };
 }
-var Client;
+var Client, abortError;
 var init_create_client = __esm({
   "src/adapters/github/create-client.ts"() {
     "use strict";
     init_dist_bundle6();
     init_dist_bundle7();
     init_dist_src5();
+    init_errors();
+    init_network();
     init_describe_request();
     init_github_error();
     init_limit_writes();
     Client = Octokit2.plugin(retry, throttling);
+    abortError = () => new DOMException("The request was aborted", "AbortError");
   }
 });
 
@@ -39223,6 +39284,7 @@ var package_default = {
     "test:mutations": "stryker run",
     fuzz: "node scripts/fuzz.ts",
     interrupt: "node scripts/interrupt.ts",
+    outages: "OUTAGE_STRIDE=1 vitest run test/fuzz/outages.test.ts",
     explore: "node scripts/explore.ts",
     stages: "node scripts/run-stages.ts",
     quick: "node scripts/run-stages.ts quick",
@@ -39913,12 +39975,20 @@ async function awaitFound(github, call, options2) {
 
 // src/adapters/github/connect-github.ts
 async function openApi(github, { signal }) {
-  const { rest, paginate: paginate2 } = await github.octokit();
+  const client = await github.octokit();
+  const { rest } = client;
   const request3 = signal ? { signal } : {};
+  const paginate2 = paginateWith(client, request3);
   const repo = { ...github.at, request: request3 };
   const repoWithoutRetry = { ...repo, request: { ...request3, retries: 0 } };
+  const repoForCreate = github.outlastsOutages ? repo : repoWithoutRetry;
   const onceFound = (call) => awaitFound(github, call, { signal });
-  return { rest, paginate: paginate2, request: request3, repo, repoWithoutRetry, onceFound };
+  return { rest, paginate: paginate2, request: request3, repo, repoWithoutRetry, repoForCreate, onceFound };
+}
+function paginateWith({ paginate: paginate2 }, request3) {
+  return new Proxy(paginate2, {
+    apply: (target, _, [route3, ...rest]) => Reflect.apply(target, void 0, [typeof route3 === "string" ? route3 : route3.defaults({ request: request3 }), ...rest])
+  });
 }
 
 // src/adapters/github/despite-lock.ts
@@ -39938,7 +40008,7 @@ async function despiteLock(github, number2, write, options2) {
   try {
     return await write();
   } finally {
-    await rest.issues.lock({ ...issue2, lock_reason: reason, request: { signal: AbortSignal.timeout(1e4) } });
+    await rest.issues.lock({ ...issue2, lock_reason: reason, request: {} });
   }
 }
 function isLockError(error) {
@@ -39949,6 +40019,8 @@ function isLockError(error) {
 init_github_error();
 
 // src/adapters/github/own-comments.ts
+init_memoize();
+init_network();
 init_github_error();
 function commentMarker(key, part) {
   return `${markerStart2(key)}${part} -->`;
@@ -39982,15 +40054,14 @@ function markedPart(body, key) {
 }
 var actionsLogin = "github-actions[bot]";
 var known = /* @__PURE__ */ new WeakMap();
-function readIdentity(github, options2) {
-  const identity2 = known.get(github) ?? queryViewer(github, options2);
-  known.set(github, identity2);
-  return identity2;
+function readIdentity(github, { signal }) {
+  const read = () => once2(known, github, () => queryViewer(github));
+  return signal === void 0 ? read() : untilAborted(read, signal);
 }
-async function queryViewer(github, { signal }) {
+async function queryViewer(github) {
   const { graphql: graphql3 } = await github.octokit();
-  const call = graphql3("{ viewer { login databaseId } }", { request: { signal, retries: 1 } });
-  return parseViewer(await call.catch(() => signal?.throwIfAborted())) ?? { login: actionsLogin };
+  const call = graphql3("{ viewer { login databaseId } }", { request: { retries: 1 } });
+  return parseViewer(await call.catch(() => void 0)) ?? { login: actionsLogin };
 }
 function isAuthor(identity2, author) {
   if (author === null) return false;
@@ -40191,15 +40262,16 @@ function blobId(text3) {
 }
 
 // src/adapters/github/query-repository.ts
+init_github_error();
 async function queryRepository(github, fields, options2) {
   try {
-    return await sendRepositoryQuery(github, fields, options2);
+    return await sendQuery(github, fields, options2);
   } catch {
     options2.signal?.throwIfAborted();
     return void 0;
   }
 }
-async function sendRepositoryQuery(github, fields, options2) {
+async function sendQuery(github, fields, options2) {
   const { repo } = await openApi(github, options2);
   const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
   const answer2 = await github.query?.(query, repo);
@@ -41235,13 +41307,8 @@ function createSettingsCache(path5) {
 // src/bot/relay/create-relay.ts
 init_github_error();
 
-// src/shared/untrusted-json.ts
-function field(body, name3) {
-  if (typeof body !== "object" || body === null) return void 0;
-  return Object.hasOwn(body, name3) ? Reflect.get(body, name3) : void 0;
-}
-
 // src/adapters/github/pull-request.ts
+init_untrusted_json();
 init_github_error();
 async function readPullRequest(github, number2, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -47788,9 +47855,14 @@ var bgpNeighbor = object2({
   holdTime: "duration",
   bfd: pointer(bfd),
   authPassword: since("1.15", shown2("secret", "string")),
-  ebgpMultiHop: since("1.15", uint8)
+  ebgpMultiHop: since("1.15", uint8),
+  gracefulRestart: since("1.15", pointer(object2({ enabled: pointer("bool"), notification: pointer("bool") })))
 });
-var address2 = object2({ address: required2(kept("cidr")), routePriority: pointer(uint32) });
+var address2 = object2({
+  address: required2(kept("cidr")),
+  routePriority: pointer(uint32),
+  scope: since("1.15", "string")
+});
 var route = object2({
   destination: "cidr",
   gateway: "ip",
@@ -47842,7 +47914,8 @@ var nameserver = object2({
 var hostDNS = object2({
   enabled: pointer("bool"),
   forwardKubeDNSToHost: pointer("bool"),
-  resolveMemberNames: pointer("bool")
+  resolveMemberNames: pointer("bool"),
+  logLevel: since("1.15", "string")
 });
 var ntp = object2({ servers: list3("string"), useNTS: since("1.14", pointer("bool")) });
 var wireguardPeer = object2({
@@ -47948,6 +48021,7 @@ var networkFields = {
     "1.10",
     object2({
       name: requiredString,
+      selector: since("1.15", object2({ match: "cel" })),
       features: map2("bool"),
       rings: pointer(ethernetRings),
       channels: pointer(ethernetChannels),
@@ -48604,6 +48678,13 @@ var filesystem = object2({
   projectQuotaSupport: since("1.11", pointer("bool")),
   xfs: since("1.14", pointer(xfs))
 });
+var userMount = object2({
+  disableAccessTime: pointer("bool"),
+  secure: pointer("bool"),
+  owner: since("1.15", pointer("string")),
+  group: since("1.15", pointer("string")),
+  mode: since("1.15", pointer("string"))
+});
 var mount = object2({ secure: pointer("bool"), disableAccessTime: since("1.14", pointer("bool")) });
 var storageFields = {
   DiskSMARTConfig: since("1.15", object2({ interval: "duration" })),
@@ -48665,7 +48746,7 @@ var storageFields = {
       provisioning: optionalProvisioning,
       filesystem,
       encryption: encryption2,
-      mount: since("1.13", object2({ disableAccessTime: pointer("bool"), secure: pointer("bool") })),
+      mount: since("1.13", userMount),
       trim: since("1.14", pointer(trim)),
       scrub: since("1.14", pointer(scrub))
     })
@@ -48819,6 +48900,7 @@ var containerSecurity = object2({
   profile: oneOf("restricted", "privileged"),
   capabilities: pointer(object2({ add: list3("string"), drop: list3("string") })),
   machinedAccess: "bool",
+  readOnlyRootFS: since("1.15", pointer("bool")),
   seccompProfile: since("1.15", shorthand("type", pointer(object2({ type: "string", localhostProfile: "string" }))))
 });
 var containerLimits = object2({
@@ -48853,7 +48935,8 @@ var containerLifecycle = object2({
 });
 var cpuSet = pointer(object2({ cpus: kept("string") }));
 var cpuSlice = object2({ name: kept("string"), cpus: kept("string"), exclusive: "bool" });
-var memoryLimit = pointer(object2({ memory: pointer(object2({ limit: "byte-size" })) }));
+var memoryLimit = pointer(object2({ memory: pointer(object2({ limit: "byte-size-or-percent" })) }));
+var inlineFile = object2({ mode: pointer("file-mode"), contents: shown2("text", kept("string")) });
 var toggle = object2({ enabled: pointer("bool") });
 var guestTopology = object2({
   sockets: pointer(uint32),
@@ -48885,7 +48968,15 @@ var guestDisk = object2({
   bootOrder: uint32,
   provision: kept(object2({ blank: pointer(object2({})), fromImage: pointer(guestImage) }))
 });
-var guestInterface = object2({ name: kept("string"), link: kept("string"), hardwareAddr: "mac" });
+var guestInterface = object2({
+  name: kept("string"),
+  link: kept("string"),
+  hardwareAddr: "mac",
+  attachment: "string",
+  trustGuestRxFilters: pointer("bool")
+});
+var guestTimer = pointer(object2({ tickPolicy: "string" }));
+var guestTimers = object2({ rtc: guestTimer, pit: guestTimer, hpet: pointer(toggle) });
 var cloudInit = object2({
   pool: kept("string"),
   metaData: shown2("text", "string"),
@@ -48935,6 +49026,7 @@ var workloadFields = {
       virtualMachines: pointer(object2({ cpus: kept("string"), slices: merged("replace", list3(cpuSlice)) }))
     })
   ),
+  InlineDataVolumeConfig: since("1.15", object2({ name: requiredString, secret: "bool", files: kept(map2(inlineFile)) })),
   StoragePoolConfig: since("1.15", object2({ name: requiredString, volume: kept(object2({ name: kept("string") })) })),
   VirtualMachineConfig: since(
     "1.15",
@@ -48954,11 +49046,16 @@ var workloadFields = {
   ),
   VirtualMachineProfileConfig: since(
     "1.15",
-    object2({ name: requiredString, machine: kept("string"), cpu: kept(cpuModel) })
+    object2({ name: requiredString, machine: kept("string"), cpu: kept(cpuModel), timers: guestTimers })
   ),
   WorkloadResourceConfig: since(
     "1.15",
-    object2({ kubepods: memoryLimit, taloscontainers: memoryLimit, virtualMachines: memoryLimit })
+    object2({
+      reserved: pointer(object2({ memory: "byte-size" })),
+      kubepods: memoryLimit,
+      taloscontainers: memoryLimit,
+      virtualMachines: memoryLimit
+    })
   )
 };
 
@@ -51618,7 +51715,7 @@ async function readAccess(repo, { number: number2, sender }, cachedSettings) {
     const access2 = decideAccess(void 0, { role: role2, isPublic });
     return { access: access2, defaultBranch, settings, bot: void 0, rights: /* @__PURE__ */ new Map() };
   }
-  const cached2 = { role: async () => role2, userId: once2(people.userId), isTeamMember: once2(people.isTeamMember) };
+  const cached2 = { role: async () => role2, userId: once3(people.userId), isTeamMember: once3(people.isTeamMember) };
   const rightsIn = async ({ name: name3, permissions }) => [name3, await resolvePermissions(permissions, sender, cached2, repo)];
   const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
   const access = decideAccess([...rights.values()], { role: role2, isPublic });
@@ -51628,7 +51725,7 @@ function keepSettingsError(error) {
   if (isAboutFiles(error)) return error;
   throw error;
 }
-function once2(read) {
+function once3(read) {
   const results = /* @__PURE__ */ new Map();
   return (name3, ...rest) => {
     const result = results.get(name3) ?? read(name3, ...rest);
@@ -51638,6 +51735,7 @@ function once2(read) {
 }
 
 // src/adapters/github/sticky-comment.ts
+init_memoize();
 init_github_error();
 async function publishStickyComment(github, comment, options2) {
   const bodies = comment.parts.map((text3, index) => `${commentMarker(comment.key, index + 1)}
@@ -51669,17 +51767,17 @@ async function removeStickyComment(github, target, options2) {
   for (const posted of await listOwnComments(github, target, options2)) await remove(github, posted, options2);
 }
 async function createOnce(github, target, body, options2) {
-  const { rest, repo, request: request3, onceFound } = await openApi(github, options2);
-  const create = async (retries) => {
-    const comment = { ...repo, issue_number: target.number, body, request: { ...request3, retries } };
+  const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
+  const create = async (common) => {
+    const comment = { ...common, issue_number: target.number, body };
     const post = () => onceFound(() => rest.issues.createComment(comment));
     const { data } = await despiteLock(github, target.number, post, options2);
     return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
   };
-  const call = create(0).catch(async (error) => {
-    if (!mayHaveHappened(error)) throw error;
+  const call = create(repoWithoutRetry).catch(async (error) => {
+    if (!isUnavailable(error) && !mayHaveHappened(error)) throw error;
     const current = await listOwnComments(github, target, options2);
-    return current.find((posted) => sameText(posted.body, body)) ?? create(2);
+    return current.find((posted) => sameText(posted.body, body)) ?? create(repo);
   });
   return awaitApi(call, "post the comment", "pull-requests: write");
 }
@@ -51689,10 +51787,16 @@ async function listWith(github, target, created, options2) {
   const listed = await awaitVisible(github, read, (list4) => unlisted(list4).length === 0, options2);
   return [...listed, ...unlisted(listed)];
 }
+var unconfirmedEdits = /* @__PURE__ */ new WeakMap();
 async function update(github, { number: number2, id: id2 }, body, options2) {
-  const { rest, repo, onceFound } = await openApi(github, options2);
-  const edit = () => onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id2, body }));
-  return despiteLock(github, number2, edit, options2);
+  const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
+  const comment = { comment_id: id2, body };
+  const edit = () => rest.issues.updateComment({ ...repoWithoutRetry, ...comment }).catch((error) => {
+    if (!isUnavailable(error) && failureStatus(error) !== void 0) throw error;
+    once2(unconfirmedEdits, github, () => /* @__PURE__ */ new Set()).add(id2);
+    return rest.issues.updateComment({ ...repo, ...comment });
+  });
+  return despiteLock(github, number2, () => onceFound(edit), options2);
 }
 async function remove(github, { id: id2 }, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -51726,10 +51830,10 @@ function replyKey({ id: id2 }) {
 // src/adapters/github/dispatch-workflow.ts
 init_github_error();
 async function dispatchWorkflow(github, dispatch, options2) {
-  const { rest, repoWithoutRetry } = await openApi(github, options2);
+  const { rest, repoForCreate } = await openApi(github, options2);
   const { workflow, ref, inputs } = dispatch;
   const create = rest.actions.createWorkflowDispatch;
-  const parameters = { ...repoWithoutRetry, workflow_id: workflow, ref, inputs };
+  const parameters = { ...repoForCreate, workflow_id: workflow, ref, inputs };
   const send2 = (withDetails) => {
     if (withDetails) return create({ ...parameters, return_run_details: true });
     return create(parameters);
@@ -51791,6 +51895,7 @@ async function listJobs(github, runId, options2) {
     name: job2.name.replace(/^[\w-]+ \/ /, ""),
     createdAt: job2.created_at,
     startedAt: job2.started_at,
+    completedAt: job2.completed_at ?? void 0,
     url: job2.html_url ?? "",
     status: job2.status,
     conclusion: job2.conclusion ?? void 0,
@@ -51833,7 +51938,7 @@ async function startRun(repo, request3, target) {
     ({ parsed }) => parsed.kind === "command" ? formatCommand(parsed.command) : []
   );
   const inputs = { "request-id": request3.id, command: shorten(commands.join("; "), 200) };
-  await dispatchWorkflow(repo.github, { ...target, inputs }, repo);
+  return (await dispatchWorkflow(repo.github, { ...target, inputs }, repo))?.runId;
 }
 async function findRun(repo, request3, workflow) {
   try {
@@ -51871,9 +51976,9 @@ function renderPlanFailure(runUrl) {
 var minPauseMs = 2e4;
 var maxPauseMs = 10 * 6e4;
 var watchForMs = 24 * 36e5;
-function watchRunners(repo, request3, workflow, clock2) {
-  const isNew = clock2.now() - Date.parse(request3.createdAt) < runnerWaitMs;
-  void watchUntilComplete({ repo, request: request3, workflow, hasNotice: isNew ? false : void 0 }, clock2);
+function watchRunners(run3, clock2) {
+  const isNew = clock2.now() - Date.parse(run3.request.createdAt) < runnerWaitMs;
+  void watchUntilComplete({ ...run3, hasNotice: isNew ? false : void 0 }, clock2);
 }
 async function watchUntilComplete(watch, clock2) {
   const { log, signal } = watch.repo;
@@ -51991,8 +52096,9 @@ async function respond(repo, request3, sender, { clock: clock2, metrics }) {
   if (await hasReply(repo, request3)) return "duplicate";
   const redactor = createRedactor();
   const decision = decideRequest(request3, sender, redactor);
-  if (sender.bot !== void 0 && await findRun(repo, request3, sender.bot.workflow)) {
-    watchRunners(repo, request3, sender.bot.workflow, clock2);
+  const run3 = sender.bot && await findRun(repo, request3, sender.bot.workflow);
+  if (sender.bot !== void 0 && run3 !== void 0) {
+    watchRunners({ repo, request: request3, workflow: sender.bot.workflow, runId: run3.id }, clock2);
     return "duplicate";
   }
   if (decision.kind === "reply") {
@@ -52000,7 +52106,9 @@ async function respond(repo, request3, sender, { clock: clock2, metrics }) {
     return "answered";
   }
   try {
-    await startRun(repo, request3, { workflow: decision.workflow, ref: sender.defaultBranch });
+    const { workflow } = decision;
+    const runId = await startRun(repo, request3, { workflow, ref: sender.defaultBranch });
+    watchRunners({ repo, request: request3, workflow, runId }, clock2);
   } catch (error) {
     if (!isRefused(error) || !(error instanceof UserError)) throw error;
     repo.log.failure("cannot start the workflow", error);
@@ -52008,7 +52116,6 @@ async function respond(repo, request3, sender, { clock: clock2, metrics }) {
     return "answered";
   }
   metrics.dispatched(ageMs(request3, clock2) / 1e3);
-  watchRunners(repo, request3, decision.workflow, clock2);
   return "dispatched";
 }
 function acknowledge(repo, { number: number2, source }) {
@@ -52086,7 +52193,7 @@ function createDeliveryQueue(work, options2) {
       length--;
       bytes -= delivery.bytes;
       working++;
-      work(delivery).finally(() => release(delivery.lane));
+      void work(delivery).finally(() => release(delivery.lane));
     }
     if (working === 0) {
       for (const resolve2 of idleListeners) resolve2();
