@@ -38,7 +38,7 @@ async function recordQueries(senders: readonly Sender[]): Promise<readonly SentQ
   };
 
   // Only GraphQL is there, so a sender ends with an error when it tries the REST API instead.
-  const client = { graphql: query } as unknown as GitHubClient;
+  const client = { graphql: query, paginate: async () => [] } as unknown as GitHubClient;
   const connect = () => ({ octokit: async () => client, query, at: { owner: "acme", repo: "home-ops" } });
   await Promise.allSettled(senders.map((send) => send(connect())));
   return sent;
