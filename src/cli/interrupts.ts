@@ -27,13 +27,15 @@ export function listenForInterrupts(
 ): Interrupts {
   const all = new AbortController();
   let stop: AbortController | undefined;
+  let wasInterrupted = false;
   let code: number | undefined;
 
   const interrupt = (name: SignalName) => {
     code = signalCodes[name];
-    if (stop !== undefined && !stop.signal.aborted) stop.abort();
+    if (stop !== undefined && !wasInterrupted) stop.abort();
     else if (all.signal.aborted) exit(code);
     else all.abort();
+    wasInterrupted = true;
   };
   for (const name of ["SIGINT", "SIGTERM"] as const) process.on(name, () => interrupt(name));
 

@@ -156,7 +156,7 @@ export class UserError extends Error {
 export const outageSeconds = 240;
 
 /** Checks whether an error only means that an external service is unavailable. */
-export function isOutage(error: unknown): boolean {
+export function isOutage(error: unknown): error is UserError & { readonly isOutage: true } {
   return error instanceof UserError && error.isOutage;
 }
 

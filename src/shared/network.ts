@@ -1,7 +1,8 @@
 /** What adapters share: TLS errors, and HTTP requests with retries, timeouts and a size limit. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { systemErrorCode } from "./errors.ts";
-import { findProxyError } from "./proxy/proxy-error.ts";
+import { findProxyError, ProxyRefusedError } from "./proxy/proxy-error.ts";
 
 /** https://nodejs.org/api/tls.html#x509-certificate-error-codes */
 const unknownAuthorityCodes = [
@@ -148,10 +149,9 @@ export function isNetworkFailure(error: unknown): boolean {
   return isInterrupted(error) || connectCodes.test(causeCode(error)) || isProxyDown(error);
 }
 
-/** A wrong address, a rejected login and a 403 are definite answers. */
 function isProxyDown(error: unknown): boolean {
   const proxy = findProxyError(error);
-  return proxy !== undefined && !/\b403\b|password|valid/.test(proxy.message);
+  return proxy !== undefined && !(proxy instanceof ProxyRefusedError);
 }
 
 function isTimeout(error: unknown): boolean {

@@ -132,6 +132,20 @@ it.each([180, 3600])("obeys an abort during %i seconds without the snapshot stor
   expect(changes()).toEqual([]);
 });
 
+it("obeys an abort during the second slow pull on a node", async () => {
+  const { world, ports, run, changes } = await start();
+  const { pullImage } = ports.write.nodes;
+  let pulls = 0;
+  vi.spyOn(ports.write.nodes, "pullImage").mockImplementation(async (...pull) => {
+    if (++pulls === 3) await ports.write.lock.requestAbort("alice", { signal });
+    await world.time.sleep(180_000, signal);
+    return pullImage(...pull);
+  });
+
+  expect(await run("upgrade w1")).toMatchObject({ state: "cancelled" });
+  expect(changes()).toEqual([]);
+});
+
 it("a restore retries both downloads of its snapshot", async () => {
   const { world, request } = await recoveryScene({ lost: ["m1", "m2", "m3"] });
   const ports = portsOf(world, world.process("laptop"), {});

@@ -15,18 +15,6 @@ interface StatusSubject {
   readonly approvedBy: readonly string[];
 }
 
-/**
- * Shows a new status in a command's comment.
- *
- * @param text Markdown
- * @returns the comment's new status
- */
-export async function showStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
-  const status = composeStatusReply(subject, state, text, publisher);
-  await writeStatus(commandPlace(subject.context, subject.operation.number), status, publisher);
-  return status;
-}
-
 /** Shows a status that the operation's progress will replace. A failure is only a warning. */
 export async function showInterimStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
   const place = commandPlace(subject.context, subject.operation.number);

@@ -27,11 +27,13 @@ export function listenForCancel(log: RunLog): Cancel {
   const stop = new AbortController();
   const abort = new AbortController();
   let isGraceful = false;
+  let isCancelled = false;
   let timer: NodeJS.Timeout | undefined;
 
   const cancel = () => {
-    if (stop.signal.aborted || !isGraceful) abort.abort();
-    if (stop.signal.aborted) return;
+    if (isCancelled || !isGraceful) abort.abort();
+    if (isCancelled) return;
+    isCancelled = true;
 
     if (isGraceful) log.info("Cancelled: stopping after the current nodes");
     else log.info("Cancelled: nothing on the cluster was changed");

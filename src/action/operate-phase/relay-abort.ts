@@ -18,6 +18,7 @@ import { type CommandContext, openCommand } from "../command/command-context.ts"
 import { commandIn, readRequestTime } from "../command/verify-command.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
+import { findJobStart } from "./next-run.ts";
 
 interface AbortScope {
   readonly cluster: Cluster;
@@ -157,9 +158,9 @@ async function readAborts(inbox: Inbox, { cluster, context }: AbortScope, signal
   return isComplete;
 }
 
-async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<CommentCursor | undefined> {
+async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<CommentCursor> {
   const since = relay.paused ? findGapStart(relay.paused) : await readStart(relay, signal);
-  return since === undefined ? undefined : { since, lastId: 0 };
+  return { since, lastId: 0 };
 }
 
 /** Finds since when no job has read the comments. An abort from before the approval doesn't count. */
@@ -174,8 +175,8 @@ function findGapStart({ pausedAt = 0, approval }: NonNullable<Relay["paused"]>):
  * The job of an abort that is posted during the plan may get the runner only after this job. So that time counts too.
  */
 async function readStart({ context: { repository } }: Relay, signal: AbortSignal) {
-  const jobs = await listJobs(repository.github, Number(repository.run.id), { signal });
-  return (jobs.find(isPlanJob) ?? jobs.find(({ status }) => status === "in_progress"))?.startedAt;
+  const planJob = await readPlanJob({ ...repository, signal });
+  return new Date(planJob?.startedAt ?? (await findJobStart({ ...repository, signal }))).toISOString();
 }
 
 function findAbort(body: string, cluster: Cluster): Command | undefined {

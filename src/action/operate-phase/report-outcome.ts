@@ -19,9 +19,9 @@ import { renderRefusal } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
 import type { UserError } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
-import { replyPlace } from "../command/command-context.ts";
+import { commandPlace, replyPlace } from "../command/command-context.ts";
 import { publishPlan } from "../command/operation-plan.ts";
-import { showStatus, writeStatus } from "../command/show-status.ts";
+import { composeStatusReply, writeStatus } from "../command/show-status.ts";
 import { operationCheckOf } from "../command/sync-check.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
@@ -114,7 +114,13 @@ export async function reportLockCommand(
   const isUnlock = verified.command.name === "unlock";
   const result = commentUrl ? link("the operation's comment", commentUrl) : link("the run", publisher.links.runUrl);
   const text = isUnlock ? "The lock is released." : `See ${result}.`;
-  await showStatus(verified, operationStates[shownState({ state, reason: progress?.reason })], text, publisher);
+  const status = composeStatusReply(
+    verified,
+    operationStates[shownState({ state, reason: progress?.reason })],
+    text,
+    publisher,
+  );
+  await writeStatus(commandPlace(verified.context, verified.operation.number), status, publisher);
 }
 
 /** Explains why a command didn't run, in the job summary and in the command's comment. */

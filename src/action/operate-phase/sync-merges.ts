@@ -13,7 +13,7 @@ import { readPushes } from "../../operations/on-merge/find-push.ts";
 import type { Branch, StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, isTransient, syncPorts } from "../../operations/on-merge/on-merge.ts";
 import { rulesOf } from "../../operations/state/approval.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isOutage, UserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
@@ -78,7 +78,7 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
     const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
     if (needsAnotherRun || releasesOthers) await runAgain(repository);
   } catch (thrown) {
-    if (!(thrown instanceof UserError && thrown.isOutage) || state === "refused") throw thrown;
+    if (!isOutage(thrown) || state === "refused") throw thrown;
     publisher.log.warn(`${thrown.message}. The next scheduled run will record the outcome.`);
   }
 }

@@ -1,7 +1,7 @@
 import { once } from "../../shared/memoize.ts";
 import { untilAborted } from "../../shared/network.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi } from "./github-error.ts";
+import { awaitApi, isUnavailable } from "./github-error.ts";
 
 export interface OwnComment {
   readonly id: number;
@@ -77,7 +77,7 @@ export const actionsLogin = "github-actions[bot]";
 
 const known = new WeakMap<GitHub, Promise<CommentIdentity>>();
 
-/** Reads the account that the token belongs to, once per connection. Falls back to `github-actions[bot]`. */
+/** Reads the account that the token belongs to, and caches any answer. Falls back to `github-actions[bot]`. */
 export function readIdentity(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
   // All callers share the request, so one caller's timeout must not abort it.
   const read = () => once(known, github, () => queryViewer(github));
@@ -91,7 +91,10 @@ export function readIdentity(github: GitHub, { signal }: GitHubCallOptions): Pro
 async function queryViewer(github: GitHub): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
   const call = graphql("{ viewer { login databaseId } }", { request: { retries: 1 } });
-  return parseViewer(await call.catch(() => undefined)) ?? { login: actionsLogin };
+  const answer = await call.catch((error: unknown) => {
+    if (isUnavailable(error)) known.delete(github);
+  });
+  return parseViewer(answer) ?? { login: actionsLogin };
 }
 
 /** Tells whether the author has the identity's ID or login. */

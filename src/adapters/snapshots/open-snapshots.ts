@@ -105,7 +105,8 @@ async function upload(path: string, destination: Destination, retry: Retry, abor
     return url;
   } catch (error) {
     // Retention never deletes a file that has no signature.
-    if (url) await removeUploaded(url, destination, abortable).catch(ignoreUserError);
+    const unsigned = url;
+    if (unsigned) await retry(() => removeUploaded(unsigned, destination, abortable)).catch(ignoreUserError);
     throw error;
   } finally {
     await removeLocal(path);

@@ -352,7 +352,7 @@ function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal,
  * A stop for an unhandled exception is a failure, because no user has cancelled anything.
  */
 function unlessStopped(result: ExecutionResult, execution: Execution): ExecutionResult {
-  const ending = result.state === "paused" ? (checkStop(execution) ?? result) : result;
+  const ending = result.state === "paused" ? (checkStop(execution, result.reason) ?? result) : result;
   const { reason } = execution.stop;
   return ending.state === "cancelled" && reason instanceof UnhandledError ? fail(reason.cause, execution) : ending;
 }

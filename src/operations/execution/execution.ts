@@ -10,6 +10,7 @@ import { tooLong } from "../rules/wait-or-pause.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
 import type { NodeState, OperationState, Reason } from "../state/operation.ts";
 import type { Baseline } from "../state/operation-record.ts";
+import { waitingCode } from "../state/operation-record.ts";
 import type { Observer } from "./create-observer.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
@@ -145,11 +146,16 @@ export function setState(
   if (state === "handed-over") journal.note(name, { kind: "hand-over" });
 }
 
-/** Returns a cancelled result if the operation was asked to stop. */
-export function checkStop({ stop, signal, journal }: Execution): ExecutionResult | undefined {
+/**
+ * Returns a cancelled result if the operation was asked to stop.
+ *
+ * @param pause why the operation would have paused otherwise. A problem that it waited for stays in the message.
+ */
+export function checkStop({ stop, signal, journal }: Execution, pause?: Reason): ExecutionResult | undefined {
   const by = journal.abortedBy();
   if (by === undefined && !stop.aborted && !signal.aborted) return undefined;
 
-  const message = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current nodes`;
+  const stopped = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current nodes`;
+  const message = pause?.code === waitingCode ? `${stopped}. ${pause.message}` : stopped;
   return { state: "cancelled", reason: { code: "cancelled", message, by } };
 }

@@ -17,6 +17,11 @@ export function backOffMs(waitedMs: number): number {
 /** Names the state that an attempt has found. It must not contain what changes all the time, such as a counter. */
 export type NoteState = (state: string) => void;
 
+interface PollTiming extends Timing {
+  /** A fixed pause between attempts, instead of a growing one. */
+  readonly intervalMs?: number;
+}
+
 /**
  * Calls `attempt` at growing intervals, at least once, until it returns a value. Undefined after the timeout.
  *
@@ -26,7 +31,7 @@ export type NoteState = (state: string) => void;
  */
 export async function poll<T>(
   attempt: (noteState: NoteState) => Promise<T | undefined>,
-  { clock, signal }: Timing,
+  { clock, signal, intervalMs }: PollTiming,
   seconds: number,
   endsAt = Number.POSITIVE_INFINITY,
 ) {
@@ -45,7 +50,7 @@ export async function poll<T>(
     const now = clock.now();
     const remainingMs = Math.min(advancedAt + seconds * 1000, endsAt) - now;
     if (remainingMs <= 0) return undefined;
-    await clock.sleep(Math.min(remainingMs, backOffMs(now - start)), signal);
+    await clock.sleep(Math.min(remainingMs, intervalMs ?? backOffMs(now - start)), signal);
   }
 }
 
@@ -146,15 +151,14 @@ export async function retryOutage<T>(call: () => Promise<T>, { clock, signal }: 
     return await call();
   } catch (error) {
     if (!isOutage(error)) throw error;
-    const slowClock: Clock = { now: () => clock.now(), sleep: () => clock.sleep(longestMs, signal) };
-    return retry(call, { clock: slowClock, signal }, outageSeconds, isOutage);
+    return retry(call, { clock, signal, intervalMs: longestMs }, outageSeconds, isOutage);
   }
 }
 
 /** Retries an idempotent call while it throws a UserError. After the timeout, it throws the last one. */
 export async function retry<T>(
   call: () => Promise<T>,
-  timing: Timing,
+  timing: PollTiming,
   seconds: number,
   isTemporary: (error: UserError) => boolean = () => true,
 ): Promise<T> {

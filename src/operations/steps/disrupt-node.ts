@@ -74,7 +74,7 @@ export async function afterFailure(context: NodeContext, error: unknown): Promis
   if (!(error instanceof UserError)) return error;
 
   const message = [error.message, ...(await describeInstall(context))].join(". ");
-  return new UserError(message, { code: error.code, hint: error.hint, cause: error });
+  return new UserError(message, { code: error.code, hint: error.hint, isOutage: error.isOutage, cause: error });
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Opens a TCP connection through a proxy. The caller starts TLS inside it, so the proxy can't read the traffic. */
+
 import { once } from "node:events";
 import { request } from "node:http";
 import { connect, isIP, isIPv6, type Socket } from "node:net";
@@ -6,7 +7,7 @@ import { connect as connectTls } from "node:tls";
 import { systemErrorCode } from "../errors.ts";
 import type { ProxyTarget } from "./choose-proxy.ts";
 import { type ProxyServer, parseProxy } from "./parse-proxy.ts";
-import { ProxyError, SilentProxyError } from "./proxy-error.ts";
+import { ProxyError, ProxyRefusedError, SilentProxyError } from "./proxy-error.ts";
 
 /**
  * Asks the proxy at this URL for a connection to the target. The proxy resolves the target's name.
@@ -15,7 +16,7 @@ import { ProxyError, SilentProxyError } from "./proxy-error.ts";
  */
 export async function openTunnel(url: string, target: ProxyTarget, limitMs: number): Promise<Socket> {
   const proxy = parseProxy(url);
-  if (proxy === undefined) throw new ProxyError("the proxy's address isn't a valid http, https or socks5 URL");
+  if (proxy === undefined) throw new ProxyRefusedError("the proxy's address isn't a valid http, https or socks5 URL");
 
   const socket = dial(proxy);
   const timeout = Promise.withResolvers<never>();
@@ -56,7 +57,8 @@ async function requestByHttp(socket: Socket, proxy: ProxyServer, { host, port }:
   }
 
   const [{ statusCode }] = await once(outgoing.end(), "connect");
-  if (statusCode === 407) throw failed(proxy, loginRefused);
+  if (statusCode === 407) throw refused(proxy, loginRefused);
+  if (statusCode === 403) throw refused(proxy, "responded with 403");
   if (statusCode !== 200) throw failed(proxy, `responded with ${statusCode}`);
 }
 
@@ -71,10 +73,11 @@ async function requestBySocks(socket: Socket, proxy: ProxyServer, { host, port }
     destination: { host, port },
   }).catch((error: unknown) => {
     const isLogin = error instanceof Error && /authentication/i.test(error.message);
-    throw failed(proxy, isLogin ? loginRefused : "didn't open a connection");
+    throw isLogin ? refused(proxy, loginRefused) : failed(proxy, "didn't open a connection");
   });
 }
 
 export const loginRefused = "needs a valid user name and password";
 
+const refused = ({ label }: ProxyServer, reason: string) => new ProxyRefusedError(`the proxy ${label} ${reason}`);
 const failed = ({ label }: ProxyServer, reason: string) => new ProxyError(`the proxy ${label} ${reason}`);

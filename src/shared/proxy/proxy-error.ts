@@ -6,6 +6,9 @@ export class ProxyError extends Error {
 /** The proxy didn't answer in time. It may be waiting for a target that is down. */
 export class SilentProxyError extends ProxyError {}
 
+/** The proxy's address is invalid, or the proxy has rejected the login or the target. A retry won't help. */
+export class ProxyRefusedError extends ProxyError {}
+
 export const proxyHint = "Check the proxy. If this address needs none, add it to no_proxy.";
 
 /** Finds the ProxyError in an error or its causes. Its message is safe to show, and begins with "the proxy". */

@@ -9,6 +9,7 @@ import type { Symptom } from "../../../health/node-symptoms.ts";
 import { admits } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
+import { checkStop } from "../../execution/execution.ts";
 import type { NodeContext, NodeTask, NodeView, Verification } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { hashFields } from "../../rules/affected-nodes.ts";
@@ -38,7 +39,7 @@ export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
   readonly view: NodeView;
   readonly awaitCordons: DrainOptions["awaitCordons"];
-  /** The nodes whose work has gone back to `decide` after its preparation. Once for each node, to avoid an endless loop. */
+  /** The nodes whose work has gone back to `decide` after its preparation. Only an abort sends a node back twice. */
   readonly prepared: Set<string>;
 }
 
@@ -86,7 +87,8 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
 }
 
 /** Returns a function that throws StaleDecision if `decide` has to be asked again. */
-function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster, journal }: Execution): () => void {
+function watchPreparation({ node: name, prepared }: NodeChange, execution: Execution): () => void {
+  const { clock, cluster, journal } = execution;
   const startedAt = clock.now();
   const earlier = journal.entry(name);
 
@@ -97,7 +99,8 @@ function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster
       throw new StaleDecision();
     }
 
-    if (prepared.has(name) || !isStale(clock.now() - startedAt, cluster)) return;
+    if (!isStale(clock.now() - startedAt, cluster)) return;
+    if (prepared.has(name) && checkStop(execution) === undefined) return;
     prepared.add(name);
     throw new StaleDecision();
   };
