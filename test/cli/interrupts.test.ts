@@ -19,6 +19,14 @@ describe("listenForInterrupts()", () => {
     expect(exits).toEqual([130]);
   });
 
+  test("lets the current nodes finish at the first Ctrl-C after a crash", () => {
+    const { process, interrupts } = start();
+    interrupts.deferInterrupt();
+    interrupts.crash(new Error("a bug"));
+    process.emit("SIGINT");
+    expect(interrupts.signal.aborted).toBe(false);
+  });
+
   test("stops, then aborts, then exits after deferInterrupt()", () => {
     const { process, exits, interrupts } = start();
     const stop = interrupts.deferInterrupt();

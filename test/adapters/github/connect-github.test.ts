@@ -88,6 +88,14 @@ describe("readIdentity()", () => {
     expect(await readIdentity(connect(), calm)).toEqual({ login: "github-actions[bot]" });
   });
 
+  it("asks again after an outage", async () => {
+    const { connect, server } = await startTestGitHub();
+    const github = connect();
+    server.faults.add({ path: /graphql/, fault: { kind: "status", status: 503 }, times: 2 });
+    expect(await readIdentity(github, calm)).not.toHaveProperty("id");
+    expect(await readIdentity(github, calm)).toHaveProperty("id");
+  });
+
   it("asks once", async () => {
     const { connect, server } = await startTestGitHub();
     const github = connect();
