@@ -82,6 +82,8 @@ const guards = [
         inside("shared"),
         // The formats of the records that an adapter stores.
         "^src/(diff|health|operations/state)/[a-z-]+-schema\\.ts$",
+        // Revoking a permit changes the status of the stored journal.
+        "^src/operations/state/operation-status\\.ts$",
         // Which API a node has.
         "^src/talos/releases\\.ts$",
       ],

@@ -27,7 +27,7 @@ export interface OperationIntent {
   /** The nodes of the running batch that aren't back in service yet. */
   readonly underWay?: readonly string[];
   /** The nodes that had no taint before this operation changed them. */
-  readonly formerHosts?: readonly string[];
+  readonly formerPodHosts?: readonly string[];
   /** The node whose etcd member this operation may have removed already. */
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */

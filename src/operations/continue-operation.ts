@@ -12,13 +12,8 @@ import type { Abortable } from "../health/probes.ts";
 import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { UserError } from "../shared/errors.ts";
-import {
-  blockingErrors,
-  executePlan,
-  isOwnCordon,
-  type OperationContext,
-  openOperation,
-} from "./engine/execute-plan.ts";
+import { isOwnCordon } from "./engine/current-findings.ts";
+import { blockingErrors, executePlan, type OperationContext, openOperation } from "./engine/execute-plan.ts";
 import { invalidJournal } from "./engine/gates/gate-lock.ts";
 import { changedParts, changedSince, planChanged, withCurrentJobs } from "./engine/planning/compare-digests.ts";
 import { type ExecutablePlan, isNode, replaceFindings } from "./engine/planning/executable-plan.ts";
@@ -36,14 +31,8 @@ import { awaitSettled } from "./engine/resume.ts";
 import { releaseUnused } from "./execution/journal.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
 import type { Reason } from "./state/operation.ts";
-import {
-  baselineOf,
-  isDone,
-  isFinished,
-  isStopped,
-  type NodeRecord,
-  type OperationRecord,
-} from "./state/operation-record.ts";
+import { baselineOf, isDone, isFinished, type NodeRecord, type OperationRecord } from "./state/operation-record.ts";
+import { isStopped, stateOf } from "./state/operation-status.ts";
 
 export interface ContinueRequest {
   /** From the settings of the default branch. */
@@ -160,8 +149,8 @@ function restoredSince({ id, command }: OperationRecord): UserError {
  *
  * An operation's own snapshot has its journal, even if the operation has finished long ago.
  */
-function isFromSnapshot({ raftIndex = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
-  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndex;
+function isFromSnapshot({ raftIndexAtStart = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
+  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndexAtStart;
 }
 
 /** Reads the journal to resume, without acquiring the lock. */
@@ -175,7 +164,7 @@ async function findRecord(request: ContinueRequest, { write, holder }: OperatePo
 
   const { record } = state;
   if (record === undefined || record.cluster !== cluster.name) throw noJournal(state);
-  if (record.state === "succeeded" || record.state === "refused") throw nothingToContinue();
+  if (stateOf(record) === "succeeded" || stateOf(record) === "refused") throw nothingToContinue();
   if (id !== undefined && id !== record.id) throw nothingToContinue();
 
   // It may have stopped since the caller has verified its approval.
@@ -184,9 +173,9 @@ async function findRecord(request: ContinueRequest, { write, holder }: OperatePo
   return record;
 }
 
-function stoppedSince({ state }: OperationRecord): UserError {
+function stoppedSince(record: OperationRecord): UserError {
   const hint = "Run `continue` to get a new approval for the rest.";
-  const reason = state === "failed" ? "it has failed" : "it was aborted";
+  const reason = stateOf(record) === "failed" ? "it has failed" : "it was aborted";
   return new UserError(`Cannot resume: ${reason}`, { code: "plan_changed", hint });
 }
 
@@ -199,7 +188,7 @@ async function reopen(
   options: OperateOptions,
 ): Promise<{ readonly context: OperationContext; readonly refusal: Reason | undefined }> {
   const record = held.previous;
-  if (record === undefined || record.id !== found.id || record.state !== found.state) throw nothingToContinue();
+  if (record === undefined || record.id !== found.id || stateOf(record) !== stateOf(found)) throw nothingToContinue();
 
   const { approval } = request;
   const { spec, plan, digest, refusal } = await planRest(record, request, ports, options);

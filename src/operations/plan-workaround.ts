@@ -9,9 +9,9 @@ import { ignoreUserError } from "../shared/errors.ts";
 import { applyOperation } from "./apply/definition.ts";
 import { readLock } from "./engine/gates/gate-lock.ts";
 import { gateUnfinished } from "./engine/gates/gate-unfinished.ts";
-import { asGivenUp } from "./engine/give-up.ts";
 import type { OperationPlan, OperationSpec, PreparePorts } from "./engine/planning/operation-spec.ts";
 import { prepare } from "./engine/prepare.ts";
+import { transitionStatus } from "./state/operation-status.ts";
 
 type Apply = Command & OperationCommandOf<"apply">;
 
@@ -90,7 +90,10 @@ async function findSteps(
   const isIdle = found.kind === "free" || (found.kind === "operation" && found.expired);
   if (!isIdle) return undefined;
 
-  const lock = { ...found, record: found.record && asGivenUp(found.record, spec.requester) };
+  const lock = {
+    ...found,
+    record: found.record && transitionStatus(found.record, { kind: "discard", by: spec.requester }),
+  };
   const trial = { ...spec, commandText: formatCommand(spec.command), diff: undefined };
   const plan = await prepare(applyOperation, trial, ports, { signal, lock });
   const errors = errorsOf(plan.prepared.findings);

@@ -11,6 +11,7 @@ import {
   type NodePhase,
   type OperationRecord,
 } from "../operations/state/operation-record.ts";
+import { pauseReasonOf, stateOf } from "../operations/state/operation-status.ts";
 import { shortList } from "../shared/plain-text.ts";
 
 export interface JournalContext {
@@ -37,13 +38,14 @@ const waitsFor: Readonly<Record<string, string>> = {
 export function describeJournal(record: OperationRecord, context: JournalContext): JournalSummary {
   if (context.isRunning) return { kind: "running", text: `running${onNodes(record, "changing", "reverting")}` };
 
-  if (record.givenUpBy !== undefined) return { kind: "stopped", text: `given up by ${record.givenUpBy}` };
+  if (record.status.kind === "discarded") return { kind: "stopped", text: `given up by ${record.status.by}` };
 
   const openNodes = onNodes(record, "changing", "failed", "reverting");
-  if (record.state === "failed") return { kind: "stopped", text: `failed${openNodes}` };
-  if (record.state === "cancelled") return { kind: "stopped", text: `stopped${openNodes}` };
-  if (record.state === "running") return describeLoss(`interrupted${openNodes}`, record, context);
-  if (record.state === "handed-over") return { kind: "stopped", text: "waits for another runner" };
+  if (stateOf(record) === "failed") return { kind: "stopped", text: `failed${openNodes}` };
+  if (record.status.kind === "interrupted") return { kind: "stopped", text: `interrupted${openNodes}` };
+  if (stateOf(record) === "cancelled") return { kind: "stopped", text: `stopped${openNodes}` };
+  if (stateOf(record) === "running") return describeLoss(`interrupted${openNodes}`, record, context);
+  if (stateOf(record) === "handed-over") return { kind: "stopped", text: "waits for another runner" };
   if (awaitsNextRun(record, context.now)) return { kind: "waiting", text: "approved, continues in the next run" };
   return describePause(record, context);
 }
@@ -67,13 +69,13 @@ function resumesByItself(record: OperationRecord, cluster: JournalContext["clust
 }
 
 function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
-  const { pausedFor = "", nodes } = record;
+  const pausedFor = pauseReasonOf(record) ?? "";
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
   if (!resumesByItself(record, cluster, window?.opensAt ?? now)) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
   }
 
-  const hasBegun = nodes.some(wasTouched);
+  const hasBegun = record.nodes.some(wasTouched);
   const verb = hasBegun ? "continues" : "starts";
   if (window) return { kind: "waiting", text: `scheduled, ${verb} ${openingText(window)}` };
   if (pausedFor === "outside_window") return { kind: "waiting", text: `scheduled, ${verb} with the next run` };

@@ -2,7 +2,9 @@
 
 import type { LockState } from "../operations/ports/cluster-lock.ts";
 import type { LastApplied, Trial } from "../operations/state/merge-schema.ts";
-import { isWaiting, type OperationRecord, statesIn } from "../operations/state/operation-record.ts";
+import { isUnsettled } from "../operations/state/node-attempt.ts";
+import { isWaiting, type OperationRecord } from "../operations/state/operation-record.ts";
+import { stateOf } from "../operations/state/operation-status.ts";
 import { describeJournal, type JournalContext } from "./describe-journal.ts";
 
 export interface SyncState {
@@ -48,32 +50,32 @@ export function pendingOperation(
   const isRunning = lock.kind === "operation" && !lock.expired;
   const { kind, text } = describeJournal(record, { cluster, now, isRunning });
   if (kind === "running") return { record, text, state: kind };
-  if (record.givenUpBy !== undefined) return { record, text, state: "ended" };
+  if (record.status.kind === "discarded") return { record, text, state: "ended" };
   if (isStuck(record)) return { record, text, state: "stuck" };
   if (kind === "waiting") return { record, text: lock.kind === "person" ? "waits for the lock" : text, state: "waits" };
-  return { record, text, state: record.state === "cancelled" ? "ended" : "stuck" };
+  return { record, text, state: stateOf(record) === "cancelled" ? "ended" : "stuck" };
 }
 
 /** Checks whether a push that has called a person is settled once the nodes match Git. */
 export function endsWithMatch({ push, lock }: SyncState): boolean {
   // An operation can fail after its last node has got the change.
-  const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.givenUpBy !== undefined);
+  const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.status.kind === "discarded");
   return isIdle && (push?.state === "asks" || push?.state === "failed");
 }
 
 /** Returns the journal, whoever holds the lock. */
 export const journalOf = (lock: LockState) => (lock.kind === "person" ? lock.suspended : lock.record);
 
-/** Checks whether an operation has failed, has waited too long, or was stopped in the middle of a node. */
+/** Checks whether an operation has failed, was interrupted, has waited too long, or was stopped in the middle of a node. */
 export function isStuck(record: OperationRecord): boolean {
-  return (
-    isWaiting(record) || record.state === "failed" || (record.state === "cancelled" && listUnsettled(record).length > 0)
-  );
+  const { kind } = record.status;
+  if (kind === "cancelled") return listUnsettled(record).length > 0;
+  return kind === "failed" || kind === "interrupted" || isWaiting(record);
 }
 
 /** Names the nodes that an operation has begun to change, and hasn't finished. */
 export function listUnsettled(record: OperationRecord): readonly string[] {
-  return statesIn(record, []).flatMap(({ name, state }) => (state === "failed" || state === "running" ? name : []));
+  return record.nodes.filter((entry) => entry.fault === "failed" || isUnsettled(entry)).map(({ name }) => name);
 }
 
 /** Groups the nodes that differ for the same reason. */

@@ -9,6 +9,7 @@ import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { issueMarker } from "../../src/shared/own-issue.ts";
 import { startTestGitHub } from "../support/github.ts";
+import { pausedFor } from "../support/journals.ts";
 import { quietJob } from "../support/quiet-job.ts";
 
 const cluster = chooseCluster(await readSettings(await openWorkspace("examples/talos-v1.11")), { name: "main" });
@@ -47,7 +48,7 @@ async function startJob() {
     const requests: string[] = [];
     const ports = {
       cluster,
-      paused: pausedAt === 0 ? undefined : { pausedAt },
+      paused: pausedAt === 0 ? undefined : { status: pausedFor("time_limit", pausedAt) },
       context: { repository: { ...job.repository, github } },
       lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
       publisher: { log, react: async () => undefined },

@@ -1,8 +1,9 @@
 /** Random merges, pushes, kills and window edges. The invariants are the five rules of docs/guides/on-merge.md, and a true dashboard. */
+
 import fc from "fast-check";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
-import { asGivenUp } from "../../src/operations/engine/give-up.ts";
 import { cancelOpenPush } from "../../src/operations/on-merge/on-merge.ts";
+import { transitionStatus } from "../../src/operations/state/operation-status.ts";
 import { type MergeScene, mergeScene, type Shown, type Values } from "../support/world/merge-scene.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import { readDashboard } from "../support/world/read-dashboard.ts";
@@ -199,7 +200,7 @@ async function interfere(kind: string, model: Model): Promise<void> {
     model.isSuspended = findBehind(scene.configAt(scene.head), scene).length > 0;
     await scene.abort();
     // The command also gives up a journal that no process is running.
-    scene.world.record &&= asGivenUp(scene.world.record, "bob");
+    scene.world.record &&= transitionStatus(scene.world.record, { kind: "discard", by: "bob" });
   }
   if (kind === "abort on GitHub") await cancelOpenPush("bob", scene.contextOf(scene.process()));
   await scene.world.time.elapse(kind === "weeks pass" ? 15 * 24 * hourMs : 1000);

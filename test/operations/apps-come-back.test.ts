@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import type { KubernetesPod } from "../../src/health/observation.ts";
-import { asGivenUp } from "../../src/operations/engine/give-up.ts";
+import { transitionStatus } from "../../src/operations/state/operation-status.ts";
 import { nodesHeadline } from "../../src/report/health/summarize-cluster.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { starting } from "../support/world/app-scheduler.ts";
@@ -34,7 +34,7 @@ async function losing(names: string[], state: Partial<KubernetesPod> = starting,
 }
 
 function abort(world: World): void {
-  world.record = world.record && asGivenUp(world.record, "alice");
+  world.record = world.record && transitionStatus(world.record, { kind: "discard", by: "alice" });
 }
 
 describe("an app that doesn't come back", () => {

@@ -103,8 +103,8 @@ describe("continueOperation() writes nothing", () => {
 
   it.each<[string, Partial<OperationRecord>, Partial<ContinueRequest>]>([
     ["another cluster's operation", { cluster: "staging" }, {}],
-    ["an operation that has succeeded", { state: "succeeded" }, {}],
-    ["an operation that was refused", { state: "refused" }, {}],
+    ["an operation that has succeeded", { status: { kind: "succeeded" } }, {}],
+    ["an operation that was refused", { status: { kind: "refused" } }, {}],
     ["another operation than the one that was handed over", {}, { id: "other" }],
   ])("for %s", async (_, changes, asked) => {
     const { world, record, resume } = await interrupted();
@@ -116,7 +116,7 @@ describe("continueOperation() writes nothing", () => {
 
   it.each(["failed", "cancelled"] as const)("under an inherited approval, if it has %s since", async (state) => {
     const { world, record, resume } = await interrupted();
-    world.record = { ...record, state };
+    world.record = { ...record, status: { kind: state } };
 
     await expect(resume({ id: record.id })).rejects.toMatchObject({ code: "plan_changed" });
     expect(world.log).toEqual([]);
@@ -143,7 +143,7 @@ describe("continueOperation() writes nothing", () => {
   it.each<[string, Partial<OperationRecord> | undefined]>([
     ["finished", undefined],
     ["replaced", { id: "other" }],
-    ["aborted", { state: "cancelled" }],
+    ["aborted", { status: { kind: "cancelled" } }],
   ])("if the operation was %s just before it got the lock", async (_, changes) => {
     const { world, record, resume } = await interrupted();
     world.record = changes && { ...record, ...changes };
@@ -163,7 +163,7 @@ describe("prepareResume()", () => {
 
   it.each<[string, Partial<OperationRecord>, string]>([
     ["another cluster's journal", { cluster: "staging" }, "nothing_to_continue"],
-    ["a journal that a snapshot brought back", { raftIndex: Number.MAX_SAFE_INTEGER }, "nothing_to_continue"],
+    ["a journal that a snapshot brought back", { raftIndexAtStart: Number.MAX_SAFE_INTEGER }, "nothing_to_continue"],
     ["a command that it doesn't know", { command: "status" }, "nothing_to_continue"],
   ])("refuses %s", async (_, changes, code) => {
     await expect((await interrupted()).prepare(changes)).rejects.toMatchObject({ code });

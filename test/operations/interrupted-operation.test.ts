@@ -126,7 +126,7 @@ describe("operate() when a node rejects the config", () => {
   it("keeps the journal while a node is cordoned", async () => {
     const scene = await killedAfter("install w1", upgrade, options);
     await scene.operate("apply w1");
-    expect(scene.world.record).toMatchObject({ command: "apply w1", state: "failed" });
+    expect(scene.world.record).toMatchObject({ command: "apply w1", status: { kind: "failed" } });
   });
 });
 

@@ -405,7 +405,7 @@ describe("the Job after", () => {
     const metadata = { ...other, labels: { "talos-chatops/when": "before" } };
     const manifest = { apiVersion: "batch/v1", kind: "Job", metadata };
     world.jobs.set(other.name, { manifest, endsAt: Number.POSITIVE_INFINITY });
-    world.record = world.record && { ...world.record, hook: other };
+    world.record = world.record && { ...world.record, carryover: { ...world.record.carryover, runningHook: other } };
     script(world, {});
 
     expect((await resume())?.progress.state).toBe("succeeded");
@@ -417,6 +417,6 @@ describe("the Job after", () => {
     script(world, { before: { ms: 60 * minute, stopMs: 60 * minute } });
     const result = await operate("reboot w1");
     expect(result?.progress.reason?.message).toMatch(/can't start \(the pod of the earlier Job \S+ doesn't stop/);
-    expect([story(world), world.record?.owesAfterJobs]).toEqual(["before", true]);
+    expect([story(world), world.record?.carryover.afterJobsDue]).toEqual(["before", true]);
   });
 });

@@ -155,7 +155,7 @@ describe("the journal of an operation", () => {
     await scene.operate("sync", killed);
 
     Object.assign(scene.world.record?.digestParts ?? {}, digest.parts);
-    Object.assign(scene.world.record?.nodes[0] ?? {}, { sent: [sha256(scene.world.at("w1").config)] });
+    Object.assign(scene.world.record?.nodes[0] ?? {}, { sentConfigs: [sha256(scene.world.at("w1").config)] });
     expect((await scene.continue())?.progress.state).toBe("succeeded");
   });
 });

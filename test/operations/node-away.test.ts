@@ -126,7 +126,7 @@ it("abort keeps what the journal knows, so continue still resumes the operation"
   const failed = world.record;
 
   await abort(scene);
-  expect(world.record).toEqual({ ...failed, givenUpBy: "bob" });
+  expect(world.record).toEqual({ ...failed, status: { kind: "discarded", by: "bob", hadFailed: true } });
 
   world.boot(world.at("m2"));
   await world.time.elapse(120_000);

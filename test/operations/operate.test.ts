@@ -84,7 +84,7 @@ describe("operate() upgrade", () => {
       expect(result?.progress).toMatchObject({ state: "failed", reason: { code } });
       expect(scene.world.at("m2").phase).toBe(phase);
       expect(scene.world.at("m2").cordon === undefined ? "uncordoned" : "cordoned").toBe(cordon);
-      expect(scene.world.record).toMatchObject({ state: "failed" });
+      expect(scene.world.record).toMatchObject({ status: { kind: "failed" } });
       expect(scene.world.lease).toBeUndefined();
     },
   );
@@ -176,7 +176,7 @@ describe("operate() signals", () => {
     const result = await scene.operate(upgrade, { stop: stop.signal });
     expect(states(result)).toEqual(["w1 done", "m2 not-started", "m3 not-started", "m1 not-started"]);
     expect(result?.progress.state).toBe("cancelled");
-    expect(scene.world.record).toMatchObject({ state: "cancelled" });
+    expect(scene.world.record).toMatchObject({ status: { kind: "cancelled" } });
   });
 
   it("stops immediately, and can be resumed", async () => {
@@ -223,7 +223,7 @@ describe("operate() on the runner's own node", () => {
     expect(states(result)).toEqual(["m2 done", "m3 done", "m1 done", "w1 handed-over"]);
     expect(result?.progress.state).toBe("handed-over");
     expect(handed).toEqual([result?.progress.id]);
-    expect(scene.world).toMatchObject({ lease: undefined, record: { state: "handed-over" } });
+    expect(scene.world).toMatchObject({ lease: undefined, record: { status: { kind: "handed-over" } } });
     const rest = await scene.continue({ runner: { inCluster: true, node: "m1" } });
     expect(rest?.progress).toMatchObject({ state: "succeeded", id: result?.progress.id });
     expect(scene.world.at("w1").runs.version).toBe("v1.13.9");

@@ -7,7 +7,7 @@ import { defaultSettingsPath } from "../../src/desired/cluster/cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import type { SafePlan } from "../../src/diff/redaction/redacted.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
-import { asGivenUp } from "../../src/operations/engine/give-up.ts";
+import { transitionStatus } from "../../src/operations/state/operation-status.ts";
 import { type PlanRequest, planChanges } from "../../src/plan/plan-changes.ts";
 import { describePreparation } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
@@ -222,6 +222,6 @@ it("a plan no longer warns of an unfinished operation after `abort`", async () =
   expect((await scene.prepare("sync")).findings).toMatchObject([{ code: "operation_unfinished", severity: "warning" }]);
 
   assert(scene.world.record);
-  scene.world.record = asGivenUp(scene.world.record, "octocat");
+  scene.world.record = transitionStatus(scene.world.record, { kind: "discard", by: "octocat" });
   expect((await scene.prepare("sync")).findings).toMatchObject([{ code: "operation_unfinished", severity: "info" }]);
 });

@@ -2,21 +2,21 @@ import { expect, test } from "vitest";
 import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { describeJournal, type JournalContext } from "../../src/report/describe-journal.ts";
 import { begin, checksPassed, complete, entryAfter, write } from "../support/entry-after.ts";
+import { emptyJournal, pausedFor } from "../support/journals.ts";
 
 const now = Date.parse("2026-03-25T12:00:00Z");
 const windows = [{ days: ["sat"], from: "02:00", to: "05:00", timezone: "Europe/Berlin" }] as const;
 const requester = { login: "alice", id: 1 };
-const approval = { kind: "merge", at: now, requester, approvedBy: [], rules: "", desired: "hash" } as const;
+const approval = { kind: "merge", at: now, requester, approvedBy: [], approvalSettings: "", desired: "hash" } as const;
 const waiting: OperationRecord = {
-  version: 1,
+  ...emptyJournal,
   id: "20260325-120000-sync-1f3c",
   command: "sync",
   cluster: "home",
   revision: "abc",
   requester: "alice",
   startedAt: now,
-  state: "paused",
-  pausedFor: "outside_window",
+  status: pausedFor("outside_window"),
   digest: "",
   digestParts: {},
   nodes: [entryAfter("node-1")],
@@ -41,15 +41,25 @@ test.each<[string, Partial<OperationRecord>, Partial<JournalContext>, string]>([
   ],
   ["a sync from the CLI", { approval: undefined }, {}, forPerson],
   ["an approval that has expired", { approval: { ...approval, at: 0 } }, {}, forPerson],
-  ["a running operation", { state: "running", nodes: changing }, { isRunning: true }, "running: running on node-1"],
+  [
+    "a running operation",
+    { status: { kind: "running" }, nodes: changing },
+    { isRunning: true },
+    "running: running on node-1",
+  ],
   [
     "a killed process",
-    { state: "running", nodes: changing },
+    { status: { kind: "running" }, nodes: changing },
     {},
     "waiting: interrupted on node-1, continues with the next scheduled run",
   ],
-  ["a killed CLI", { state: "running", nodes: changing, approval: undefined }, {}, "stopped: interrupted on node-1"],
-  ["a failure", { state: "failed", nodes: changing }, {}, "stopped: failed on node-1"],
+  [
+    "a killed CLI",
+    { status: { kind: "running" }, nodes: changing, approval: undefined },
+    {},
+    "stopped: interrupted on node-1",
+  ],
+  ["a failure", { status: { kind: "failed" }, nodes: changing }, {}, "stopped: failed on node-1"],
 ])("describeJournal() describes %s", (_, record, context, expected) => {
   const cluster = { onMerge: "sync", windows } as const;
   const { kind, text } = describeJournal({ ...waiting, ...record }, { cluster, now, isRunning: false, ...context });

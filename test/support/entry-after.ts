@@ -9,7 +9,11 @@ export const before: Baseline = { config: "old", system: "v1.13.8", symptoms: []
 export const begin = { kind: "begin", before } as const;
 export const write = (step: WriteStep) => ({ kind: "write", step, at: 0 }) as const;
 /** The task ends, and the node is verified. */
-export const complete = { kind: "complete", hasWorked: true, verified: { boot: undefined, podKeys: [] } } as const;
+export const complete = {
+  kind: "complete",
+  hasWorked: true,
+  verified: { boot: undefined, passedPodProbes: [] },
+} as const;
 export const completeRevertible = { ...complete, revertible: { before, system: "new", hasRebooted: false } } as const;
 export const checksPassed = { kind: "checks-passed" } as const;
 export const revert = { kind: "revert", cause: "harm", failure: "it is not Ready", before } as const;

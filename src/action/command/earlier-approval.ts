@@ -4,6 +4,7 @@
  * The run that an operation has started goes on as the same job would have. A person may come days later, so
  * everything that the approval relied on is read again.
  */
+
 import { readThread } from "../../adapters/github/thread.ts";
 import { readRun } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
@@ -12,7 +13,9 @@ import { installsMachines, riskOf } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeInvalidReason, findInvalidReason, isFromGit } from "../../operations/state/approval.ts";
+import type { OperationState } from "../../operations/state/operation.ts";
 import type { JournalApproval, OperationRecord } from "../../operations/state/operation-record.ts";
+import { pauseTimeOf, stateOf } from "../../operations/state/operation-status.ts";
 import { UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { CommandContext } from "./command-context.ts";
@@ -53,14 +56,14 @@ export function approvalEnded(reason: string): UserError {
   return new UserError(`Cannot resume under the earlier approval. ${reason}`, { code: "approval_missing", hint });
 }
 
-const whyNotPaused: Partial<Record<OperationRecord["state"], string>> = {
+const whyNotPaused: Partial<Record<OperationState, string>> = {
   failed: "The operation has failed",
   cancelled: "The operation was stopped",
   "handed-over": "The operation was left for another runner",
 };
 
 function whyNotResumable({ record, command }: ResumeSubject): string | undefined {
-  if (record.state !== "paused") return whyNotPaused[record.state] ?? "The operation was interrupted";
+  if (stateOf(record) !== "paused") return whyNotPaused[stateOf(record)] ?? "The operation was interrupted";
   // Its approver has agreed to lose the data of that moment.
   return riskOf(command) === "destroy" ? "The command is destructive" : undefined;
 }
@@ -95,11 +98,11 @@ export const notNextRun = "The operation didn't start this run";
  *
  * Any writer's workflow can start such a run. At that moment, it does only what was about to happen anyway.
  */
-async function verifyNextRun({ approval, pausedAt = 0 }: OperationRecord, { event, repository }: CommandContext) {
+async function verifyNextRun(record: OperationRecord, { event, repository }: CommandContext) {
   const run = await readRun(repository.github, Number(repository.run.id), repository);
-  const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pausedAt + maxDispatchMs;
+  const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pauseTimeOf(record) + maxDispatchMs;
   // The run stops if its pull request is closed, so it can't choose another one.
-  const hasSamePullRequest = event.pullRequest === approval?.pullRequest;
+  const hasSamePullRequest = event.pullRequest === record.approval?.pullRequest;
   return startedAtPause && hasSamePullRequest ? undefined : notNextRun;
 }
 

@@ -12,7 +12,8 @@ import { checkedSha, type Pushes, type StoredBranch } from "../../operations/on-
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { suspendedSince } from "../../operations/rules/suspension.ts";
 import { expiryOf, isAborted } from "../../operations/state/approval.ts";
-import { isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { isStopped } from "../../operations/state/operation-status.ts";
 import { definitionOf } from "../../operations/table.ts";
 import type { PendingPush, SyncState } from "../../report/sync-state.ts";
 import { journalOf } from "../../report/sync-state.ts";

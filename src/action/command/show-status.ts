@@ -1,7 +1,8 @@
 /** Updates a command's comment while no operation shows its progress there. */
 
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
-import { isScheduled, isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isScheduled, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isStopped, stateOf } from "../../operations/state/operation-status.ts";
 import { approvalText, commandTitle, openStates, replaceStatus } from "../../report/operation/command-status.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { footerLine } from "../../report/text/markdown.ts";
@@ -55,7 +56,7 @@ export async function showDiscarded(
 ): Promise<void> {
   const { links, redactor } = publisher;
   const { id, command, cluster, approval } = record;
-  const wasWaiting = record.state === "paused" || (isScheduled(record) && !isStopped(record));
+  const wasWaiting = stateOf(record) === "paused" || (isScheduled(record) && !isStopped(record));
   if (approval?.pullRequest === undefined || !wasWaiting) return;
 
   const title = commandTitle(redactor.data({ command, cluster }));

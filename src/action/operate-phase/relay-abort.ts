@@ -13,6 +13,7 @@ import type { Timing } from "../../operations/execution/poll.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import { isAborted } from "../../operations/state/approval.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { pauseTimeOf } from "../../operations/state/operation-status.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, openCommand } from "../command/command-context.ts";
 import { commandIn, readRequestTime } from "../command/verify-command.ts";
@@ -29,7 +30,7 @@ interface Relay extends AbortScope {
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
   /** The journal, if the job continues the operation of an earlier one. */
-  readonly paused?: Pick<OperationRecord, "pausedAt" | "approval">;
+  readonly paused?: Pick<OperationRecord, "status" | "approval">;
 }
 
 /** A workflow's token has 1,000 API calls per hour. */
@@ -164,9 +165,9 @@ async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<Comme
 }
 
 /** Finds since when no job has read the comments. An abort from before the approval doesn't count. */
-function findGapStart({ pausedAt = 0, approval }: NonNullable<Relay["paused"]>): string {
-  const lastReadAt = pausedAt - 4 * pollEveryMs;
-  return new Date(Math.max(lastReadAt, approval?.at ?? 0)).toISOString();
+function findGapStart(paused: NonNullable<Relay["paused"]>): string {
+  const lastReadAt = pauseTimeOf(paused) - 4 * pollEveryMs;
+  return new Date(Math.max(lastReadAt, paused.approval?.at ?? 0)).toISOString();
 }
 
 /**

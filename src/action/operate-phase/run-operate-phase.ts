@@ -13,10 +13,10 @@ import { rulesOf } from "../../operations/state/approval.ts";
 import {
   isBetweenJobs,
   isScheduled,
-  isStopped,
   type JournalApproval,
   type OperationRecord,
 } from "../../operations/state/operation-record.ts";
+import { isStopped } from "../../operations/state/operation-status.ts";
 import { announceOperation } from "../../report/announce/announce-operation.ts";
 import type { Announcer } from "../../report/announce/announcer.ts";
 import { inComment } from "../../report/complete-hint.ts";
@@ -295,7 +295,7 @@ async function unlock(lock: ClusterLock, state: LockState, { digest, number }: P
 function describeResumed(state: LockState | undefined, verified: VerifiedOperation) {
   const record = state?.kind === "person" ? undefined : state?.record;
   const continued = verified.resumes !== undefined || keepsApproval(verified) ? record : undefined;
-  return { record, continued, tookOverNode: continued?.state === "handed-over" };
+  return { record, continued, tookOverNode: continued?.status.kind === "handed-over" };
 }
 
 /**
@@ -366,8 +366,15 @@ function approvalPort(verified: VerifiedOperation, resumed: OperationRecord | un
 
   const { cluster, command, approvedBy } = verified;
   const { author: requester, pullRequest } = verified.context.event;
-  const rules = rulesOf(cluster);
-  const approval: JournalApproval = { kind: "command", at: Date.now(), pullRequest, requester, approvedBy, rules };
+  const approvalSettings = rulesOf(cluster);
+  const approval: JournalApproval = {
+    kind: "command",
+    at: Date.now(),
+    pullRequest,
+    requester,
+    approvedBy,
+    approvalSettings,
+  };
 
   // The sync workflow resumes it in the next window.
   const followsWindows = command.name === "sync" ? !command.now : isScheduled(resumed);

@@ -106,7 +106,7 @@ async function verifyReview(
 
   const people = { pullRequest: push.pull?.number, requester: push.by, approvedBy };
   return {
-    origin: { kind: "review", at: Date.now(), push: push.id, ...people, rules: rulesOf(cluster) },
+    origin: { kind: "review", at: Date.now(), push: push.id, ...people, approvalSettings: rulesOf(cluster) },
     command: "sync",
     sha,
     validAt: sha,

@@ -71,7 +71,7 @@ function explainRest(node: string, conflicts: readonly Conflict[], known: Explan
   // A command applies whatever its plan has shown, also a new secret, or a value over a change by hand.
   const isCommanded = isPlanned && ["command", "review"].includes(record?.approval?.kind ?? "");
   const isForeign = ({ cause, id }: Conflict) =>
-    cause === "by_hand" ? !record?.undoes?.includes(id) : cause === "not_from_git" && !isCommanded;
+    cause === "by_hand" ? !record?.overriddenManualChanges.includes(id) : cause === "not_from_git" && !isCommanded;
   if (conflicts.some(isForeign)) return { node, status: "drifted", isNews: true };
   if (known.upgraded?.includes(node)) return { node, status: "upgraded", isNews: false };
 

@@ -4,14 +4,15 @@ import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isBetweenJobs } from "../../operations/state/operation-record.ts";
+import { pauseReasonOf, pauseTimeOf } from "../../operations/state/operation-status.ts";
 import { describeJournal } from "../../report/describe-journal.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isHostedRunner } from "../job/inputs.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 import { maxHostedWaitMs, maxWaitMs, nextStart } from "./next-start.ts";
-import { tellMissedWindow } from "./tell-missed-window.ts";
+import { tellMissedWindow, type WaitingSync } from "./tell-missed-window.ts";
 
 /** Looks for waiting syncs in the clusters that the job has opened, and has the job `wait` start their next run. */
 export async function followWindows(job: Job): Promise<void> {
@@ -49,7 +50,7 @@ function mayWait({ name, windows }: Cluster, { connector, publisher }: Job): boo
   return windows.length > 0 && connector.opened.has(name) && !publisher.planned.some(({ cluster }) => cluster === name);
 }
 
-async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise<OperationRecord | undefined> {
+async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise<WaitingSync | undefined> {
   const { filesAt, signal } = job.repository;
   const state = await job.connector.withCluster(cluster, filesAt(sha), ({ write }) => write.lock.read({ signal }));
   const { record, unlockedAt = 0 } = state.kind === "free" ? state : {};
@@ -58,8 +59,8 @@ async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise
 
   const { kind } = describeJournal(record, { cluster, now: Date.now(), isRunning: false });
   // A window that passes while a person has locked the cluster isn't missed.
-  const pausedAt = record.pausedAt && Math.max(record.pausedAt, unlockedAt);
-  return kind === "waiting" ? { ...record, pausedAt } : undefined;
+  const pausedAt = Math.max(pauseTimeOf(record), unlockedAt);
+  return kind === "waiting" ? { ...record, pausedFor: pauseReasonOf(record), pausedAt } : undefined;
 }
 
 async function startWaitingRun(until: string, sha: string, { publisher, repository }: Job): Promise<void> {

@@ -3,7 +3,6 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { leadHours } from "../../desired/cluster/sync-schedule.ts";
 import { isWindowOpen, nextWindow, type WindowOpening } from "../../desired/cluster/windows.ts";
-import type { OperationRecord } from "../../operations/state/operation-record.ts";
 
 type Windows = Pick<Cluster, "windows">;
 
@@ -42,7 +41,7 @@ function nextChance({ windows }: Windows, now: number): number {
 
 /** Finds the window that the sync has waited for, if that window is over and no other one is open. */
 export function findMissedWindow(
-  { pausedFor, pausedAt }: Pick<OperationRecord, "pausedFor" | "pausedAt">,
+  { pausedFor, pausedAt }: { readonly pausedFor?: string; readonly pausedAt?: number },
   { windows }: Windows,
   now: number,
 ): WindowOpening | undefined {

@@ -6,8 +6,14 @@ import type { Job } from "../job/open-job.ts";
 import { tell } from "../job/tell.ts";
 import { findMissedWindow } from "./next-start.ts";
 
+export interface WaitingSync extends Pick<OperationRecord, "id" | "command" | "approval"> {
+  readonly pausedFor: string | undefined;
+  /** Since when the sync could have resumed, in Unix milliseconds. */
+  readonly pausedAt: number;
+}
+
 /** Tells the people who approved a waiting sync, once, if its window has passed without a start. */
-export async function tellMissedWindow(record: OperationRecord, cluster: Cluster, { publisher }: Job): Promise<void> {
+export async function tellMissedWindow(record: WaitingSync, cluster: Cluster, { publisher }: Job): Promise<void> {
   const { id, command, approval } = record;
   const missed = findMissedWindow(record, cluster, Date.now());
   if (missed === undefined || approval === undefined) return;

@@ -1,8 +1,10 @@
 /** What operations have left in one cluster and on its nodes. */
+
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import type { ObjectName } from "../../health/probes.ts";
 import type { HeldLock } from "../../operations/ports/cluster-lock.ts";
 import type { OwnNamespace } from "../../operations/ports/leftovers.ts";
+import { stateOf } from "../../operations/state/operation-status.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -131,7 +133,7 @@ function planLock({ call, access, cluster, lock }: Planning, release: () => Prom
     title: `Delete the lock in ${cluster.name}: its Lease, and its annotations on the namespace ${cluster.operations.lockNamespace}`,
     details: record
       ? [
-          `The Lease stores the progress of "${record.command}" (${record.state}). You can't continue that operation afterwards.`,
+          `The Lease stores the progress of "${record.command}" (${stateOf(record)}). You can't continue that operation afterwards.`,
         ]
       : [],
     manual: "Use kubectl delete and kubectl annotate.",

@@ -1,4 +1,4 @@
-import { isStopped } from "../../operations/state/operation-record.ts";
+import { isStopped } from "../../operations/state/operation-status.ts";
 import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -45,7 +45,7 @@ export function refuseBusy(
       : `Check the node, then run: ${byHand}`;
     throw refuse("operation_refused", `an unfinished operation has left ${cordoned.join(", ")} cordoned`, hint);
   }
-  if (record?.owesAfterJobs) {
+  if (record?.carryover.afterJobsDue) {
     const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its final Jobs`;
     throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
   }

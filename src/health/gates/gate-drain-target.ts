@@ -66,10 +66,10 @@ function whyUnfit(
   other: ObservedNode,
   pods: readonly KubernetesPod[],
   { kubernetes }: ClusterObservation,
-  { formerHosts = [] }: OperationIntent,
+  { formerPodHosts = [] }: OperationIntent,
 ): string | undefined {
   const known = findKubernetesNode(other, kubernetes);
   if (known === undefined) return undefined;
   if (pods.some((pod) => admits(known, pod))) return whyNoPods(other, kubernetes)[0]?.text;
-  return formerHosts.includes(other.node.name) ? "it has a taint since its change" : undefined;
+  return formerPodHosts.includes(other.node.name) ? "it has a taint since its change" : undefined;
 }

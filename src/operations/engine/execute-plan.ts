@@ -2,9 +2,7 @@
 
 import { riskOf } from "../../chatops/command-table.ts";
 import { isApiDown } from "../../health/api-outage.ts";
-import { leaderIndex } from "../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
-import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { isOutage, UnhandledError, UserError } from "../../shared/errors.ts";
 import { createObserver } from "../execution/create-observer.ts";
@@ -21,38 +19,33 @@ import { type Journal, openJournal, releaseUnused } from "../execution/journal.t
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
-import { isLostAgain, listLostRuns } from "../state/lost-runs.ts";
+import type { DisplayedJournal } from "../state/derive-progress.ts";
+import { isLostAgain } from "../state/lost-runs.ts";
 import { wasCordoned } from "../state/node-attempt.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   type NodeRecord,
+  namesWithFault,
   noNextRunCode,
   type OperationRecord,
-  shortParts,
   timeLimitCode,
   waitingCode,
 } from "../state/operation-record.ts";
+import { pauseReasonOf, type StatusEvent, transitionStatus } from "../state/operation-status.ts";
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
-import { workedMs } from "../state/worked-time.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
+import { listResolved, listShownAtStart } from "./current-findings.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
-import type {
-  OperateOptions,
-  OperatePorts,
-  OperationPlan,
-  OperationResult,
-  OperationSpec,
-} from "./planning/operation-spec.ts";
+import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./planning/operation-spec.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
-import { recordChange } from "./planning/plan-revert.ts";
 import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
 import { withReconnect } from "./resume.ts";
-import { inheritNodes, resumeNodes } from "./start-journal.ts";
+import { newJournal, resumeJournal } from "./start-journal.ts";
 import { reasonToChangeRuns } from "./time-limit.ts";
 
 export interface OperationContext {
@@ -73,7 +66,7 @@ export interface OperationContext {
 /** Starts to record an operation's progress, and publishes each state of it, redacted. */
 export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
   const { plan, ports, previous } = context;
-  const { redactor, configs, findings, nodes, stages } = plan.prepared;
+  const { redactor, configs, nodes, stages } = plan.prepared;
   // From now on, the nodes' errors and logs can quote the desired configs.
   for (const { desired } of configs) if (desired?.config) redactor.learn(desired.config);
 
@@ -81,7 +74,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     ...headerOf(context),
     hasNeighbors: plan.prepared.hasNeighbors,
     state: "running",
-    resumed: previous && { at: ports.clock.now(), workedMs: previous.workedMs ?? 0 },
+    resumed: previous && { at: ports.clock.now(), workedMs: previous.workedMs },
     stages: stages?.map(({ name }) => name),
     steps: [],
     nodes: nodes.map(({ node: { name, role }, unchanged }) => ({
@@ -91,29 +84,23 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
       expectsNoWork: unchanged || undefined,
       steps: [],
     })),
-    findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
+    findings: listShownAtStart(plan.prepared),
   };
   const redact = createProgressRedactor(plan.prepared);
   const onChange = (progress: OperationProgress) => ports.onOperation(redact(progress));
-  return { ...context, progress: recordProgress(initial, { clock: ports.clock, onChange, expected: plan.expected }) };
+  return {
+    ...context,
+    progress: recordProgress(initial, journalBeforeStart(context), {
+      clock: ports.clock,
+      onChange,
+      expected: plan.expected,
+    }),
+  };
 }
 
-/**
- * Checks whether the progress omits a finding.
- *
- * The outcome names a closed window and our own cordons, if they still exist by then.
- */
-function isLeftToOutcome(finding: GateFinding, plan: OperationPlan): boolean {
-  return finding.code === "outside_window" || isOwnCordon(finding, plan);
-}
-
-/** Checks whether a finding is about a cordon that we have set, on a node that this plan returns to service. */
-export function isOwnCordon({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
-  if (code !== "cordoned_by_other") return false;
-
-  const observed = observation.nodes.find(({ node }) => node.name === name);
-  const ownCordon = observed && findKubernetesNode(observed, observation.kubernetes)?.cordon;
-  return ownCordon !== undefined && nodes.some(({ node }) => node.name === name);
+/** Returns what the display shows until the journal is open. */
+function journalBeforeStart({ previous, plan }: Omit<OperationContext, "progress">): DisplayedJournal {
+  return previous ? resumeJournal(previous, plan) : { status: { kind: "running" }, nodes: [] };
 }
 
 function headerOf({ id, spec, startedAt, previous }: Omit<OperationContext, "progress">) {
@@ -123,11 +110,11 @@ function headerOf({ id, spec, startedAt, previous }: Omit<OperationContext, "pro
 }
 
 /** Ends the operation before anything changes. */
-export function refuse({ plan, progress }: OperationContext, reason: Reason): OperationResult {
-  for (const { node } of plan.intent.nodes) progress.node(node.name, "not-started");
-  progress.end("refused", reason);
-  const { prepared } = plan;
-  return { progress: createProgressRedactor(prepared)(progress.current()), prepared };
+export function refuse(context: OperationContext, reason: Reason): OperationResult {
+  const { prepared } = context.plan;
+  const event = { kind: "end", state: "refused", at: context.ports.clock.now() } as const;
+  const progress = context.progress.end(transitionStatus(journalBeforeStart(context), event), reason);
+  return { progress: createProgressRedactor(prepared)(progress), prepared };
 }
 
 /**
@@ -159,7 +146,7 @@ async function start(context: OperationContext, held: HeldLock | undefined): Pro
   await ports.onStart?.({
     plan: context.plan.prepared,
     isResumed: previous !== undefined,
-    pausedFor: previous?.pausedFor,
+    pausedFor: pauseReasonOf(previous),
     hasLock: held !== undefined,
   });
   return createExecution(context, held);
@@ -170,7 +157,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   const { plan, ports, progress, id } = context;
   const { write, access, runner, holder, clock } = ports;
   const controlPlanes = plan.nodes.filter(({ role }) => role === "controlplane");
-  const journal = openJournal(recordOf(context, held?.previous), {
+  const journal = openJournal(recordOf(context), {
     held,
     lock: write.lock,
     holder,
@@ -178,9 +165,10 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
     isApiDown: async (abortable) =>
       isApiDown(await observeCluster(controlPlanes, access, { ...abortable, podsOn: [] })),
-    measureWork: (state) => workedMs({ ...progress.current(), state }, clock.now()),
+    onChange: progress.follow,
     signal: context.options.signal,
   });
+  progress.follow(journal.current());
   if (plan.intent.repairs?.length) journal.beginRepair();
 
   const { redactor, configs } = plan.prepared;
@@ -209,6 +197,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     journal,
     observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
     underWay: new Set(),
+    failing: new Set(),
     previousStates: new Map(),
     maxWaitSeconds: (ports.timeLimitSeconds ?? Number.POSITIVE_INFINITY) / 2,
     pulled: new Set(),
@@ -268,37 +257,11 @@ function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
   return { code: "gate_refused", message: `${first.message}${more}`, hint: first.hint || undefined };
 }
 
-/**
- * Builds the journal that the operation starts or resumes with.
- *
- * @param found the journal in the Lease
- */
-function recordOf(context: OperationContext, found: OperationRecord | undefined): OperationRecord {
-  const { plan, previous } = context;
-  const { digest, handChanges = [] } = plan.prepared;
-  const undoes = [...new Set([...(previous?.undoes ?? []), ...handChanges.map(({ id }) => id)])];
-
-  return {
-    version: 1,
-    ...headerOf(context),
-    ...(previous ? resumeNodes(plan, previous) : inheritNodes(plan, found)),
-    state: "running",
-    rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
-    verifiedKinds: previous?.verifiedKinds,
-    reverts: plan.reverts,
-    fixes: plan.fixes,
-    undoes: undoes.length > 0 ? undoes : undefined,
-    losses: previous && listLostRuns(previous),
-    isResuming: previous?.state === "running" || undefined,
-    evictedApps: plan.evictedApps,
-    owesAfterJobs: plan.owesAfterJobs || undefined,
-    hook: (previous ?? found)?.hook,
-    change: previous ? previous.change : recordChange(plan, found, context.startedAt),
-    digest: previous?.digest ?? digest.value,
-    digestParts: shortParts(previous?.digestParts ?? digest.parts),
-    raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
-    approval: context.ports.approvalFor?.(plan.prepared) ?? previous?.approval,
-  };
+/** Builds the journal that the operation starts or resumes with. */
+function recordOf(context: OperationContext): OperationRecord {
+  const { plan, previous, ports } = context;
+  const record = previous ? resumeJournal(previous, plan) : newJournal(headerOf(context), plan);
+  return { ...record, approval: ports.approvalFor?.(plan.prepared) ?? record.approval };
 }
 
 interface LockedContext extends OperationContext {
@@ -311,14 +274,15 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
   const { plan, progress } = context;
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
   const ended = await close(result, execution.journal, context);
-  progress.end(ended.state, ended.reason);
+  const resolved = listResolved(plan.prepared, execution.observer.latest(), ended);
+  const last = progress.end(execution.journal.current(), ended.reason, resolved);
   if (ended.bug !== undefined) throw ended.bug;
 
   const { prepared } = plan;
   const snapshot = await discardTemporary(ended, plan, execution);
   const suggested = ended.state === "succeeded" ? plan.suggestedChange : undefined;
   return {
-    progress: createProgressRedactor(prepared)(progress.current()),
+    progress: createProgressRedactor(prepared)(last),
     prepared,
     snapshot,
     suggestedChange: suggested && prepared.redactor.data(suggested),
@@ -330,15 +294,18 @@ async function executeAndRecord(context: LockedContext, execution: Execution): P
   const changed = await recordApplied(context, execution, async () =>
     unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
   );
-  const isSync = context.plan.prepared.command.name === "sync";
-  const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
+  const result = await recordBadChanges(
+    changed,
+    { lock: context.ports.write.lock, plan: context.plan.prepared },
+    execution,
+  );
   // A pause leaves no cordon.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
   return { ...result, reason: reason && withRevertAdvice(reason, result, execution) };
 }
 
-function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal, progress }: Execution): Reason {
-  const affected = progress.current().nodes.flatMap((node) => (node.state === "keeps-bad-change" ? node.name : []));
+function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal }: Execution): Reason {
+  const affected = namesWithFault("keeps-bad-change", journal.current());
   if (affected.length > 0)
     return { ...reason, hint: `${reason.hint ?? ""} ${gitRevertHint(affected, journal.current())}`.trim() };
 
@@ -382,7 +349,6 @@ async function changeNodes(
     if (ports.isUnattended) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {
-    for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
     // A run that loses the lock before it has stored its journal has done nothing, so its change hasn't failed.
     const hasNotStarted = !isStored && error instanceof UserError && error.code === "lock_held";
     if (hasNotStarted) return { state: "refused", reason: reasonOf(error, execution.signal) };
@@ -402,15 +368,15 @@ function lostAgain({ nodes }: OperationRecord): UserError {
   });
 }
 
-/** Adds what has become of each cordon. Uses the journal and the steps, because Kubernetes may be what failed. */
-function withCordons(reason: Reason, { journal, progress }: Execution): Reason {
+/** Adds what has become of each cordon. Uses the journal, because Kubernetes may be what failed. */
+function withCordons(reason: Reason, { journal }: Execution): Reason {
   const describe = ({ name }: NodeRecord): readonly string[] => {
-    const { steps = [] } = progress.current().nodes.find((node) => node.name === name) ?? {};
-    const last = steps.findLast((step) => step.name === "cordon" || step.name === "uncordon");
-    if (last?.state !== "done") return [`${name} may still be cordoned`];
-    if (last.name === "cordon") return [`${name} stays cordoned`];
+    const writes = journal.writesOn(name);
+    const last = writes.findLast(({ step }) => step === "cordon" || step === "uncordon");
+    if (!last?.hasSucceeded) return [`${name} may still be cordoned`];
+    if (last.step === "cordon") return [`${name} stays cordoned`];
     // A revert describes the node itself.
-    return steps.some((step) => step.name === "revert") ? [] : [`${name} is uncordoned`];
+    return writes.some(({ step }) => step === "revert") ? [] : [`${name} is uncordoned`];
   };
 
   const cordoned = journal.nodes().filter(wasCordoned);
@@ -421,7 +387,7 @@ function withCordons(reason: Reason, { journal, progress }: Execution): Reason {
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
   try {
-    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code);
+    await journal.close(endEventOf(result, journal, ports.clock.now()), await isUnfinished(result, context));
     if (result.reason?.code === timeLimitCode) await ports.timeLimit?.startNextRun(id);
     if (result.state === "paused" && result.reason && ports.explainPause) {
       return { ...result, reason: ports.explainPause(result.reason, journal.current()) };
@@ -440,6 +406,13 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
       result.state === "handed-over" ? "Cannot pass the operation to another runner" : "Cannot release the lock";
     return { ...result, reason: result.reason ?? { code, message: `${what}: ${message}`, hint: "Run `continue`." } };
   }
+}
+
+/** Returns the event that ends the journal. Without an abort, a workflow run may have been cancelled by GitHub itself. */
+function endEventOf({ state, reason }: ExecutionResult, journal: Journal, at: number): StatusEvent {
+  const isFromWorkflow = journal.current().approval !== undefined;
+  if (state === "cancelled" && isFromWorkflow && reason?.by === undefined) return { kind: "interrupt" };
+  return { kind: "end", state, reasonCode: reason?.code, at };
 }
 
 /**

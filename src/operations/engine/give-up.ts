@@ -11,6 +11,7 @@ import { releaseUnused } from "../execution/journal.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
 import { isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+import { transitionStatus } from "../state/operation-status.ts";
 
 /**
  * Marks the operation's journal as given up.
@@ -25,17 +26,12 @@ export async function giveUp(lock: ClusterLock, id: string, by: string, abortabl
     return false;
   }
 
-  await held.release({ keep: asGivenUp(held.previous, by) });
+  await held.release({ keep: transitionStatus(held.previous, { kind: "discard", by }) });
   return true;
 }
 
-/** Returns the journal as `abort` leaves it. A failure stays a failure. */
-export function asGivenUp(record: OperationRecord, by: string): OperationRecord {
-  return { ...record, state: record.state === "failed" ? "failed" : "cancelled", givenUpBy: by };
-}
-
 /** Says that the operation is given up, and what it leaves behind. The last sentence has no period. */
-export function describeGivenUp({ id, nodes, owesAfterJobs, rounds = [] }: OperationRecord, now: number): string {
+export function describeGivenUp({ id, nodes, carryover, rounds = [] }: OperationRecord, now: number): string {
   const behind = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const tried = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
@@ -48,6 +44,6 @@ export function describeGivenUp({ id, nodes, owesAfterJobs, rounds = [] }: Opera
     );
   }
   if (tried.length > 0) sentences.push(`Talos restores the previous config of ${shortList(tried, 4)} by itself`);
-  if (owesAfterJobs) sentences.push("The final Jobs haven't run, so the next operation runs them");
+  if (carryover.afterJobsDue) sentences.push("The final Jobs haven't run, so the next operation runs them");
   return sentences.join(". ");
 }

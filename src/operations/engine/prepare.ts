@@ -51,7 +51,8 @@ export async function prepare(
   const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...configs.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
-  const takeover = { found: inputs.found, failedValues: inputs.failedValues, isUnattended: ports.isUnattended };
+  const { found, failedValues } = inputs;
+  const takeover = { found, failedValues, cluster: spec.cluster, isUnattended: ports.isUnattended };
   const draft = withBatches(withTakeover(await definition.plan(spec, inputs, ports, abortable), spec, takeover), spec);
   const plan = withTime(draft, spec, {
     timeLimitSeconds: ports.timeLimitSeconds,

@@ -21,6 +21,7 @@ import { withoutMerged, withTrial } from "../rules/trials.ts";
 import { isFromGit } from "../state/approval.ts";
 import type { LastApplied } from "../state/merge-schema.ts";
 import { isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import { stateOf } from "../state/operation-status.ts";
 import { changedNodes } from "./planning/compare-digests.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
@@ -66,7 +67,7 @@ export async function recordApplied(
 
 /** After a lost runner, only its journal shows which nodes have got the change, and this operation replaces that journal. */
 async function recordTakeover({ found, plan, ports }: Subject, execution: Execution): Promise<void> {
-  const mayBeLost = found?.state === "running" || found?.state === "cancelled";
+  const mayBeLost = found !== undefined && ["running", "cancelled"].includes(stateOf(found));
   if (!mayBeLost || found.id === execution.id) return;
 
   const isReached = (entry: NodeRecord) =>
@@ -228,10 +229,10 @@ function createOwnValueTest({ before }: Attempt, execution: Execution) {
   };
 }
 
-function listReverted({ progress }: Execution): readonly string[] {
-  return progress
-    .current()
-    .nodes.flatMap(({ name, steps }) => (steps.some((step) => step.name === "revert") ? name : []));
+function listReverted({ journal }: Execution): readonly string[] {
+  return journal
+    .nodes()
+    .flatMap(({ name }) => (journal.writesOn(name).some(({ step }) => step === "revert") ? name : []));
 }
 
 /** The first record of a node says what the default branch wants. A trial can't know that. */

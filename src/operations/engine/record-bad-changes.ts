@@ -6,8 +6,9 @@ import { bugOf, type Execution, type ExecutionResult } from "../execution/execut
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { type AffectedNode, type BadChange, hashState, listAffectedNodes, withoutNodes } from "../state/bad-changes.ts";
-import type { NodeState } from "../state/operation.ts";
-import { baselineOf } from "../state/operation-record.ts";
+import { hasBeenChanged } from "../state/node-attempt.ts";
+import { baselineOf, namesWithFault } from "../state/operation-record.ts";
+import type { OperationPlan } from "./planning/operation-spec.ts";
 
 const concurrency = 8;
 
@@ -18,11 +19,11 @@ const concurrency = 8;
  */
 export async function recordBadChanges(
   result: ExecutionResult,
-  { lock, isSync }: { readonly lock: ClusterLock; readonly isSync: boolean },
+  { lock, plan }: { readonly lock: ClusterLock; readonly plan: OperationPlan },
   execution: Execution,
 ): Promise<ExecutionResult> {
   try {
-    if (isSync && result.state === "succeeded") await forgetSynced(lock, execution);
+    if (plan.command.name === "sync" && result.state === "succeeded") await forgetSynced(lock, plan, execution);
     else await addAffectedNodes(lock, execution);
     return result;
   } catch (error) {
@@ -33,14 +34,17 @@ export async function recordBadChanges(
 }
 
 /** It isn't worth a wait: a node that the sync has changed is no longer named in any case. */
-async function forgetSynced(lock: ClusterLock, execution: Execution): Promise<void> {
+async function forgetSynced(lock: ClusterLock, plan: OperationPlan, execution: Execution): Promise<void> {
+  const planned = new Set(plan.nodes.map(({ node }) => node.name));
   const { badChanges = [] } = await lock.read(execution);
   // Such a node matches Git, so the sync has neither accepted its change nor ended it.
   const awaitReboot = badChanges.flatMap(({ nodes }) =>
     nodes.flatMap(({ name, untilReboot }) => (untilReboot ? name : [])),
   );
-  const untouched = namesIn("unchanged", execution).filter((name) => !awaitReboot.includes(name));
-  const synced = [...namesIn("done", execution), ...untouched];
+  const synced = execution.journal
+    .nodes()
+    .filter((entry) => planned.has(entry.name) && (hasBeenChanged(entry) || !awaitReboot.includes(entry.name)))
+    .map(({ name }) => name);
   if (!listAffectedNodes(badChanges).some((name) => synced.includes(name))) return;
 
   await lock.saveBadChanges(withoutNodes(badChanges, synced), execution);
@@ -50,19 +54,18 @@ async function addAffectedNodes(lock: ClusterLock, execution: Execution): Promis
   const reverted = execution.journal
     .nodes()
     .filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
-  const names = [...namesIn("keeps-bad-change", execution), ...reverted.map(({ name }) => name)];
+  const names = [
+    ...namesWithFault("keeps-bad-change", execution.journal.current()),
+    ...reverted.map(({ name }) => name),
+  ];
   if (names.length === 0) return;
 
-  const [failedOn = "another node"] = namesIn("failed", execution);
+  const [failedOn = "another node"] = namesWithFault("failed", execution.journal.current());
   const change: BadChange = { operation: execution.id, failedOn, nodes: await readAffectedNodes(names, execution) };
   await retryKubernetes(async () => {
     const { badChanges = [] } = await lock.read(execution);
     await lock.saveBadChanges([...withoutNodes(badChanges, names), change], execution);
   }, execution);
-}
-
-function namesIn(state: NodeState, { progress }: Execution): readonly string[] {
-  return progress.current().nodes.flatMap((node) => (node.state === state ? [node.name] : []));
 }
 
 function readAffectedNodes(

@@ -3,7 +3,8 @@
 import type { Cluster, JobSetting } from "../../desired/cluster/cluster.ts";
 import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 import type { Execution, NextWork } from "../execution/execution.ts";
-import type { NodeProgress, Reason, StepName } from "../state/operation.ts";
+import type { Journal } from "../execution/journal.ts";
+import type { Reason, StepName } from "../state/operation.ts";
 import { timeLimitCode } from "../state/operation-record.ts";
 import { restartStages } from "../steps/verify-node.ts";
 import type { TimeLimit } from "./planning/operation-spec.ts";
@@ -25,13 +26,13 @@ export function reasonToChangeRuns(
   execution: Execution,
   { timeLimit, hasQueued }: { readonly timeLimit: TimeLimit; readonly hasQueued?: boolean },
 ): Reason | undefined {
-  const { cluster, clock, intent, progress } = execution;
+  const { cluster, clock, intent, journal } = execution;
   // A repair needs no maintenance window, but can reboot a node.
   const mayDisrupt = next.disrupts || Boolean(intent.repairs?.length);
   const hasTime = clock.now() + reserveSeconds(cluster, mayDisrupt) * 1000 <= timeLimit.endsAt;
   if (hasTime) return undefined;
 
-  const mayPause = hasQueued || next.isMidStep || progress.current().nodes.some(hasAdvanced);
+  const mayPause = hasQueued || next.isMidStep || hasAdvanced(journal);
   return mayPause ? timeIsUp : undefined;
 }
 
@@ -68,7 +69,7 @@ const lastingSteps: ReadonlySet<StepName> = new Set([
   "upgrade",
 ]);
 
-/** Checks whether this run has done something on the node that no earlier run has. */
-function hasAdvanced({ steps }: NodeProgress): boolean {
-  return steps.some(({ name }) => lastingSteps.has(name));
+/** Checks whether this run has done something that the next run won't repeat. */
+function hasAdvanced(journal: Journal): boolean {
+  return journal.nodes().some(({ name }) => journal.writesOn(name).some(({ step }) => lastingSteps.has(step)));
 }

@@ -1,9 +1,11 @@
 /** A Lease looks the same whether its holder is alive or was just killed. Only the next heartbeat shows which. */
+
 import { UserError } from "../../shared/errors.ts";
 import type { Timing } from "../execution/poll.ts";
 import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
 import { suspensionText } from "../state/approval.ts";
-import { isStopped, type OperationRecord } from "../state/operation-record.ts";
+import type { OperationRecord } from "../state/operation-record.ts";
+import { isStopped } from "../state/operation-status.ts";
 import { describeGivenUp, giveUp } from "./give-up.ts";
 
 export interface WatchOptions extends Timing {

@@ -25,6 +25,8 @@ export interface Observer {
   around(nodes: readonly Node[]): Promise<ClusterObservation>;
   /** Reads every node and every pod. A new series of changes starts after it. */
   all(): Promise<ClusterObservation>;
+  /** Returns the most recent observation, without reading anything. */
+  latest(): ClusterObservation | undefined;
   /** Tells that the work on a node has ended. Its last reading is out of date, and it may still fail. */
   noteChange(node: Node): void;
 }
@@ -65,6 +67,7 @@ class Readings implements Observer {
   readonly #changed = new Set<string>();
   readonly #outdated = new Set<string>();
   #turn = 0;
+  #latest: ClusterObservation | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   #next: { readonly currentNodes: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
 
@@ -102,9 +105,16 @@ class Readings implements Observer {
     this.#outdated.add(name);
   }
 
+  latest(): ClusterObservation | undefined {
+    return this.#latest;
+  }
+
   /** Runs one observation at a time, so that a slow one can't replace a later reading. */
   #inOrder(observe: () => Promise<ClusterObservation>): Promise<ClusterObservation> {
-    const observing = this.#queue.then(observe);
+    const observing = this.#queue.then(async () => {
+      this.#latest = await observe();
+      return this.#latest;
+    });
     this.#queue = observing.catch(() => undefined);
     return observing;
   }

@@ -16,6 +16,10 @@ export function createStepContext(node: Node, execution: Execution, first?: Writ
   const { cluster, ports, progress, journal, clock, signal } = execution;
   const { name } = node;
   let unwritten = first;
+  const markFailing = (error: unknown) => {
+    execution.failing.add(name);
+    throw error;
+  };
 
   return {
     node,
@@ -23,15 +27,13 @@ export function createStepContext(node: Node, execution: Execution, first?: Writ
     limits: cluster.operations,
     clock,
     signal,
-    step: (step, run) => progress.step(name, step, run),
+    step: (step, run) => progress.step(name, step, run).catch(markFailing),
     write: (write, run) => {
       const record = typeof write === "string" ? { step: write } : withoutSecrets(write);
-      return guardedWrite(execution, { ...record, name, first: unwritten }, async (detail) => {
+      return guardedWrite(execution, { ...record, name, first: unwritten }, (detail) => {
         unwritten = undefined;
-        const result = await run(detail);
-        journal.note(name, { kind: "written", step: record.step });
-        return result;
-      });
+        return run(detail);
+      }).catch(markFailing);
     },
     skip: (step, detail) => progress.skip(name, step, detail),
     holdLock: () => journal.hold({ signal }),

@@ -8,15 +8,16 @@ import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import { isOnlyLate } from "../rules/classify-failure.ts";
 import { tooLong } from "../rules/wait-or-pause.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
-import type { NodeState, OperationState, Reason } from "../state/operation.ts";
+import type { Reason } from "../state/operation.ts";
 import type { Baseline } from "../state/operation-record.ts";
 import { waitingCode } from "../state/operation-record.ts";
+import type { FinalState } from "../state/operation-status.ts";
 import type { Observer } from "./create-observer.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
 import type { ExecutionPorts, NodeTask } from "./node-task.ts";
 import type { Timing } from "./poll.ts";
-import type { ProgressRecorder } from "./record-progress.ts";
+import type { ProgressLog } from "./record-progress.ts";
 
 export interface Execution extends Timing {
   /** Id of the operation. */
@@ -29,11 +30,13 @@ export interface Execution extends Timing {
   /** The nodes that it may uncordon. */
   readonly owned: ReadonlySet<string>;
   readonly ports: ExecutionPorts;
-  readonly progress: ProgressRecorder;
+  readonly progress: ProgressLog;
   readonly journal: Journal;
   readonly observer: Observer;
   /** The nodes that are changing now. */
   readonly underWay: Set<string>;
+  /** The nodes whose action has failed, and may still be cleaning up. No other node may start meanwhile. */
+  readonly failing: Set<string>;
   /** By node: how it was before the last change that this process has made there. */
   readonly previousStates: Map<string, PreviousState>;
   /** No check is waited for longer, so that the wait leaves a run time for the work. */
@@ -76,7 +79,7 @@ export interface NextWork {
 }
 
 export interface ExecutionResult {
-  readonly state: Exclude<OperationState, "running">;
+  readonly state: FinalState;
   readonly reason?: Reason;
   /** An internal error. It is thrown again after the lock is released. */
   readonly bug?: unknown;
@@ -111,12 +114,11 @@ export function reasonToEnd(error: unknown, signal: AbortSignal): Reason {
 export function fail(error: unknown, execution: Execution, node?: Node): ExecutionResult {
   const reason = reasonOf(error, execution.signal);
   if (execution.signal.aborted) {
-    // The journal keeps the node as started.
-    if (node) execution.progress.node(node.name, "failed", reason);
+    if (node) recordFault(node.name, "interrupt", reason, execution);
     return { state: "cancelled", reason };
   }
 
-  if (node) setState(node, "failed", execution, { ...reason, log: undefined });
+  if (node) recordFault(node.name, "fail", { ...reason, log: undefined }, execution);
   return { state: "failed", reason, bug: bugOf(error, execution.signal) };
 }
 
@@ -132,18 +134,15 @@ export function bugOf(error: unknown, signal: AbortSignal): unknown {
   return error instanceof UserError || signal.aborted ? undefined : error;
 }
 
-/** Sets a node's state in the progress and in the journal. The journal's next write stores it. */
-export function setState(
-  { name }: Pick<Node, "name">,
-  state: NodeState,
+/** Records a node's fault in the journal, and adds the reason to the report. */
+export function recordFault(
+  name: string,
+  kind: "fail" | "fail-elsewhere" | "interrupt",
+  reason: Reason,
   { progress, journal }: Execution,
-  reason?: Reason,
 ): void {
-  progress.node(name, state, reason);
-
-  if (state === "done" || state === "unchanged") journal.note(name, { kind: "complete", hasWorked: state === "done" });
-  if (state === "failed") journal.note(name, { kind: "fail" });
-  if (state === "handed-over") journal.note(name, { kind: "hand-over" });
+  progress.explain(name, reason);
+  journal.note(name, { kind });
 }
 
 /**

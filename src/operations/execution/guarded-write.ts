@@ -19,6 +19,8 @@ export async function guardedWrite<T>(
   return progress.step(name, write.step, async (detail) => {
     // The process may have been suspended since it wrote the journal.
     journal.check();
-    return act(detail);
+    const result = await act(detail);
+    journal.note(name, { kind: "written", step: write.step });
+    return result;
   });
 }

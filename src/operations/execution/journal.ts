@@ -1,16 +1,27 @@
 /** The journal records each step in the lock's Lease before the step starts. */
 
 import { isDeepStrictEqual } from "node:util";
-import type { EvictedApp } from "../../health/apps/evicted-apps.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
 import { type NodeEvent, transition, type Write } from "../state/node-lifecycle.ts";
-import { type NodeRecord, type OperationRecord, type Round, workOf } from "../state/operation-record.ts";
+import type { WriteStep } from "../state/operation.ts";
+import type { Carryover, NodeRecord, OperationRecord } from "../state/operation-record.ts";
+import { type StatusEvent, transitionStatus } from "../state/operation-status.ts";
 import { retry, retryKubernetes } from "./poll.ts";
 
 export type StepRecord = Omit<Write, "kind" | "at">;
+
+export interface StartedWrite {
+  readonly step: WriteStep;
+  hasSucceeded: boolean;
+}
+
+/** The fields that change during a run, apart from the status and the nodes, which have their own state machines. */
+type JournalFields = Partial<Pick<OperationRecord, "rounds" | "verifiedCountByKind" | "firstUnplannedBootAt">> & {
+  readonly carryover?: Partial<Carryover>;
+};
 
 export interface Journal {
   /** Stores the record as it is. */
@@ -31,37 +42,23 @@ export interface Journal {
   entry(node: string): NodeRecord | undefined;
   nodes(): readonly NodeRecord[];
   current(): OperationRecord;
-  /** Ends the current round of a sync. The next `write` or `close` stores that. */
-  startRound(remaining: readonly Round[]): void;
+  /** Lists the writes that this run has started on a node, oldest first. */
+  writesOn(node: string): readonly StartedWrite[];
   /** Records a step, and waits until it is stored. Start the step only after that. */
   write(node: string, write: StepRecord, abortable: Abortable): Promise<void>;
   /** Applies `transition` to a node's entry, in memory. The next `write` or `close` stores it. */
   note(node: string, event: NodeEvent): void;
   /** As `note`, for every node. */
   noteAll(event: NodeEvent): void;
-  /** Notes a node that takes pods before its change. */
-  noteHost(node: string): void;
-  /** Notes that a node's try has ended without showing whose fault the problem was. */
-  noteInconclusiveAttempt(node: string): void;
-  /** Counts a node that was verified with this kind of change. The next `write` or `close` stores it. */
-  countVerified(kind: string): void;
-  /** Notes that the checks have passed with these nodes, apart from the known failures. */
-  settle(nodes: readonly string[], knownFailures: readonly string[]): void;
-  /** Changes the apps that the operation waits for. The next `write` or `close` stores them. */
-  updateApps(change: (apps: readonly EvictedApp[]) => readonly EvictedApp[]): void;
-  /** Notes when a verified node has rebooted by itself. */
-  noteRestart(bootTime: number | undefined): void;
-  /** Notes whether the Jobs with `when: after` are due. As long as they are, `close` keeps the record. */
-  oweAfterJobs(isDue: boolean): void;
-  /** Notes the hook whose pod may run, or that there is none. `open` stores it. */
-  noteHook(hook: OperationRecord["hook"]): void;
+  /** Replaces fields in memory. The next `write` or `close` stores them. */
+  update(fields: JournalFields): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(abortable: Abortable): Promise<void>;
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
   check(): void;
   abortedBy(): string | undefined;
   /** Releases the lock, after acquiring it again if it was lost. A record that is kept can be resumed. */
-  close(state: OperationRecord["state"], keepsRecord: boolean, reasonCode?: string): Promise<void>;
+  close(event: StatusEvent, keepsRecord: boolean): Promise<void>;
 }
 
 export interface JournalOptions {
@@ -74,8 +71,8 @@ export interface JournalOptions {
   readonly awaitsLock?: boolean;
   /** Asks the nodes whether no process at all can reach the lock. */
   readonly isApiDown: (abortable: Abortable) => Promise<boolean>;
-  /** Measures the operation's work so far. Each write stores it, so the work of a killed process counts too. */
-  readonly measureWork?: (state: OperationRecord["state"]) => number;
+  /** Called after a node's entry has changed. */
+  readonly onChange?: (record: OperationRecord) => void;
   /** Aborted when the operation has to end at once. `close` then doesn't wait for a lost lock. */
   readonly signal: AbortSignal;
 }
@@ -92,7 +89,7 @@ const outageValidMs = 20_000;
  */
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, clock, awaitsLock = false, isApiDown, measureWork, signal }: JournalOptions,
+  { held: first, lock, holder, clock, awaitsLock = false, isApiDown, onChange, signal }: JournalOptions,
 ): Journal {
   let record = initial;
   let held = first;
@@ -103,14 +100,24 @@ export function openJournal(
   /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
   let outageSeenAt: number | undefined;
 
-  const note = (node: string, event: NodeEvent) => {
-    record = {
-      ...record,
-      nodes: record.nodes.map((entry) => (entry.name === node ? transition(entry, event) : entry)),
-    };
+  const openedAt = clock.now();
+  const writes = new Map<string, readonly StartedWrite[]>();
+  const writesOn = (node: string) => writes.get(node) ?? [];
+
+  const updateNodes = (change: (entry: NodeRecord) => NodeRecord) => {
+    record = { ...record, nodes: record.nodes.map(change) };
+    onChange?.(record);
   };
-  const noteAll = (event: NodeEvent) => {
-    record = { ...record, nodes: record.nodes.map((entry) => transition(entry, event)) };
+  const note = (node: string, event: NodeEvent) => {
+    const finished = event.kind === "written" && writesOn(node).findLast(({ step }) => step === event.step);
+    if (finished) finished.hasSucceeded = true;
+    updateNodes((entry) => (entry.name === node ? transition(entry, event) : entry));
+  };
+
+  /** Adds the time of this run, unless it paused without a write. Each save includes it, in case the run is killed. */
+  const withWorkedTime = (): OperationRecord => {
+    const hasOnlyWaited = record.status.kind === "paused" && writes.size === 0;
+    return { ...record, workedMs: initial.workedMs + (hasOnlyWaited ? 0 : clock.now() - openedAt) };
   };
 
   /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
@@ -178,7 +185,7 @@ export function openJournal(
     if (held === undefined || outageSeenAt !== undefined) return;
 
     // Other nodes go on while this is sent, and a retry has to send the same.
-    const current = { ...record, workedMs: measureWork?.(record.state) };
+    const current = withWorkedTime();
     written = [...written, current];
     await callLease(async () => held?.save(current, abortable), abortable);
     if (outageSeenAt === undefined) written = [current];
@@ -215,10 +222,7 @@ export function openJournal(
     entry: (name) => record.nodes.find((node) => node.name === name),
     nodes: () => record.nodes,
     current: () => record,
-    startRound: (rounds) => {
-      record = { ...record, rounds };
-      noteAll({ kind: "advance", work: workOf(rounds) });
-    },
+    writesOn,
     open: async (abortable) => {
       await hold(abortable);
       await save(abortable);
@@ -244,49 +248,23 @@ export function openJournal(
       await releasing;
     },
     note,
-    noteAll,
-    noteHost: (node) => {
-      record = { ...record, formerHosts: [...new Set([...(record.formerHosts ?? []), node])] };
-    },
-    noteInconclusiveAttempt: (node) => {
-      record = { ...record, inconclusiveAttempts: [...(record.inconclusiveAttempts ?? []), { node, at: clock.now() }] };
-    },
-    countVerified: (kind) => {
-      const { verifiedKinds = {} } = record;
-      record = { ...record, verifiedKinds: { ...verifiedKinds, [kind]: (verifiedKinds[kind] ?? 0) + 1 } };
-    },
-    settle: (names, knownFailures) => {
-      for (const name of names) note(name, { kind: "checks-passed" });
-      record = { ...record, knownFailures };
-    },
-    updateApps: (change) => {
-      const apps = change(record.evictedApps ?? []);
-      record = { ...record, evictedApps: apps.length > 0 ? apps : undefined };
-    },
-    noteRestart: (bootTime) => {
-      record = { ...record, firstRestartAt: record.firstRestartAt ?? bootTime };
-    },
-    oweAfterJobs: (isDue) => {
-      record = { ...record, owesAfterJobs: isDue || undefined };
-    },
-    noteHook: (hook) => {
-      record = { ...record, hook };
+    noteAll: (event) => updateNodes((entry) => transition(entry, event)),
+    update: (fields) => {
+      record = { ...record, ...fields, carryover: { ...record.carryover, ...fields.carryover } };
     },
     hold,
     write: async (node, write, abortable) => {
       await hold(abortable);
       note(node, { ...write, kind: "write", at: clock.now() });
-      record = { ...record, isResuming: undefined };
+      record = transitionStatus(record, { kind: "write" });
       await save(abortable);
+      writes.set(node, [...writesOn(node), { step: write.step, hasSucceeded: false }]);
     },
     check,
     abortedBy: () => abortedBy ?? whoAborted(held),
-    close: async (state, keepsRecord, reasonCode) => {
-      record = { ...record, state, workedMs: measureWork?.(state) };
-      if (state === "paused") record = { ...record, pausedFor: reasonCode };
-      if (state === "paused" || state === "handed-over") record = { ...record, pausedAt: clock.now() };
-
-      const last = keepsRecord || record.owesAfterJobs ? { keep: record } : {};
+    close: async (event, keepsRecord) => {
+      record = transitionStatus(record, event);
+      const last = keepsRecord || record.carryover.afterJobsDue ? { keep: withWorkedTime() } : {};
       await releaseWith(last);
       // A release gives up silently if the lock expires while it waits for the API.
       if (held?.lost.aborted) await releaseWith(last);

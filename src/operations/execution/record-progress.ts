@@ -2,27 +2,21 @@
 
 import type { GateFinding } from "../../health/gate.ts";
 import type { Clock } from "../ports/clock.ts";
+import { type DisplayedJournal, deriveProgress } from "../state/derive-progress.ts";
 import type { ExpectedBatch } from "../state/estimate-time.ts";
-import type {
-  NodeProgress,
-  NodeState,
-  OperationProgress,
-  OperationState,
-  Reason,
-  StepName,
-  StepProgress,
-} from "../state/operation.ts";
+import type { NodeProgress, OperationProgress, Reason, StepName, StepProgress } from "../state/operation.ts";
 import { trackTimeLeft } from "./track-time-left.ts";
 
 /** Sets the progress text of the current step. */
 export type Detail = (text: string) => void;
 
-export interface ProgressRecorder {
-  current(): OperationProgress;
+/** Adds steps and messages to the display. It is write-only, so that no decision can depend on the display. */
+export interface ProgressLog {
   /** Without a node, the step belongs to the whole cluster. */
   step<T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   skip(node: string | undefined, name: StepName, detail: string): void;
-  node(name: string, state: NodeState, reason?: Reason): void;
+  /** Shows why a node has failed. */
+  explain(name: string, reason: Reason): void;
   /** Adds a warning to the report. It replaces an earlier one with the same code and node. */
   warn(finding: GateFinding): void;
   /** Adds a sentence to the report, unless the report has it already. */
@@ -31,7 +25,13 @@ export interface ProgressRecorder {
   open(node: string | undefined, name: StepName): OpenStep;
   /** Updates the time left. Call the result when the work on the node has ended. */
   startWork(name: string): (hasChanged: boolean) => void;
-  end(state: OperationState, reason?: Reason): void;
+}
+
+export interface ProgressRecorder extends ProgressLog {
+  /** Derives the display from a newer journal. */
+  follow(journal: DisplayedJournal): void;
+  /** Publishes the final progress without the findings that are resolved, and returns it. */
+  end(journal: DisplayedJournal, reason: Reason | undefined, resolved?: readonly GateFinding[]): OperationProgress;
 }
 
 export interface OpenStep {
@@ -50,12 +50,14 @@ interface RecorderOptions {
 /** Creates the recorder for an operation's steps and states. Each change makes a new progress object. */
 export function recordProgress(
   initial: OperationProgress,
+  initialJournal: DisplayedJournal,
   { clock, onChange, expected }: RecorderOptions,
 ): ProgressRecorder {
   const tracker = expected && trackTimeLeft(expected);
-  let progress: OperationProgress = { ...initial, timeLeft: tracker?.estimate(clock.now()) };
+  let journal = initialJournal;
+  let progress = deriveProgress({ ...initial, timeLeft: tracker?.estimate(clock.now()) }, journal);
   const change = (next: OperationProgress) => {
-    progress = next;
+    progress = deriveProgress(next, journal);
     onChange(progress);
   };
   const changeNode = (name: string, edit: (node: NodeProgress) => NodeProgress) =>
@@ -106,7 +108,11 @@ export function recordProgress(
 
   onChange(progress);
   return {
-    current: () => progress,
+    follow: (newer) => {
+      journal = newer;
+      const { nodes } = deriveProgress(progress, journal);
+      if (nodes.some((node, index) => node !== progress.nodes[index])) change(progress);
+    },
     step,
     open,
     startWork,
@@ -114,7 +120,7 @@ export function recordProgress(
       const now = clock.now();
       changeSteps(node, (steps) => [...steps, { name, state: "skipped", startedAt: now, endedAt: now, detail }]);
     },
-    node: (name, state, reason) => changeNode(name, (node) => withReason({ ...node, state }, reason)),
+    explain: (name, reason) => changeNode(name, (node) => ({ ...node, reason })),
     warn: (finding) => {
       const others = progress.findings.filter(({ code, node }) => code !== finding.code || node !== finding.node);
       change({ ...progress, findings: [...others, finding] });
@@ -123,11 +129,11 @@ export function recordProgress(
       const { notes = [] } = progress;
       if (!notes.includes(text)) change({ ...progress, notes: [...notes, text] });
     },
-    end: (state, reason) => change(withReason({ ...progress, state, endedAt: clock.now() }, reason)),
+    end: (last, reason, resolved = []) => {
+      journal = last;
+      const findings = progress.findings.filter((finding) => !resolved.includes(finding));
+      change({ ...progress, ...(reason && { reason }), findings, endedAt: clock.now() });
+      return progress;
+    },
   };
-}
-
-/** Sets the reason if there is a new one. Otherwise an earlier reason stays. */
-function withReason<Progress>(progress: Progress, reason: Reason | undefined): Progress {
-  return reason ? { ...progress, reason } : progress;
 }

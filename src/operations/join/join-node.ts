@@ -1,7 +1,7 @@
 /** Adds a machine to a running cluster. For `replace`, it first removes what the dead machine left there. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { type Execution, setState } from "../execution/execution.ts";
+import type { Execution } from "../execution/execution.ts";
 import type { WaitContext } from "../execution/node-task.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import { openNodeContext, passGate, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
@@ -44,7 +44,7 @@ export async function joinNode(
     const uncordon = () => context.ports.kubernetesControl.uncordon(old.name, context);
     await context.write("uncordon", () => retryKubernetes(uncordon, context));
   }
-  setState(node, "done", execution);
+  execution.journal.note(node.name, { kind: "complete", hasWorked: true });
 }
 
 async function removeOldNode(context: WaitContext): Promise<void> {

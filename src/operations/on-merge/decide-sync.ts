@@ -15,18 +15,17 @@ import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
 import { describeInvalidReason, findInvalidReason, isAborted, isFromGit, rulesOf } from "../state/approval.ts";
-import { listAffectedNodes } from "../state/bad-changes.ts";
+import { nodeStateOf } from "../state/derive-progress.ts";
 import type { Push } from "../state/merge-schema.ts";
 import { wasCordoned } from "../state/node-attempt.ts";
 import {
   awaitsNextRun,
   isScheduled,
-  isStopped,
   type JournalApproval,
   type OperationRecord,
-  statesIn,
-  unverifiedOf,
+  unverifiedBaseline,
 } from "../state/operation-record.ts";
+import { isStopped, pauseReasonOf, stateOf } from "../state/operation-status.ts";
 import { type Comparison, compareStates, recordComparison } from "./compare-states.ts";
 import { findHold } from "./find-hold.ts";
 import { isFor, keepUnreachable, recipientOf } from "./find-push.ts";
@@ -71,12 +70,11 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
     return idle("An operation continues in another run");
 
   const own = open && isScheduled(journal) && isFor(journal?.approval, open) ? journal : undefined;
-  const affectedNodes = listAffectedNodes(state.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
-  const nodes = own ? statesIn(own, affectedNodes) : [];
+  const nodes = own?.nodes.map((entry) => ({ name: entry.name, state: nodeStateOf(entry, own) })) ?? [];
   if (open && isAborted(open.at, state.abortedAt))
     return tell(open, { kind: "cancelled", reason: "It was aborted", nodes });
   // Its run was cancelled or killed before it could report.
-  if (own && isStopped(own)) return tell(open, { kind: own.state, nodes });
+  if (own && isStopped(own)) return tell(open, { kind: stateOf(own) === "failed" ? "failed" : "cancelled", nodes });
 
   if (!journal?.approval || !isScheduled(journal) || isStopped(journal)) return decideNew(context);
   return decideUnfinished({ ...journal, approval: journal.approval }, context);
@@ -189,7 +187,7 @@ async function findApproval(
   if (changesUnknown(plan)) return "The sync changes a document or field that talos-chatops doesn't know";
 
   const [push] = recent;
-  const common = { push: push?.id, pullRequest: push?.pull?.number, rules: rulesOf(cluster) };
+  const common = { push: push?.id, pullRequest: push?.pull?.number, approvalSettings: rulesOf(cluster) };
   if (isBranchApproval(cluster) || onlyEndsJournal(plan, context))
     return { ...common, kind: "branch", at: startedAt, requester: push?.by ?? workflow, approvedBy: [] };
   if (open === undefined) return nothingWaits;
@@ -220,7 +218,7 @@ function changesUnknown({ configs }: OperationPlan): boolean {
 
 /** After the revert of a sync that has only waited, the new sync writes to no node, so there is nothing to review. */
 function onlyEndsJournal({ nodes, objects, kubernetesJobs }: OperationPlan, { journal }: SyncContext): boolean {
-  const isUntouched = journal?.nodes.every((node) => !wasCordoned(node) && !unverifiedOf(node)) === true;
+  const isUntouched = journal?.nodes.every((node) => !wasCordoned(node) && !unverifiedBaseline(node)) === true;
   return isUntouched && nodes.every(({ unchanged }) => unchanged) && !objects?.length && !kubernetesJobs?.length;
 }
 
@@ -261,9 +259,9 @@ async function decideUnfinished(journal: SignedJournal, context: SyncContext): P
     : replace(approval, change, context, plan);
 }
 
-function awaitWindow({ id, pausedFor }: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
-  if (pausedFor !== "outside_window" || isWindowOpen(cluster.windows, ports.clock.now())) return undefined;
-  return tell(push, { kind: "waiting", reason: `Operation ${id} waits for the next maintenance window` });
+function awaitWindow(journal: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
+  if (pauseReasonOf(journal) !== "outside_window" || isWindowOpen(cluster.windows, ports.clock.now())) return undefined;
+  return tell(push, { kind: "waiting", reason: `Operation ${journal.id} waits for the next maintenance window` });
 }
 
 function resume(
@@ -321,11 +319,11 @@ async function whyChanged(
   latest: OperationPlan,
   context: SyncContext,
 ) {
-  const { approval, command, state, undoes = [] } = journal;
+  const { approval, command, status, overriddenManualChanges } = journal;
   if (sha === undefined) return "The pull request was closed";
 
   const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
-  if (!plan || openSigner(plan.configs)?.desired !== approval.desired) return "The desired state has changed";
+  if (!plan || openSigner(plan.configs)?.desired !== approval.desiredStateHash) return "The desired state has changed";
 
   // These parts differ for each commit. The desired state covers the secrets.
   const changed = changedSince(journal, plan.digest).filter((part) => !/^revision$|^secrets\//.test(part));
@@ -334,16 +332,16 @@ async function whyChanged(
 
   // The digest says nothing about the nodes that the operation has changed. A person may have rolled one back.
   const conflicts =
-    isFromGit(approval) && state === "paused"
+    isFromGit(approval) && status.kind === "paused"
       ? (await recordComparison(plan, context)).conflicts
-      : (plan.handChanges ?? []).filter(({ id }) => !undoes.includes(id));
+      : (plan.handChanges ?? []).filter(({ id }) => !overriddenManualChanges.includes(id));
   return conflicts.length === 0 ? undefined : describeConflicts(conflicts, plan);
 }
 
 const hasCordon = ({ nodes }: OperationRecord) => nodes.some(wasCordoned);
 
 /** Checks whether a lost runner has left a node drained. */
-const hasLeftDrained = (journal: OperationRecord) => journal.state === "running" && hasCordon(journal);
+const hasLeftDrained = (journal: OperationRecord) => stateOf(journal) === "running" && hasCordon(journal);
 
 const idle = (reason: string): SyncDecision => ({ kind: "idle", reason });
 

@@ -10,7 +10,7 @@ import { recordFor } from "../rules/last-applied.ts";
 import { suspendedSince, withCancel, withResumption } from "../rules/suspension.ts";
 import { isAborted } from "../state/approval.ts";
 import type { LastApplied, Push } from "../state/merge-schema.ts";
-import { isStopped } from "../state/operation-record.ts";
+import { isStopped, stateOf } from "../state/operation-status.ts";
 import { definitionOf } from "../table.ts";
 import { compareStates } from "./compare-states.ts";
 import { lastRefusal, listOutcomes } from "./find-push.ts";
@@ -57,7 +57,8 @@ async function listAllStops(context: SyncContext): Promise<readonly Stop[]> {
     return shown;
 
   // The journal doesn't say when it has stopped, only that this was after its approval.
-  const { state, revision: sha, approval } = journal;
+  const { revision: sha, approval } = journal;
+  const state = stateOf(journal) === "failed" ? "failed" : "cancelled";
   return [...shown, { state, at: approval.at + 1, sha, isTrial: approval.kind === "command" }];
 }
 

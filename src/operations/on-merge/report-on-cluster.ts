@@ -4,6 +4,7 @@
  *
  * The cluster holds the start of its soak, and an interruption removes it. So a lost record can only cause a delay.
  */
+
 import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
@@ -11,7 +12,8 @@ import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { runChecks } from "../../health/gates/run-checks.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { Push, Soak } from "../state/merge-schema.ts";
-import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
+import { baselineOf, isScheduled, type OperationRecord } from "../state/operation-record.ts";
+import { isStopped, stateOf } from "../state/operation-status.ts";
 import { findHold } from "./find-hold.ts";
 import { isFor, nameOf, readPushes } from "./find-push.ts";
 import { checkedSha, type FleetReport, type OnMergeContext, type SoakStatus } from "./merge-ports.ts";
@@ -83,16 +85,16 @@ async function examine(push: Push | undefined, off: readonly string[], context: 
   const isRunning = lock.kind === "operation" && !lock.expired;
   if (isRunning || (record && !isStopped(record))) return { kind: "busy", reason: "has an unfinished operation" };
 
-  const failure = record?.state === "failed" && isScheduled(record) ? record.approval : undefined;
+  const failure = record && stateOf(record) === "failed" && isScheduled(record) ? record.approval : undefined;
   if (push && isFor(failure, push)) return failed;
-  if (record?.state === "failed" && [context.sha, push?.sha].includes(record.revision)) return failed;
+  if (record && stateOf(record) === "failed" && [context.sha, push?.sha].includes(record.revision)) return failed;
 
   // Only an operation runs the check Jobs, so its journal has their last word.
   const isUnchecked = checkJobsOf(context.cluster).some(guardsAll) && record?.nodes.some(baselineOf);
   if (isUnchecked) return { kind: "broken", reason: "has a change that its check Jobs haven't passed" };
-  if (record?.evictedApps && record.givenUpBy === undefined)
+  if (record?.carryover.evictedApps.length && record.status.kind !== "discarded")
     return { kind: "broken", reason: "has apps that aren't ready again since a drain" };
-  if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
+  if (record?.carryover.afterJobsDue) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
 
   const plan = await planSync(context);
   return examineNodes(plan, { failure, tolerated: findTolerated(plan, off) }, context);
@@ -130,7 +132,7 @@ async function examineNodes(
   if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
 
   // The last node can fail after it has got its config.
-  return failure?.desired === signer.desired ? failed : { kind: "healthy", desired: signer.desired };
+  return failure?.desiredStateHash === signer.desired ? failed : { kind: "healthy", desired: signer.desired };
 }
 
 /** Records the soak of a healthy cluster, and returns its start. It goes on while the desired state is the same. */

@@ -118,5 +118,5 @@ function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired, sign
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */
 export function withDesired(approval: JournalApproval, configs: readonly NodeConfigs[]): JournalApproval {
-  return { ...approval, desired: openSigner(configs)?.desired };
+  return { ...approval, desiredStateHash: openSigner(configs)?.desired };
 }

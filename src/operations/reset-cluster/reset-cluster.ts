@@ -3,7 +3,7 @@
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
-import { type Execution, setState } from "../execution/execution.ts";
+import type { Execution } from "../execution/execution.ts";
 import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import { openNodeContext, stopIfAsked, type Wipe, wipe } from "../steps/recovery-steps.ts";
@@ -66,7 +66,7 @@ async function hasWipeStarted(context: StepContext): Promise<boolean> {
 async function waitUntilWiped(contexts: readonly WaitContext[], execution: Execution): Promise<void> {
   const wait = async (context: StepContext) => {
     await verifyWiped(context, "Then run `<command>`.");
-    setState(context.node, "done", execution);
+    execution.journal.note(context.node.name, { kind: "complete", hasWorked: true });
   };
 
   const results = await Promise.allSettled(contexts.map(wait));

@@ -9,7 +9,7 @@ import { hasRebooted } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type Execution, setState } from "../execution/execution.ts";
+import type { Execution } from "../execution/execution.ts";
 import type { WaitContext } from "../execution/node-task.ts";
 import { retry, retryOutage, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
@@ -228,6 +228,6 @@ async function takeLock({ journal, signal }: Execution, detail: Detail): Promise
 export async function waitForNodes(observation: ClusterObservation, execution: Execution): Promise<void> {
   for (const { node } of execution.intent.nodes) {
     await waitUntilJoined(openNodeContext(node, observation, execution));
-    setState(node, "done", execution);
+    execution.journal.note(node.name, { kind: "complete", hasWorked: true });
   }
 }

@@ -20,7 +20,7 @@ type Failures = ReadonlyMap<string, Failure>;
 /** Keeps the journal small. Nodes with the same change have the same first fields. */
 const maxFields = 40;
 
-/** Returns `NodeRecord.fields` for a task. */
+/** Returns `NodeRecord.changedFields` for a task. */
 export function hashFields({ effects, changes }: PlannedTask): readonly string[] | undefined {
   return effects && changes?.slice(0, maxFields).map((field) => sha256(field).slice(0, 6));
 }
@@ -32,11 +32,12 @@ function findAffectedNodes(failures: Failures, { nodes }: RolloutScope): readonl
   const harmed = [...failures].flatMap(([name, failure]) => (isHarm(failure) ? (nodes.get(name) ?? []) : []));
   // A new Talos may fail on one machine only, which says nothing about the config that came with it.
   const badFields = new Set(
-    harmed.flatMap(({ entry, task }) => (task?.intent.target || entry.attempt?.image ? [] : entry.fields)),
+    harmed.flatMap(({ entry, task }) => (task?.intent.target || entry.attempt?.image ? [] : entry.changedFields)),
   );
 
   return [...nodes.values()].filter(
-    ({ name, entry }) => entry.verified && !failures.has(name) && entry.fields.some((field) => badFields.has(field)),
+    ({ name, entry }) =>
+      entry.verified && !failures.has(name) && entry.changedFields.some((field) => badFields.has(field)),
   );
 }
 

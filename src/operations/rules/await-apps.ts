@@ -11,7 +11,7 @@ import { type ClusterAndActions, isRevertOf, type RolloutJournal, type RolloutSc
 /** Lists the apps that should be back by now. An app may need its node, so it isn't due while that node is drained. */
 export function listDueApps({ journal, nodes, state }: RolloutScope<ClusterAndActions>): readonly EvictedApp[] {
   const isOver = (name: string) => !state.running.has(name) && !nodes.get(name)?.isDrained;
-  return (journal.evictedApps ?? [])
+  return journal.carryover.evictedApps
     .map((app) => ({ ...app, nodes: app.nodes.filter(isOver) }))
     .filter(({ nodes }) => nodes.length > 0);
 }

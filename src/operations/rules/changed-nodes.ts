@@ -82,11 +82,11 @@ const togetherSeconds = 60;
  * within a minute of each other, that counts once, as a power cut.
  */
 export function blameRestart(scope: RolloutScope, now: number): Decision | undefined {
-  const { firstRestartAt } = scope.journal;
-  if (firstRestartAt === undefined) return undefined;
+  const { firstUnplannedBootAt } = scope.journal;
+  if (firstUnplannedBootAt === undefined) return undefined;
 
   const isLater = ({ observed: { reading } }: RolloutNode) =>
-    reading.kind === "read" && Math.abs(reading.facts.bootTime - firstRestartAt) > togetherSeconds;
+    reading.kind === "read" && Math.abs(reading.facts.bootTime - firstUnplannedBootAt) > togetherSeconds;
   const node = findRestarted(scope).find((candidate) => candidate.entry.verified?.hasRestarted || isLater(candidate));
   if (node === undefined) return undefined;
 

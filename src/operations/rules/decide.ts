@@ -76,7 +76,9 @@ function settle(scope: RolloutScope): Decision | undefined {
   const stable = idleNodes(scope).filter(({ entry }) => entry.phase.kind === "stable");
   const nodes = stable.map(({ name }) => name);
   const knownFailures = hashFailures(checks);
-  const isNews = nodes.length > 0 || !isDeepStrictEqual(knownFailures, scope.journal.knownFailures);
+  const isNews =
+    nodes.length > 0 ||
+    !isDeepStrictEqual({ kind: "recorded", failures: knownFailures }, scope.journal.carryover.checkBaseline);
   return isNews ? { kind: "settle", nodes, knownFailures } : undefined;
 }
 
@@ -124,7 +126,7 @@ function firstRestarted(scope: RolloutScope): string | undefined {
 
 /** Names a node whose change was interrupted, and that no action of this process would verify. */
 function firstUnverified(scope: RolloutScope): string | undefined {
-  const isUnverified = ({ entry }: RolloutNode) => openChangeOf(entry)?.before !== undefined && !entry.deferred;
+  const isUnverified = ({ entry }: RolloutNode) => openChangeOf(entry)?.before !== undefined && !entry.deferredBaseline;
   return idleNodes(scope).find((node) => isSkippedInThisRun(node) && isUnverified(node))?.name;
 }
 
@@ -137,7 +139,7 @@ function isSkippedInThisRun({ task, takesRunnerDown }: RolloutNode): boolean {
 function returnToService(head: RolloutNode | undefined, scope: RolloutScope): Decision | undefined {
   const isLeftDrained = (node: RolloutNode) => node.hasCordon && (isSkippedInThisRun(node) || isFinished(node.entry));
   // A harmed node keeps its cordon during a revert, unless the next drain needs it.
-  const mayTakePods = ({ entry }: RolloutNode) => !entry.deferred || head?.task?.intent.disrupts;
+  const mayTakePods = ({ entry }: RolloutNode) => !entry.deferredBaseline || head?.task?.intent.disrupts;
   const actions = idleNodes(scope)
     .filter((node) => isLeftDrained(node) && mayTakePods(node) && node.name !== head?.name && isReachable(node))
     .map(({ name }) => ({ kind: "uncordon" as const, node: name }));

@@ -23,7 +23,7 @@ export interface GateInputs {
   readonly settings: OperationSettings;
   /** The nodes that are changing. Their own steps watch them. */
   readonly underWay: readonly string[];
-  readonly formerHosts: OperationIntent["formerHosts"];
+  readonly formerPodHosts: OperationIntent["formerPodHosts"];
   /** The work takes back the change of a failed operation. */
   readonly isRevert?: boolean;
   /** What the journal has on the node. */
@@ -33,10 +33,10 @@ export interface GateInputs {
 /** Evaluates a node's gates, before its work starts and again right before the node goes down. */
 export function evaluateGates(
   node: Node,
-  { cluster, intent, settings, underWay, formerHosts, entries, isRevert }: GateInputs,
+  { cluster, intent, settings, underWay, formerPodHosts, entries, isRevert }: GateInputs,
 ): GateResult {
   const removedMember = entries.some((entry) => entry?.attempt?.etcd === "left") ? node.name : undefined;
-  const current = { ...intent, workerLimit: settings, underWay, removedMember, formerHosts };
+  const current = { ...intent, workerLimit: settings, underWay, removedMember, formerPodHosts };
   const run = isRevert && !isRepair(cluster, node.name, intent) ? runRevertGates : runGates;
   return toGateResult(errorsOf(run(cluster, node, current)));
 }

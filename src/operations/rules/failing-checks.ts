@@ -53,8 +53,9 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
  * For example, Ceph has `HEALTH_WARN` before the operation starts. That is a known failure, and doesn't hold up a new
  * sysctl. If Ceph has `HEALTH_ERR` after m01 has got the sysctl, the check is worse, and m02 waits.
  */
-export function findWorseChecks({ journal: { knownFailures }, state }: RolloutScope): readonly FailedCheck[] {
-  const isNew = (hash: string) => knownFailures !== undefined && !knownFailures.includes(hash);
+export function findWorseChecks({ journal, state }: RolloutScope): readonly FailedCheck[] {
+  const baseline = journal.carryover.checkBaseline;
+  const isNew = (hash: string) => baseline.kind === "recorded" && !baseline.failures.includes(hash);
   return (state.checks ?? [])
     .filter(guardsEveryChange)
     .filter((failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
@@ -62,7 +63,8 @@ export function findWorseChecks({ journal: { knownFailures }, state }: RolloutSc
 
 /** Lists the checks with `onFailure: revert` that passed before the latest change, and no longer do. */
 export function findBrokenChecks(scope: RolloutScope): readonly FailedCheck[] {
-  const { knownFailures = [] } = scope.journal;
+  const baseline = scope.journal.carryover.checkBaseline;
+  const knownFailures = baseline.kind === "recorded" ? baseline.failures : [];
   const hasPassed = ({ check }: FailedCheck) => !knownFailures.some((hash) => hash.startsWith(idOf(check)));
   return findWorseChecks(scope).filter((failed) => failed.check.onFailure === "revert" && hasPassed(failed));
 }

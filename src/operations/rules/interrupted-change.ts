@@ -52,15 +52,19 @@ export function wasReplacedByHand(
   journal: OperationRecord,
 ): boolean {
   return (
-    hasSentConfig(entry) && configDeliveryOf({ ...entry, sent: entry.sent.slice(-1) }, live, journal) === "arrived"
+    hasSentConfig(entry) &&
+    configDeliveryOf({ ...entry, sentConfigs: entry.sentConfigs.slice(-1) }, live, journal) === "arrived"
   );
 }
 
 /** Returns a node's `sent` for a resumed run, without a last config that the lost runner has noted but not delivered. */
-export function listArrived({ name, phase, sent }: NodeRecord, configs: readonly NodeConfigs[]): NodeRecord["sent"] {
+export function listArrived(
+  { name, phase, sentConfigs }: NodeRecord,
+  configs: readonly NodeConfigs[],
+): NodeRecord["sentConfigs"] {
   const live = configs.find((node) => node.name === name)?.live;
-  if (phase.kind !== "changing" || live === undefined) return sent;
-  return hasOneOf(sent.slice(-1), live) ? sent : sent.slice(0, -1);
+  if (phase.kind !== "changing" || live === undefined) return sentConfigs;
+  return hasOneOf(sentConfigs.slice(-1), live) ? sentConfigs : sentConfigs.slice(0, -1);
 }
 
 function hasOneOf(hashes: readonly string[], { config, persistentConfig = config }: LiveNode): boolean {
@@ -72,11 +76,11 @@ function configDeliveryOf(
   { lastSave, ...live }: LiveNode & Pick<NodeFacts, "lastSave">,
   journal: OperationRecord,
 ): Delivery {
-  const { sent, phase } = entry;
+  const { sentConfigs, phase } = entry;
   const isOpen = phase.kind === "changing" || mayBeReverted(entry, journal);
-  if (hasOneOf(isOpen ? sent : sent.slice(-1), live)) return "own";
+  if (hasOneOf(isOpen ? sentConfigs : sentConfigs.slice(-1), live)) return "own";
 
-  const wasSent = sent.length > 0 || hasSentConfig(entry);
+  const wasSent = sentConfigs.length > 0 || hasSentConfig(entry);
   if (!wasSent || mayBeReverted(entry, journal)) return "unknown";
 
   const hasSavedSince = lastSave !== undefined && lastSave !== entry.attempt?.start?.lastSave;
@@ -95,11 +99,11 @@ function systemDeliveryOf(entry: NodeRecord, { version, schematicId }: LiveNode,
 }
 
 /** Checks whether the operation itself may have taken its change back. */
-function mayBeReverted(entry: NodeRecord, { inconclusiveAttempts = [] }: OperationRecord): boolean {
+function mayBeReverted(entry: NodeRecord, { carryover }: OperationRecord): boolean {
   const { kind } = entry.phase;
   return (
     kind === "failed" ||
     kind === "reverting" ||
-    (!isDone(entry) && inconclusiveAttempts.some(({ node }) => node === entry.name))
+    (!isDone(entry) && carryover.inconclusiveAttempts.some(({ node }) => node === entry.name))
   );
 }

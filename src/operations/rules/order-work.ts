@@ -112,7 +112,7 @@ function holdsMissingApp(
   { journal, state }: RolloutScope<ClusterAndActions>,
 ): boolean {
   const known = findKubernetesNode(observed, state.cluster.kubernetes);
-  return (journal.evictedApps ?? []).some(({ stuckOn, nodes }) =>
+  return journal.carryover.evictedApps.some(({ stuckOn, nodes }) =>
     stuckOn === undefined ? nodes.includes(observed.node.name) : stuckOn === known?.name,
   );
 }
@@ -125,7 +125,7 @@ export function needsWindow(node: RolloutNode<PlannedTask>, scope: RolloutScope<
 /** Reads the limits from the observation. */
 export function capacityOf({ plan, journal, state: { cluster } }: RolloutScope<ClusterAndActions>): Capacity {
   const { kubernetes } = cluster;
-  const verified = journal.verifiedKinds ?? {};
+  const verified = journal.verifiedCountByKind;
   if (kubernetes.kind !== "read" || isOneByOne(plan.settings)) {
     return { isOneByOne: true, survey: { allowed: 1, down: [], zones: new Map() }, verified, evictions: undefined };
   }
@@ -195,12 +195,12 @@ function isCanary(node: RolloutNode<PlannedTask>, { verified }: Capacity): boole
 
 /** The node changes nothing, or this operation has drained it already. So it needs no canary and no budget. */
 function isAdmitted({ task, entry, isDrained }: RolloutNode<PlannedTask>): boolean {
-  return task.unchanged || (isDrained && openChangeOf(entry)?.change !== undefined);
+  return task.unchanged || (isDrained && openChangeOf(entry)?.changeKind !== undefined);
 }
 
 /** Returns the kind of change that has begun on the node, or else the kind that its task plans. */
 export function changeOf({ task, entry }: RolloutNode<PlannedTask>): string {
-  return openChangeOf(entry)?.change ?? kindOfChange(task);
+  return openChangeOf(entry)?.changeKind ?? kindOfChange(task);
 }
 
 /** Checks whether a node may start while the others are changing. Alone, only its gates decide. */

@@ -11,14 +11,14 @@ import { type ClusterAndActions, idleNodes, isRevertOf, type RolloutScope } from
 import { findOverdue } from "./wait-or-pause.ts";
 
 /** Checks whether a failed change has yet to come off a node. A sync always has an ordinary round after its reverts. */
-export function isReverting({ journal: { rounds, reverts = [] }, nodes }: RolloutScope<ClusterAndActions>): boolean {
-  if (rounds !== undefined) return rounds[0]?.reverts === true;
-  return reverts.some((name) => nodes.get(name)?.task !== undefined && !isFinished(nodes.get(name)?.entry));
+export function isReverting({ journal: { rounds, nodesToRevert }, nodes }: RolloutScope<ClusterAndActions>): boolean {
+  if (rounds !== undefined) return rounds[0]?.isRevert === true;
+  return nodesToRevert.some((name) => nodes.get(name)?.task !== undefined && !isFinished(nodes.get(name)?.entry));
 }
 
 /** After the last revert, the nodes that the failed change had harmed have to pass their verification. */
 export function reopenDeferred(scope: RolloutScope): Decision | undefined {
-  const nodes = idleNodes(scope).flatMap(({ name, entry }) => (entry.deferred ? name : []));
+  const nodes = idleNodes(scope).flatMap(({ name, entry }) => (entry.deferredBaseline ? name : []));
   return nodes.length === 0 || isReverting(scope) ? undefined : { kind: "reopen", nodes };
 }
 

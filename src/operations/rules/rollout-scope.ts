@@ -9,15 +9,7 @@ import type { ObservedState, Rollout } from "./rollout.ts";
 
 export type RolloutJournal = Pick<
   OperationRecord,
-  | "nodes"
-  | "rounds"
-  | "verifiedKinds"
-  | "knownFailures"
-  | "reverts"
-  | "fixes"
-  | "firstRestartAt"
-  | "formerHosts"
-  | "evictedApps"
+  "nodes" | "rounds" | "verifiedCountByKind" | "carryover" | "nodesToRevert" | "replacedNodes" | "firstUnplannedBootAt"
 >;
 
 /** One node of the journal. A `RolloutNode<PlannedTask>` is known to have a task. */
@@ -89,13 +81,19 @@ export function idleNodes({ nodes, state }: RolloutScope<ClusterAndActions>): re
 }
 
 /** Checks whether the node's work in the current round takes a failed change back. */
-export function isRevertOf(name: string, { reverts, rounds }: Pick<RolloutJournal, "reverts" | "rounds">): boolean {
-  return reverts?.includes(name) === true && (rounds === undefined || rounds[0]?.reverts === true);
+export function isRevertOf(
+  name: string,
+  { nodesToRevert, rounds }: Pick<RolloutJournal, "nodesToRevert" | "rounds">,
+): boolean {
+  return nodesToRevert.includes(name) && (rounds === undefined || rounds[0]?.isRevert === true);
 }
 
 /** Checks whether that work replaces the node's own unverified change. What follows its revert is an ordinary change. */
-export function isFixOf(name: string, journal: Pick<RolloutJournal, "fixes" | "reverts" | "rounds">): boolean {
-  return journal.fixes?.includes(name) === true && (!journal.reverts?.includes(name) || isRevertOf(name, journal));
+export function isFixOf(
+  name: string,
+  journal: Pick<RolloutJournal, "replacedNodes" | "nodesToRevert" | "rounds">,
+): boolean {
+  return journal.replacedNodes.includes(name) && (!journal.nodesToRevert.includes(name) || isRevertOf(name, journal));
 }
 
 /** Checks whether the node's Talos API has answered. */

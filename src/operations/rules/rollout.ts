@@ -84,7 +84,7 @@ export interface ChangeAction {
   readonly node: string;
   readonly status: TaskStatus;
   /** For `OpenChange.change`. */
-  readonly change: string | undefined;
+  readonly changeKind: string | undefined;
   /** For `Baseline.passedChecks`. */
   readonly passedChecks: boolean;
   /** No node has been verified with this kind of change yet. */

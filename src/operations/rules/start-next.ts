@@ -104,7 +104,7 @@ function preflightChecks(
     ...plan,
     cluster: state.cluster,
     underWay,
-    formerHosts: scope.journal.formerHosts,
+    formerPodHosts: scope.journal.carryover.formerPodHosts,
     entries: [node.entry],
     isRevert: isRevertOf(node.name, scope.journal),
   });
@@ -198,9 +198,9 @@ function toAction(node: RolloutNode<PlannedTask>, status: TaskStatus, scope: Rol
     kind: "change",
     node: name,
     status,
-    change: status === "pending" ? change : openChangeOf(entry)?.change,
+    changeKind: status === "pending" ? change : openChangeOf(entry)?.changeKind,
     passedChecks: havePassed(entry, scope),
-    isFirst: !scope.journal.verifiedKinds?.[change],
+    isFirst: !scope.journal.verifiedCountByKind[change],
   };
 }
 

@@ -30,10 +30,10 @@ export async function findInvalidReason(
   approval: JournalApproval,
   facts: ApprovalFacts,
 ): Promise<InvalidReason | undefined> {
-  const { kind, at, rules } = approval;
+  const { kind, at, approvalSettings } = approval;
   if (isAborted(at, facts.abortedAt)) return "aborted";
   if (facts.now > expiryOf(approval)) return "expired";
-  if (rules !== rulesOf(facts.cluster)) return "rules_changed";
+  if (approvalSettings !== rulesOf(facts.cluster)) return "rules_changed";
   if (isFromGit(approval) && facts.cluster.onMerge !== "sync") return "on_merge_changed";
   if (kind === "merge" && facts.hasPushEnded) return "push_ended";
 

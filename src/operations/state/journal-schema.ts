@@ -4,7 +4,7 @@ import { evictedAppSchema } from "../../health/apps/evicted-app-schema.ts";
 import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
 import { growingName, storedObject } from "../../shared/stored-schema.ts";
 import type { ImageField } from "../../talos/images/kubernetes-images.ts";
-import { operationStates, type WorkName, type WriteStep } from "./operation.ts";
+import type { WorkName, WriteStep } from "./operation.ts";
 
 /** The largest valid JavaScript date. */
 const latestTime = 8.64e15;
@@ -53,8 +53,8 @@ export const baselineSchema = storedObject({
 
 /** A change that has begun, and isn't verified. An operation that takes over inherits `before`. */
 export const openChangeSchema = storedObject({
-  /** Its key in `verifiedKinds`. It is stored, because a change that is partly made looks like another kind. */
-  change: z.optional(z.string()),
+  /** Its key in `verifiedCountByKind`. It is stored, because a change that is partly made looks like another kind. */
+  changeKind: z.optional(z.string()),
   /** Undefined if the change has no effect to verify, as with a staged config. */
   before: z.optional(baselineSchema),
   /** When Talos ends an unconfirmed try, Unix milliseconds. */
@@ -119,14 +119,16 @@ export const revertibleSchema = storedObject({
 export const nodeSchema = storedObject({
   name: z.string(),
   phase: phaseSchema,
+  /** Whether the latest run failed on this node, or left it with a change that failed on another node. */
+  fault: z.enum(["none", "failed", "keeps-bad-change"]),
   /** Undefined until the first write. */
   attempt: z.optional(attemptSchema),
   /** An earlier round of a sync, or an earlier component of a Kubernetes upgrade, has changed the node. */
   changedEarlier: z.boolean(),
   /** The `shortHash` of the latest configs that the operation has sent, oldest first. */
-  sent: texts,
+  sentConfigs: texts,
   /** Hashes of the config fields that its latest change has set. */
-  fields: texts,
+  changedFields: texts,
   /** The node has stayed healthy after a change. It has to stay so until the operation ends. */
   verified: z.optional(
     storedObject({
@@ -135,16 +137,16 @@ export const nodeSchema = storedObject({
       /** It has rebooted by itself since it was first verified. */
       hasRestarted: z.boolean(),
       /** The keys of the probes that its test pod has passed. */
-      podKeys: texts,
+      passedPodProbes: texts,
     }),
   ),
   revertible: z.optional(revertibleSchema),
   /** How the node was before a failed change. It is verified against this when that change has come off all nodes. */
-  deferred: z.optional(baselineSchema),
+  deferredBaseline: z.optional(baselineSchema),
 });
 
-/** `reverts`: the round only gives its nodes back the values from before a failed operation. */
-const roundFields = { nodes: texts, reverts: z.optional(z.boolean()) };
+/** `isRevert`: the round only gives its nodes back the values from before a failed operation. */
+const roundFields = { nodes: texts, isRevert: z.optional(z.boolean()) };
 
 /** One rollout of a sync, such as the upgrade to one Talos version. */
 export const roundSchema = z.discriminatedUnion("kind", [
@@ -170,12 +172,44 @@ export const approvalSchema = storedObject({
   requester: storedObject({ login: z.string(), id: z.int() }),
   approvedBy: texts,
   /** The cluster's settings for approvals at that time. */
-  rules: z.string(),
+  approvalSettings: z.string(),
   /**
    * Set if the sync workflow may resume the operation: a keyed hash of the nodes with their configs, secrets and
    * images. Unlike a digest, it doesn't depend on the commit.
    */
-  desired: z.optional(z.string()),
+  desiredStateHash: z.optional(z.string()),
+});
+
+/** Only `transitionStatus` in operation-status.ts changes the status. Times are Unix milliseconds. */
+const statusSchema = z.discriminatedUnion("kind", [
+  // A run that dies leaves the status `running`. The next run is `recovering` until its first write to a node.
+  storedObject({ kind: z.enum(["running", "recovering"]) }),
+  storedObject({ kind: z.literal("paused"), reasonCode: z.string(), at: z.number() }),
+  // Another run must continue, because the runner's own node is next.
+  storedObject({ kind: z.literal("handed-over"), at: z.number() }),
+  // A user `cancelled` the operation with `abort` or Ctrl-C. It was `interrupted` if its workflow run ended early.
+  storedObject({ kind: z.enum(["succeeded", "refused", "failed", "cancelled", "interrupted"]) }),
+  // A user ran `abort` after the operation's run had ended. The journal no longer blocks other commands.
+  storedObject({ kind: z.literal("discarded"), by: z.string(), hadFailed: z.boolean() }),
+]);
+
+/** The operation's effects on the cluster that still matter if another operation takes over. See `inheritFrom`. */
+export const carryoverSchema = storedObject({
+  /** Hashes of the check failures from before the latest changes. Only other failures can be blamed on a change. */
+  checkBaseline: z.discriminatedUnion("kind", [
+    storedObject({ kind: z.literal("not-recorded") }),
+    storedObject({ kind: z.literal("recorded"), failures: texts }),
+  ]),
+  /** The apps that were evicted by a drain, and aren't ready again. */
+  evictedApps: z.array(evictedAppSchema),
+  /** The nodes that accepted pods before their change. */
+  formerPodHosts: texts,
+  /** The reverts that didn't show whether the change was at fault. `at` is in Unix milliseconds. */
+  inconclusiveAttempts: z.array(storedObject({ node: z.string(), at: z.number() })),
+  /** The Jobs with `when: after` still have to run. The journal is kept until they pass. */
+  afterJobsDue: z.boolean(),
+  /** The hook Job whose pod may still be running. */
+  runningHook: z.optional(storedObject({ namespace: z.string(), name: z.string() })),
 });
 
 export const journalSchema = storedObject({
@@ -189,52 +223,33 @@ export const journalSchema = storedObject({
   requester: z.string(),
   startedAt: z.number().check(z.gte(0), z.lte(latestTime)),
   /** How long all runs had worked when the journal was stored. */
-  workedMs: z.optional(z.number()),
-  state: z.enum(operationStates),
+  workedMs: z.number(),
+  status: statusSchema,
   /** The digest of the plan that was approved last, at the start or for `continue`. */
   digest: z.string(),
   /** The parts of the first plan's digest, see `digestPlan` and `shortHash`. */
   digestParts: z.record(z.string(), z.string()),
   /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
-  raftIndex: z.optional(z.number()),
+  raftIndexAtStart: z.optional(z.number()),
   /** In execution order. */
   nodes: z.array(nodeSchema),
   /** What is left of a sync. The phases in `nodes` belong to the first round. */
   rounds: z.optional(z.array(roundSchema)),
   /** How many nodes have been verified, by a hash of their kind of change. More workers go at once as it grows. */
-  verifiedKinds: z.optional(z.record(z.string(), z.int())),
-  /** Hashes of what was wrong with the checks when they last let the operation go on. Undefined until they have run. */
-  knownFailures: z.optional(texts),
-  /** The `ChangedValues` of the operation and of the failed ones before it, and when the first began, in Unix milliseconds. */
-  change: z.optional(storedObject({ values: texts, since: z.number() })),
-  /** The nodes that get back the values from before a failed operation. */
-  reverts: z.optional(texts),
+  verifiedCountByKind: z.record(z.string(), z.int()),
+  /** The `ChangedValues` of this operation and the failed ones before it, and when the first began, in Unix milliseconds. */
+  changedValues: storedObject({ hashes: texts, since: z.number() }),
+  /** The nodes on which this operation restores the values from before a failed operation. */
+  nodesToRevert: texts,
   /** The nodes on which this operation replaces an unverified change. That may be the fix, so nothing has to recover first. */
-  fixes: z.optional(texts),
-  /** The apps that have yet to be ready again after a drain. An operation that takes over inherits them. */
-  evictedApps: z.optional(z.array(evictedAppSchema)),
-  /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */
-  firstRestartAt: z.optional(z.number()),
-  /** The nodes that had no taint before their change, so pods could go there. An operation that takes over inherits this. */
-  formerHosts: z.optional(texts),
-  /** The tries that have ended without showing whose fault the problem was. An operation that takes over inherits this. */
-  inconclusiveAttempts: z.optional(z.array(storedObject({ node: z.string(), at: z.number() }))),
-  /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
-  owesAfterJobs: z.optional(z.boolean()),
-  /** The hook whose pod may still run. An operation that takes over inherits this. */
-  hook: z.optional(storedObject({ namespace: z.string(), name: z.string() })),
-  /** The ids of the changes by hand that its approver has agreed to undo. */
-  undoes: z.optional(texts),
-  /** Hashes of the steps at which it has lost its runner. */
-  losses: z.optional(texts),
-  /** The run that has resumed it after a loss has started no step yet, so the steps are still those of the lost run. */
-  isResuming: z.optional(z.boolean()),
-  /** Who has given it up with `abort`. What it has left no longer blocks other commands. */
-  givenUpBy: z.optional(z.string()),
-  /** The code of the reason, while the state is `paused`. */
-  pausedFor: z.optional(z.string()),
-  /** Unix milliseconds, while the state is `paused` or `handed-over`. */
-  pausedAt: z.optional(z.number()),
+  replacedNodes: texts,
+  carryover: carryoverSchema,
+  /** The boot time of the first verified node that rebooted unexpectedly, in Unix seconds. */
+  firstUnplannedBootAt: z.optional(z.number()),
+  /** The IDs of the manual changes that the approver agreed to overwrite. */
+  overriddenManualChanges: texts,
+  /** Hashes of the steps at which earlier runs died. See lost-runs.ts. */
+  interruptedSteps: texts,
   /** Missing for an operation from the CLI. */
   approval: z.optional(approvalSchema),
 });

@@ -11,17 +11,17 @@ import { isFinished, type OperationRecord, openChangeOf } from "./operation-reco
 const maxLostRuns = 20;
 
 /** Lists where an operation has lost its runner, up to and including this journal, which no process is writing. */
-export function listLostRuns(record: OperationRecord): readonly string[] | undefined {
-  if (!isLostAtStep(record)) return record.losses;
-  return [...(record.losses ?? []), positionOf(record)].slice(-maxLostRuns);
+export function listLostRuns(record: OperationRecord): readonly string[] {
+  if (!isLostAtStep(record)) return record.interruptedSteps;
+  return [...record.interruptedSteps, positionOf(record)].slice(-maxLostRuns);
 }
 
 /** Checks whether a journal that no process is writing has stopped at the step of an earlier loss. */
 export function isLostAgain(record: OperationRecord): boolean {
-  return isLostAtStep(record) && record.losses?.includes(positionOf(record)) === true;
+  return isLostAtStep(record) && record.interruptedSteps.includes(positionOf(record));
 }
 
-const isLostAtStep = ({ state, isResuming }: OperationRecord) => state === "running" && !isResuming;
+const isLostAtStep = ({ status }: OperationRecord) => status.kind === "running";
 
 function positionOf({ rounds, nodes }: OperationRecord): string {
   const begun = nodes.filter((node) => node.attempt);
@@ -29,8 +29,8 @@ function positionOf({ rounds, nodes }: OperationRecord): string {
     node.name,
     node.attempt?.step,
     isFinished(node),
-    openChangeOf(node)?.change,
-    node.sent,
+    openChangeOf(node)?.changeKind,
+    node.sentConfigs,
   ]);
   return sha256(JSON.stringify([rounds?.length, steps])).slice(0, 8);
 }

@@ -2,7 +2,7 @@
 
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import { type Attempt, isFinished, type NodeRecord } from "./operation-record.ts";
+import { type Attempt, isFinished, type NodeRecord, openChangeOf } from "./operation-record.ts";
 
 interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
   readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
@@ -98,4 +98,18 @@ export function wasCordoned(record: NodeRecord): boolean {
 /** Checks whether a cordon may still be there. It is for the times when Kubernetes can't be asked. */
 export function mayBeCordoned(record: NodeRecord): boolean {
   return wasCordoned(record) && record.attempt?.cordon !== "removed";
+}
+
+/** Checks whether the operation may have changed the node's config or Talos version, or taken it down. */
+export function hasBeenChanged({ attempt, changedEarlier, sentConfigs }: NodeRecord): boolean {
+  return changedEarlier || sentConfigs.length > 0 || attempt?.hasChanged === true;
+}
+
+/** Checks whether the node is in the middle of a change. A node that has only pulled an image isn't. */
+export function isUnsettled(entry: NodeRecord): boolean {
+  const open = openChangeOf(entry);
+  if (open === undefined) return false;
+
+  const isInherited = open.before !== undefined && open.changeKind === undefined;
+  return isInherited || entry.attempt?.hasChanged === true || mayBeCordoned(entry);
 }

@@ -32,9 +32,14 @@ export type NodeEvent =
   // A rollout of this work starts or resumes. What was finished for another work doesn't count for it.
   | { readonly kind: "assign"; readonly work: WorkName }
   // A new operation takes over a change that an earlier one hasn't verified.
-  | { readonly kind: "inherit"; readonly before: Baseline; readonly deferred?: Baseline }
-  // A new run starts from the stored journal. `sent` leaves out a config that has never arrived.
-  | { readonly kind: "resume"; readonly afterStop: boolean; readonly sent: readonly string[]; readonly boot?: string }
+  | { readonly kind: "inherit"; readonly before: Baseline; readonly deferredBaseline?: Baseline }
+  // A new run starts from the stored journal. `sentConfigs` leaves out a config that has never arrived.
+  | {
+      readonly kind: "resume";
+      readonly afterStop: boolean;
+      readonly sentConfigs: readonly string[];
+      readonly boot?: string;
+    }
   | { readonly kind: "hand-over" }
   | Begin
   // The maintenance window has closed before the node was disturbed. `earlier` is its entry before `begin`.
@@ -50,6 +55,10 @@ export type NodeEvent =
   // A failed change has come off all nodes, so the node's deferred verification is due.
   | { readonly kind: "reopen" }
   | { readonly kind: "fail" }
+  // The run was cancelled, or had an internal error, while it was working on the node.
+  | { readonly kind: "interrupt" }
+  // The node's change has failed on another node, and this operation can't revert it here.
+  | { readonly kind: "fail-elsewhere" }
   | Revert
   // The verified change can't come off after all.
   | { readonly kind: "keep" }
@@ -59,9 +68,9 @@ export type NodeEvent =
 /** The node's task starts. Without `before`, it finishes what an earlier run has begun, or has nothing to verify. */
 interface Begin {
   readonly kind: "begin";
-  readonly change?: string;
+  readonly changeKind?: string;
   readonly before?: Baseline;
-  readonly fields?: readonly string[];
+  readonly changedFields?: readonly string[];
 }
 
 /** A step is about to write. */
@@ -83,7 +92,7 @@ export interface Complete {
   readonly kind: "complete";
   readonly hasWorked: boolean;
   /** Undefined if there was nothing to verify, or the command accepts an unhealthy node. */
-  readonly verified?: { readonly boot: string | undefined; readonly podKeys: readonly string[] };
+  readonly verified?: { readonly boot: string | undefined; readonly passedPodProbes: readonly string[] };
   readonly revertible?: NodeRecord["revertible"];
 }
 
@@ -115,7 +124,9 @@ const countsIn: Readonly<Record<NodeEvent["kind"], readonly NodePhase["kind"][] 
   watched: "any",
   "checks-passed": ["stable"],
   reopen: "any",
-  fail: unfinished,
+  fail: "any",
+  interrupt: "any",
+  "fail-elsewhere": "any",
   revert: "any",
   keep: "any",
   // Talos can end try mode before we have begun a revert.
@@ -124,7 +135,14 @@ const countsIn: Readonly<Record<NodeEvent["kind"], readonly NodePhase["kind"][] 
 
 /** Creates the entry of a node that the operation hasn't touched. */
 export function newEntry(name: string, work: WorkName): NodeRecord {
-  return { name, phase: { kind: "pending", work }, changedEarlier: false, sent: [], fields: [] };
+  return {
+    name,
+    phase: { kind: "pending", work },
+    fault: "none",
+    changedEarlier: false,
+    sentConfigs: [],
+    changedFields: [],
+  };
 }
 
 /** Returns a node's entry after an event. It is pure, and never throws. */
@@ -140,16 +158,25 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
     case "assign":
       return assign(entry, event.work);
     case "inherit":
-      return { ...entry, phase: { work, kind: "changing", before: event.before }, deferred: event.deferred };
+      return {
+        ...entry,
+        phase: { work, kind: "changing", before: event.before },
+        deferredBaseline: event.deferredBaseline,
+      };
     case "resume":
-      return resume({ ...entry, sent: event.sent }, event.afterStop, event.boot);
+      return resume({ ...entry, fault: "none", sentConfigs: event.sentConfigs }, event.afterStop, event.boot);
     case "hand-over":
       // The next run needs the baseline of an unverified change.
       return open?.before ? entry : { ...entry, phase: { work, kind: "handed-over" } };
     case "begin":
       return begin(entry, event);
     case "postpone":
-      return { ...entry, phase: event.earlier.phase, fields: event.earlier.fields, verified: event.earlier.verified };
+      return {
+        ...entry,
+        phase: event.earlier.phase,
+        changedFields: event.earlier.changedFields,
+        verified: event.earlier.verified,
+      };
     case "extend-baseline":
       return { ...entry, phase: { ...open, work, kind: "changing", before: event.before } };
     case "write":
@@ -165,9 +192,17 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
     case "checks-passed":
       return { ...entry, phase: { work, kind: "done" } };
     case "reopen":
-      return { ...entry, phase: { work, kind: "changing", before: entry.deferred }, deferred: undefined };
+      return {
+        ...entry,
+        phase: { work, kind: "changing", before: entry.deferredBaseline },
+        deferredBaseline: undefined,
+      };
     case "fail":
-      return { ...entry, phase: { ...open, work, kind: "failed" } };
+      return fail(entry);
+    case "interrupt":
+      return { ...entry, fault: "failed" };
+    case "fail-elsewhere":
+      return { ...entry, fault: "keeps-bad-change" };
     case "revert":
       return revert(entry, event);
     case "keep":
@@ -216,15 +251,15 @@ function resume(entry: NodeRecord, afterStop: boolean, boot: string | undefined)
   return { ...resumed, verified, revertible: undefined };
 }
 
-function begin(entry: NodeRecord, { change, before, fields = [] }: Begin): NodeRecord {
-  const phase = { work: entry.phase.work, kind: "changing", change } as const;
+function begin(entry: NodeRecord, { changeKind, before, changedFields = [] }: Begin): NodeRecord {
+  const phase = { work: entry.phase.work, kind: "changing", changeKind } as const;
   const verified = entry.verified && { ...entry.verified, boot: undefined };
   if (before === undefined) return { ...entry, verified, phase: { ...openChangeOf(entry), ...phase } };
-  return { ...entry, verified, fields, revertible: undefined, phase: { ...phase, before } };
+  return { ...entry, verified, changedFields, revertible: undefined, phase: { ...phase, before } };
 }
 
 function write(entry: NodeRecord, { step, at, first, sends, revertsAt }: Write): NodeRecord {
-  const { phase, attempt, sent } = entry;
+  const { phase, attempt, sentConfigs } = entry;
   // A resumed sync can apply a config in the round that has upgraded the node. The upgrade stays if the config is reverted.
   const followsUpgrade = first !== undefined && first.image === undefined && attempt?.hasInstalled === true;
   return {
@@ -232,7 +267,7 @@ function write(entry: NodeRecord, { step, at, first, sends, revertsAt }: Write):
     phase: revertsAt !== undefined && phase.kind === "changing" ? { ...phase, revertsAt } : phase,
     attempt: withStep(first ?? attempt, step, at),
     changedEarlier: entry.changedEarlier || followsUpgrade,
-    sent: sends ? [...sent.filter((hash) => hash !== sends), sends].slice(-keptConfigs) : sent,
+    sentConfigs: sends ? [...sentConfigs.filter((hash) => hash !== sends), sends].slice(-keptConfigs) : sentConfigs,
   };
 }
 
@@ -243,25 +278,36 @@ function complete(entry: NodeRecord, { hasWorked, verified, revertible }: Comple
   if (before === undefined) return { ...entry, phase };
   if (verified === undefined) return { ...entry, phase, verified };
 
-  const { hasRestarted = false, podKeys: earlierKeys = [] } = entry.verified ?? {};
-  const podKeys = verified.podKeys.length > 0 ? verified.podKeys : earlierKeys;
+  const { hasRestarted = false, passedPodProbes: earlierKeys = [] } = entry.verified ?? {};
+  const passedPodProbes = verified.passedPodProbes.length > 0 ? verified.passedPodProbes : earlierKeys;
   return {
     ...entry,
     revertible,
     phase: { work, kind: "stable", before },
-    verified: { ...verified, hasRestarted, podKeys },
+    verified: { ...verified, hasRestarted, passedPodProbes },
   };
 }
 
 /** A healthy node may still lack its change, so a node with a task is pending again. */
 function watched(entry: NodeRecord, boot: string | undefined, hasTask: boolean): NodeRecord {
   const { work } = entry.phase;
-  const { hasRestarted = false, podKeys = [] } = entry.verified ?? {};
-  const verified = { boot, podKeys, hasRestarted: hasRestarted || isUnplannedBoot(entry, boot) };
+  const { hasRestarted = false, passedPodProbes = [] } = entry.verified ?? {};
+  const verified = { boot, passedPodProbes, hasRestarted: hasRestarted || isUnplannedBoot(entry, boot) };
 
   const before = openChangeOf(entry)?.before;
   if (before === undefined) return { ...entry, verified };
   return { ...entry, verified, phase: hasTask ? { work, kind: "pending" } : { work, kind: "stable", before } };
+}
+
+/** Marks the node as failed. A finished change or a revert keeps its phase, so that `continue` doesn't repeat the change. */
+function fail(entry: NodeRecord): NodeRecord {
+  const { kind, work } = entry.phase;
+  const isUnfinished = unfinished.some((candidate) => candidate === kind);
+  return {
+    ...entry,
+    fault: "failed",
+    phase: isUnfinished ? { ...openChangeOf(entry), work, kind: "failed" } : entry.phase,
+  };
 }
 
 function revert(entry: NodeRecord, { cause, failure, before }: Revert): NodeRecord {
@@ -280,6 +326,6 @@ function restored(entry: NodeRecord): NodeRecord {
   const before = baselineOf(entry);
   if (before?.probeTargets?.hasOlderRegression) return { ...entry, phase: { work, kind: "changing", before } };
 
-  const sent = entry.changedEarlier ? entry.sent : [];
-  return { ...entry, phase: { work, kind: "pending" }, attempt: undefined, fields: [], sent };
+  const sentConfigs = entry.changedEarlier ? entry.sentConfigs : [];
+  return { ...entry, phase: { work, kind: "pending" }, attempt: undefined, changedFields: [], sentConfigs };
 }

@@ -6,13 +6,15 @@ import type {
   approvalSchema,
   attemptSchema,
   baselineSchema,
+  carryoverSchema,
   journalSchema,
   nodeSchema,
   openChangeSchema,
   phaseSchema,
   roundSchema,
 } from "./journal-schema.ts";
-import type { NodeState, WorkName } from "./operation.ts";
+import type { WorkName } from "./operation.ts";
+import { pauseReasonOf, pauseTimeOf } from "./operation-status.ts";
 
 export interface OperationRecord extends Stored<typeof journalSchema> {}
 export interface JournalApproval extends Stored<typeof approvalSchema> {}
@@ -20,8 +22,17 @@ export interface NodeRecord extends Stored<typeof nodeSchema> {}
 export interface Attempt extends Stored<typeof attemptSchema> {}
 export interface OpenChange extends Stored<typeof openChangeSchema> {}
 export interface Baseline extends Stored<typeof baselineSchema> {}
+export interface Carryover extends Stored<typeof carryoverSchema> {}
 export type NodePhase = Stored<typeof phaseSchema>;
 export type Round = Stored<typeof roundSchema>;
+
+export const emptyCarryover: Carryover = {
+  checkBaseline: { kind: "not-recorded" },
+  evictedApps: [],
+  formerPodHosts: [],
+  inconclusiveAttempts: [],
+  afterJobsDue: false,
+};
 
 /** A node has one of these: the config that is being sent, one that is staged, or the one before them. */
 export const keptConfigs = 3;
@@ -41,7 +52,7 @@ export function shortParts(parts: OperationRecord["digestParts"]): OperationReco
   return Object.fromEntries(Object.entries(parts).map(([name, hash]) => [name, shortHash(hash)]));
 }
 
-/** Compares two hashes, of which either may be cut. Journals of earlier versions have whole ones. */
+/** Compares two hashes, of which either may be cut. */
 export function isSameHash(one: string | undefined, other: string | undefined): boolean {
   return (one && shortHash(one)) === (other && shortHash(other));
 }
@@ -61,7 +72,7 @@ export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): b
 export function openChangeOf(record: NodeRecord | undefined): OpenChange | undefined {
   const phase = record?.phase;
   if (phase?.kind !== "changing" && phase?.kind !== "failed" && phase?.kind !== "reverting") return undefined;
-  return { change: phase.change, before: phase.before, revertsAt: phase.revertsAt };
+  return { changeKind: phase.changeKind, before: phase.before, revertsAt: phase.revertsAt };
 }
 
 /** Returns how the node was before its change, as long as that change isn't done. */
@@ -70,8 +81,13 @@ export function baselineOf(record: NodeRecord | undefined): Baseline | undefined
 }
 
 /** As `baselineOf`, but also while the node's verification waits for the end of a revert. */
-export function unverifiedOf(record: NodeRecord | undefined): Baseline | undefined {
-  return record?.deferred ?? baselineOf(record);
+export function unverifiedBaseline(record: NodeRecord | undefined): Baseline | undefined {
+  return record?.deferredBaseline ?? baselineOf(record);
+}
+
+/** Checks whether the node has a change that hasn't passed both its verification and the user's checks. */
+export function hasUnverifiedChange(record: NodeRecord): boolean {
+  return unverifiedBaseline(record) !== undefined;
 }
 
 /** Checks whether the round has no more work on the node. */
@@ -100,31 +116,9 @@ export function bootSecondsLeft(disruption: Attempt["disruption"], limits: Opera
   return Math.max(0, limits.rebootSeconds + installSeconds - passedSeconds);
 }
 
-const shownStates: Readonly<Record<NodePhase["kind"], NodeState>> = {
-  pending: "not-started",
-  "handed-over": "handed-over",
-  changing: "running",
-  failed: "failed",
-  stable: "done",
-  done: "done",
-  unchanged: "unchanged",
-  reverting: "failed",
-  reverted: "reverted",
-};
-
-/**
- * Lists the nodes of a journal with the states that a report shows.
- *
- * @param affectedNodes the nodes that keep its change, although that has failed
- */
-export function statesIn(
-  { nodes }: OperationRecord,
-  affectedNodes: readonly string[],
-): readonly { readonly name: string; readonly state: NodeState }[] {
-  return nodes.map(({ name, phase }) => ({
-    name,
-    state: affectedNodes.includes(name) ? "keeps-bad-change" : shownStates[phase.kind],
-  }));
+/** Lists the names of the nodes with this fault. */
+export function namesWithFault(fault: NodeRecord["fault"], { nodes }: OperationRecord): readonly string[] {
+  return nodes.filter((entry) => entry.fault === fault).map(({ name }) => name);
 }
 
 /** The reason of a pause for something that has taken too long. */
@@ -136,17 +130,17 @@ export const noNextRunCode = "next_run_missing";
 
 /** Checks whether the operation has paused for its job's time limit, and nothing has stopped it since. */
 export function isBetweenJobs(record: OperationRecord | undefined): boolean {
-  return record?.state === "paused" && record.pausedFor === timeLimitCode;
+  return pauseReasonOf(record) === timeLimitCode;
 }
 
 /** Checks whether the operation has paused because it has waited too long, and nothing has stopped it since. */
 export function isWaiting(record: OperationRecord | undefined): boolean {
-  return record?.state === "paused" && record.pausedFor === waitingCode;
+  return pauseReasonOf(record) === waitingCode;
 }
 
 /** Checks whether the sync workflow may resume the operation. */
 export function isScheduled(record: Pick<OperationRecord, "approval"> | undefined): boolean {
-  return record?.approval?.desired !== undefined;
+  return record?.approval?.desiredStateHash !== undefined;
 }
 
 /** Time for the next run to get a runner, and to plan. */
@@ -154,14 +148,7 @@ const nextRunMs = 15 * 60_000;
 
 /** Checks whether an operation's next run is still expected. Until then, other operations wait for it. */
 export function awaitsNextRun(record: OperationRecord | undefined, now: number): boolean {
-  return isBetweenJobs(record) && now - (record?.pausedAt ?? 0) < nextRunMs;
-}
-
-/** Checks whether the operation has failed or was cancelled. Only a person may resume it. */
-export function isStopped(
-  record: OperationRecord,
-): record is OperationRecord & { readonly state: "failed" | "cancelled" } {
-  return record.state === "failed" || record.state === "cancelled";
+  return record !== undefined && isBetweenJobs(record) && now - pauseTimeOf(record) < nextRunMs;
 }
 
 /** Names the work that a sync with these rounds starts with. Other commands have no rounds. */

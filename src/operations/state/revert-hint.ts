@@ -2,7 +2,7 @@
 
 import { shortList } from "../../shared/plain-text.ts";
 import { hasActivated } from "./node-attempt.ts";
-import { type NodeRecord, type OperationRecord, openChangeOf, unverifiedOf } from "./operation-record.ts";
+import { type NodeRecord, type OperationRecord, openChangeOf, unverifiedBaseline } from "./operation-record.ts";
 
 export const revertHint = "If a commit has caused this, revert it and run `sync`.";
 
@@ -14,15 +14,16 @@ export function withRevertHint(
   record: OperationRecord | undefined,
   advice = revertHint,
 ): string | undefined {
-  const isRevert = record?.rounds ? record.rounds[0]?.reverts : record?.reverts;
-  const mayBeCause = !isRevert && Boolean(record?.change?.values.length) && record?.nodes.some(hasUnverifiedChange);
+  const isRevert = record?.rounds ? record.rounds[0]?.isRevert : Boolean(record?.nodesToRevert.length);
+  const mayBeCause =
+    !isRevert && Boolean(record?.changedValues.hashes.length) && record?.nodes.some(hasActiveUnverifiedChange);
   return mayBeCause && !/revert/i.test(hint ?? "") ? [hint, advice].filter(Boolean).join(" ") : hint;
 }
 
-function hasUnverifiedChange(entry: NodeRecord): boolean {
+function hasActiveUnverifiedChange(entry: NodeRecord): boolean {
   // Only a change that this operation has begun has a key, and that one may not have got past its drain.
-  const isBeforeWrite = openChangeOf(entry)?.change !== undefined && !hasActivated(entry);
-  return unverifiedOf(entry) !== undefined && !isBeforeWrite;
+  const isBeforeWrite = openChangeOf(entry)?.changeKind !== undefined && !hasActivated(entry);
+  return unverifiedBaseline(entry) !== undefined && !isBeforeWrite;
 }
 
 /** Says how a change comes off the nodes that the operation couldn't revert. A push can have several commits. */

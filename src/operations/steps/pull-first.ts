@@ -3,7 +3,7 @@
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { checkStop, conclude, type Execution, type ExecutionResult, setState } from "../execution/execution.ts";
+import { checkStop, conclude, type Execution } from "../execution/execution.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { PullOptions } from "../ports/node-control.ts";
 import { pullWithRetries } from "./pull-image.ts";
@@ -35,7 +35,7 @@ export async function pullFirst(wanted: readonly ImagePull[], execution: Executi
     await progress.step(undefined, "pull", (detail) => pullAll(pulls, execution, failures, detail));
     return undefined;
   } catch (error) {
-    return endWith(error, failures[0]?.node, execution);
+    return conclude(error, execution, failures[0]?.node);
   }
 }
 
@@ -97,9 +97,4 @@ export async function pullOne(pull: ImagePull, execution: Execution): Promise<vo
 function skipUnable(error: unknown): undefined {
   if (error instanceof UserError && ["operation_unsupported", "unreachable"].includes(error.code)) return undefined;
   throw error;
-}
-
-function endWith(error: unknown, node: Node | undefined, execution: Execution): ExecutionResult {
-  for (const entry of execution.journal.nodes()) setState(entry, "not-started", execution);
-  return conclude(error, execution, node);
 }

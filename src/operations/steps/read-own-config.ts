@@ -22,7 +22,7 @@ export async function readOwnConfig(
     throw new UserError(`Cannot change ${node.name}: ${message}`, { code: "unreachable", hint });
   }
 
-  if (!isOwnConfig(reading.live.config, entry?.sent, planned)) throw changedSincePlan(node);
+  if (!isOwnConfig(reading.live.config, entry?.sentConfigs, planned)) throw changedSincePlan(node);
   return reading.live;
 }
 

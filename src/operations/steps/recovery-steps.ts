@@ -6,28 +6,25 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { createStepContext } from "../execution/create-step-context.ts";
-import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
+import { checkStop, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
 import type { StepContext, WaitContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import { waitUntilStable } from "./verify-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
 
-/** Runs the steps, and gives each node its final state. Never rejects. */
+/** Runs the steps, and marks the nodes that they leave unfinished as failed. Never rejects. */
 export async function runRecovery(execution: Execution, steps: () => Promise<void>): Promise<ExecutionResult> {
   const result = await steps().then(
     (): ExecutionResult => ({ state: "succeeded" }),
     (error: unknown) => fail(error, execution),
   );
 
-  const untouched = result.state === "succeeded" ? "unchanged" : "not-started";
-  for (const node of execution.progress.current().nodes) {
-    if (node.state === "running") setState(node, "failed", execution);
-    if (node.state === "waiting") setState(node, untouched, execution);
-  }
+  const { journal } = execution;
+  for (const { name, phase } of journal.nodes()) if (phase.kind === "changing") journal.note(name, { kind: "fail" });
 
   if (result.reason?.code !== "cancelled") return result;
   // The report says how to resume.
-  return { state: "cancelled", reason: { code: "cancelled", message: result.reason.message } };
+  return { state: "cancelled", reason: { code: "cancelled", message: result.reason.message, by: journal.abortedBy() } };
 }
 
 /** Throws a UserError `cancelled` if the operation was asked to stop. */
@@ -36,16 +33,10 @@ export function stopIfAsked(execution: Execution): void {
   if (reason) throw new UserError(reason.message, { code: "cancelled" });
 }
 
-/** Marks a node as running, and gives it steps and guarded writes that need no healthy cluster. */
+/** Begins a node's change, and gives it steps and guarded writes that need no healthy cluster. */
 export function openNodeContext(node: Node, observation: ClusterObservation, execution: Execution): WaitContext {
-  const steps = createStepContext(node, execution);
-  const write: StepContext["write"] = (step, run) => {
-    execution.journal.note(node.name, { kind: "begin" });
-    return steps.write(step, run);
-  };
-
-  execution.progress.node(node.name, "running");
-  return { ...steps, write, observation, kubernetesName: node.name };
+  execution.journal.note(node.name, { kind: "begin" });
+  return { ...createStepContext(node, execution), observation, kubernetesName: node.name };
 }
 
 const gateSeconds = 60;

@@ -15,7 +15,7 @@ import { deleteJob, formatLog, isCopyOf, type JobResult, runJob } from "./run-jo
 
 /** Checks whether `runBeforeJobs` has yet to run in this process. */
 export function awaitsBeforeJobs({ jobs, passedJobs, journal }: Execution): boolean {
-  const isNoted = journal.current().owesAfterJobs === true;
+  const isNoted = journal.current().carryover.afterJobsDue;
   return jobs.some((job) => (job.when === "before" && !passedJobs.has(job)) || (job.when === "after" && !isNoted));
 }
 
@@ -26,7 +26,7 @@ export function awaitsBeforeJobs({ jobs, passedJobs, journal }: Execution): bool
  */
 export async function runBeforeJobs(execution: Execution): Promise<void> {
   const { jobs, passedJobs, journal } = execution;
-  journal.oweAfterJobs(jobs.some(({ when }) => when === "after"));
+  journal.update({ carryover: { afterJobsDue: jobs.some(({ when }) => when === "after") } });
   await journal.open(execution);
 
   for (const job of jobs.filter(({ when }) => when === "before")) {
@@ -45,7 +45,7 @@ export async function runBeforeJobs(execution: Execution): Promise<void> {
 /** Runs every Job with `when: after` if they are due, and adds their failures to the result. Never rejects. */
 export async function runAfterJobs(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
   const { jobs, journal, signal } = execution;
-  if (!journal.current().owesAfterJobs) return result;
+  if (!journal.current().carryover.afterJobsDue) return result;
 
   const failures: Pick<Reason, "message" | "log">[] = [];
   let { bug } = result;
@@ -61,7 +61,7 @@ export async function runAfterJobs(result: ExecutionResult, execution: Execution
     }
   }
 
-  journal.oweAfterJobs(failures.length > 0);
+  journal.update({ carryover: { afterJobsDue: failures.length > 0 } });
   if (failures.length === 0) return result;
   return { state: signal.aborted ? "cancelled" : "failed", reason: withFailures(result, failures), bug };
 }
@@ -91,7 +91,7 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
   const step = execution.progress.open(undefined, job.when === "before" ? "job-before" : "job-after");
   const show = (text: string | undefined) => step.detail(text ? `${jobTitle(job)}: ${text}` : jobTitle(job));
   const onCreate = (copy: JobName) => {
-    execution.journal.noteHook(copy);
+    execution.journal.update({ carryover: { runningHook: copy } });
     return execution.journal.open(execution);
   };
   let result: JobResult | undefined;
@@ -99,7 +99,7 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
   try {
     show(undefined);
     result = (await stopEarlierHook(execution)) ?? (await runJob(job, execution, { onCreate, onPending: show }));
-    if (result.kind === "passed" || result.kept) execution.journal.noteHook(undefined);
+    if (result.kind === "passed" || result.kept) execution.journal.update({ carryover: { runningHook: undefined } });
     show(undefined);
     return result;
   } finally {
@@ -117,7 +117,7 @@ const stopSeconds = 120;
  */
 async function stopEarlierHook(execution: Execution): Promise<JobResult | undefined> {
   const { journal, ports, signal } = execution;
-  const { hook } = journal.current();
+  const hook = journal.current().carryover.runningHook;
   if (hook === undefined || !(await isOurCopy(hook, execution))) return undefined;
 
   const stop = async () => {

@@ -9,21 +9,27 @@ import { conclude, type Execution, type ExecutionResult } from "../execution/exe
 import { type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { readDrifts } from "./read-drifts.ts";
 
+export interface SyncGoals {
+  readonly goals: readonly NodeGoal[];
+  /** The plan has a change that won't take effect during the sync. */
+  readonly hasInactiveChanges: boolean;
+}
+
 /**
  * Compares the nodes with the repository once more.
  *
  * Succeeds only if every node answers and matches the repository. Never rejects.
  */
-export async function compareAgain(goals: readonly NodeGoal[], execution: Execution): Promise<ExecutionResult> {
+export async function compareAgain(sync: SyncGoals, execution: Execution): Promise<ExecutionResult> {
   try {
-    await execution.progress.step(undefined, "diff", async (detail) => detail(await requireMatch(goals, execution)));
+    await execution.progress.step(undefined, "diff", async (detail) => detail(await requireMatch(sync, execution)));
     return { state: "succeeded" };
   } catch (error) {
     return conclude(error, execution);
   }
 }
 
-async function requireMatch(goals: readonly NodeGoal[], execution: Execution): Promise<string> {
+async function requireMatch({ goals, hasInactiveChanges }: SyncGoals, execution: Execution): Promise<string> {
   const { drifts } = await readDrifts(goals, execution);
   const { absent = [] } = execution.intent;
   // A sync of some nodes leaves the Kubernetes version alone.
@@ -38,9 +44,8 @@ async function requireMatch(goals: readonly NodeGoal[], execution: Execution): P
   }
 
   if (drifts.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
-  const hasInactive = execution.progress.current().findings.some(({ code }) => code === "change_not_active");
   const scope = absent.length === 0 ? "" : ", apart from the workers that were left out";
-  return `${hasInactive ? "the configs match, but not all changes are active yet" : "the nodes match the repository"}${scope}`;
+  return `${hasInactiveChanges ? "the configs match, but not all changes are active yet" : "the nodes match the repository"}${scope}`;
 }
 
 function findDifference(drift: NodeDrift, withKubernetes: boolean): string | undefined {

@@ -100,7 +100,7 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
     },
   ];
   // What follows the node's Talos and config, from a Kubernetes upgrade on, is the same with and without a canary.
-  const nodesAt = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.reverts);
+  const nodesAt = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
   const end = forecasts.findIndex(({ round }, index) => index > nodesAt && round.kind === "kubernetes");
   const own = end === -1 ? forecasts : forecasts.slice(0, end);
 

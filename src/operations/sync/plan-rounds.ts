@@ -40,7 +40,7 @@ export async function planRounds(drifts: readonly NodeDrift[], kubernetes: Kuber
   for (const round of reverts) rest = await Promise.all(rest.map((drift) => predictDrift(round, drift)));
 
   const version = findKubernetesRevert(rest, kubernetes);
-  if (version) reverts.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf), reverts: true });
+  if (version) reverts.push({ kind: "kubernetes", version, nodes: drifts.map(nameOf), isRevert: true });
 
   const { rounds, findings } = await planRoute(rest, version ? { running: [version], target: undefined } : kubernetes);
   return { rounds: [...reverts, ...rounds], findings };
@@ -52,7 +52,7 @@ async function revertRounds(drifts: readonly NodeDrift[], { running }: Kubernete
 
   // If the previous Talos can't run the current Kubernetes, the ordinary rounds report that.
   const { rounds, findings } = await planRoute(reverting, { running, target: undefined });
-  return findings.length > 0 ? [] : rounds.map((round) => ({ ...round, reverts: true }));
+  return findings.length > 0 ? [] : rounds.map((round) => ({ ...round, isRevert: true }));
 }
 
 /** Returns the target if it is the version from before a failed upgrade. That round needs the unhealthy nodes repaired. */
@@ -154,7 +154,7 @@ async function dropsRefusedOption(drift: NodeDrift, version: string): Promise<bo
 async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> {
   if (!round.nodes.includes(nameOf(drift))) return drift;
   if (round.kind === "kubernetes") return afterKubernetes(drift, round.version);
-  if (round.reverts) return predictRevert(round, drift);
+  if (round.isRevert) return predictRevert(round, drift);
 
   const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(drift)) !== "after");
   const upgraded = withVersionAfter(round, drift);
@@ -162,7 +162,7 @@ async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> 
 }
 
 async function predictRevert(round: Round, drift: NodeDrift): Promise<NodeDrift> {
-  const { current, facts, target } = await predictDrift({ ...round, reverts: false }, driftIn(round, drift));
+  const { current, facts, target } = await predictDrift({ ...round, isRevert: false }, driftIn(round, drift));
   const hasTarget = round.kind === "nodes" && target === drift.target;
   const documents = compareConfigs(drift.config, current);
   return { ...drift, current, facts, documents, target: hasTarget ? undefined : drift.target };
@@ -185,7 +185,7 @@ export function nodesFirst(rounds: readonly Round[], first: readonly string[] = 
       .map((round) => ({ ...round, nodes: round.nodes.filter((name) => first.includes(name) === isFirst) }))
       .filter(({ nodes }) => nodes.length > 0);
 
-  const parts = [movable.filter(({ reverts }) => reverts), movable.filter(({ reverts }) => !reverts)];
+  const parts = [movable.filter(({ isRevert }) => isRevert), movable.filter(({ isRevert }) => !isRevert)];
   const moved = parts.flatMap((part) => [...roundsFor(part, true), ...roundsFor(part, false)]);
   return [...moved, ...rounds.slice(movable.length)];
 }

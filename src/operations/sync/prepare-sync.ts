@@ -88,7 +88,8 @@ export async function prepareSync(
 
   const upgradesKubernetes = kubernetes.target !== undefined;
   const rounds = nodesFirst(nodesFirst(work.rounds, canary ? [canary] : []), intent.repairs);
-  const sync = toSyncPlan(work, inputs, ports);
+  const hasInactiveChanges = findings.some(({ code }) => code === "change_not_active");
+  const sync = { ...toSyncPlan(work, inputs, ports), hasInactiveChanges };
   return {
     prepared: {
       ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
@@ -96,7 +97,7 @@ export async function prepareSync(
       objects: listed.objects,
       pullsFirst:
         upgradesKubernetes ||
-        forecasts.some(({ round, drift, task }) => task?.pulls && !drift.needsRepair && !round.reverts),
+        forecasts.some(({ round, drift, task }) => task?.pulls && !drift.needsRepair && !round.isRevert),
     },
     intent,
     nodes,
@@ -195,7 +196,7 @@ function toSyncPlan(
   { goals, forecasts, intent, stayUp }: SyncWork,
   { place }: PlanInputs,
   { access }: PreparePorts,
-): SyncPlan {
+): Omit<SyncPlan, "hasInactiveChanges"> {
   return {
     traits: intent.traits,
     goals,
@@ -311,7 +312,7 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
   let from = kubernetes;
   const lines = forecasts.flatMap(({ round, task }) => {
     if (round.kind !== "kubernetes")
-      return task?.unchanged === false ? [`${round.reverts ? "revert: " : ""}${task.summary}`] : [];
+      return task?.unchanged === false ? [`${round.isRevert ? "revert: " : ""}${task.summary}`] : [];
     const line = `Kubernetes ${from} → ${round.version}`;
     from = round.version;
     return [line];

@@ -6,26 +6,22 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { type NodeTask, unplanned } from "../execution/node-task.ts";
-import type { ProgressRecorder } from "../execution/record-progress.ts";
 import { isOwnConfig } from "../rules/own-config.ts";
-import { hasGoneWrong, type NodeState } from "../state/operation.ts";
-import { baselineOf, type Round } from "../state/operation-record.ts";
+import { baselineOf, type Round, workOf } from "../state/operation-record.ts";
 import { pullFirst } from "../steps/pull-first.ts";
 import { changedSincePlan } from "../steps/read-own-config.ts";
 import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { currentPart, upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseSyncTask } from "./choose-task.ts";
-import { compareAgain } from "./compare-again.ts";
-import type { NodeGoal } from "./node-goal.ts";
+import { compareAgain, type SyncGoals } from "./compare-again.ts";
 import { planPulls } from "./plan-pulls.ts";
 import type { Forecast } from "./plan-rounds.ts";
 import { approvedConfig, readDrifts } from "./read-drifts.ts";
 import { driftIn } from "./split-revert.ts";
 
-export interface SyncPlan {
+export interface SyncPlan extends SyncGoals {
   /** For the rounds of nodes. A Kubernetes round has its own. */
   readonly traits: OperationTraits;
-  readonly goals: readonly NodeGoal[];
   readonly forecasts: readonly Forecast[];
   /** The unhealthy nodes that it changes first. */
   readonly repairs: OperationIntent["repairs"];
@@ -41,28 +37,12 @@ export interface SyncPlan {
  *
  * Takes the rounds from the journal, so that a resumed sync follows the approved order. Never rejects.
  */
-export async function runRounds(plan: SyncPlan, operation: Execution): Promise<ExecutionResult> {
-  const { journal } = operation;
-
-  const execution: Execution = { ...operation, progress: acrossRounds(operation) };
-
-  for (const { name } of journal.nodes()) execution.progress.node(name, "waiting");
-  const result = await runAll(plan, execution);
-
-  const unfinished = operation.progress
-    .current()
-    .nodes.filter(({ state }) => state === "waiting" || state === "running");
-  for (const { name } of unfinished) execution.progress.node(name, "not-started");
-  if (execution.snapshot) operation.snapshot = execution.snapshot;
-  return result;
-}
-
-async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+export async function runRounds(plan: SyncPlan, execution: Execution): Promise<ExecutionResult> {
   const { journal } = execution;
   for (;;) {
     const { rounds = [] } = journal.current();
     const [round, ...later] = rounds;
-    if (round === undefined) return compareAgain(plan.goals, execution);
+    if (round === undefined) return compareAgain(plan, execution);
 
     const failed = isRepairRound(round, plan)
       ? undefined
@@ -71,13 +51,14 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
 
     const result = await runRound(round, plan, execution).catch((error: unknown) => conclude(error, execution));
     if (result.state !== "succeeded") return result;
-    journal.startRound(later);
+    journal.update({ rounds: later });
+    journal.noteAll({ kind: "advance", work: workOf(later) });
   }
 }
 
 /** Checks for a revert, or a round of unhealthy nodes. It waits for no download on the others. */
-function isRepairRound({ nodes, reverts }: Round, { repairs = [] }: SyncPlan): boolean {
-  return reverts || nodes.every((name) => repairs.includes(name));
+function isRepairRound({ nodes, isRevert }: Round, { repairs = [] }: SyncPlan): boolean {
+  return isRevert || nodes.every((name) => repairs.includes(name));
 }
 
 async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
@@ -107,7 +88,7 @@ async function runKubernetesRound(version: string, sync: SyncPlan, execution: Ex
     intent: { node },
     config,
   } of plan.nodes) {
-    if (!isOwnConfig(config, journal.entry(node.name)?.sent, approvedConfig(node, execution)))
+    if (!isOwnConfig(config, journal.entry(node.name)?.sentConfigs, approvedConfig(node, execution)))
       throw changedSincePlan(node);
   }
 
@@ -133,22 +114,4 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
   const places = new Map(order.map((node, index) => [node, index]));
   const placeOf = ({ intent }: NodeTask) => places.get(intent.node) ?? -1;
   return tasks.sort((a, b) => placeOf(a) - placeOf(b));
-}
-
-/** Wraps the progress so that it shows a node's state over all rounds. A round reports only its own part. */
-function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
-  const overall = (name: string, state: NodeState): NodeState => {
-    if (state === "running" || state === "handed-over" || hasGoneWrong(state)) return state;
-
-    const { rounds = [], nodes } = journal.current();
-    const record = nodes.find((node) => node.name === name);
-    const isChanged = state === "done" || record?.changedEarlier || Boolean(record?.sent.length);
-    const isRoundOver = state === "done" || state === "unchanged";
-    const hasMore = rounds.slice(isRoundOver ? 1 : 0).some((round) => round.nodes.includes(name));
-
-    if (!hasMore) return isChanged ? "done" : "unchanged";
-    if (isChanged) return "partly-done";
-    return isRoundOver ? "waiting" : state;
-  };
-  return { ...progress, node: (name, state, reason) => progress.node(name, overall(name, state), reason) };
 }

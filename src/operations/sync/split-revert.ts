@@ -67,5 +67,5 @@ function hasUnsavedRevert({ desired, live, current, complete, failedValues = [] 
 
 /** Returns the part of the drift that a round works on. */
 export function driftIn(round: Round, drift: NodeDrift): NodeDrift {
-  return round.reverts && round.kind !== "kubernetes" ? limitToRevert(drift) : drift;
+  return round.isRevert && round.kind !== "kubernetes" ? limitToRevert(drift) : drift;
 }

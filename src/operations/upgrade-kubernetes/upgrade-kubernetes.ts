@@ -11,9 +11,8 @@ import { withReconnect } from "../engine/resume.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";
-import type { ProgressRecorder } from "../execution/record-progress.ts";
-import { hasSentComponent, isComponent, wasTouched } from "../state/node-attempt.ts";
-import { hasGoneWrong, type NodeState, type WorkName } from "../state/operation.ts";
+import { hasSentComponent, isComponent } from "../state/node-attempt.ts";
+import type { WorkName } from "../state/operation.ts";
 import { isFinished, type NodeRecord } from "../state/operation-record.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { changedSincePlan } from "../steps/read-own-config.ts";
@@ -56,11 +55,9 @@ export async function upgradeKubernetes(
     return snapshotting;
   };
 
-  const result = await runSteps({ plan, observation, execution, snapshot }, repositoryNote).catch((error: unknown) =>
+  return runSteps({ plan, observation, execution, snapshot }, repositoryNote).catch((error: unknown) =>
     conclude(error, execution),
   );
-  showOutcome(plan, result, execution);
-  return result;
 }
 
 async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
@@ -137,33 +134,10 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
   });
 
   journal.noteAll({ kind: "assign", work: component });
-  const progress = acrossComponents(component, execution);
-  const result = await rollOut(tasks, { ...execution, progress }, { endsRound: false });
+  const result = await rollOut(tasks, execution, { endsRound: false });
   if (result.state === "succeeded")
     journal.noteAll({ kind: "advance", work: parts[parts.indexOf(component) + 1] ?? "manifests" });
   return result;
-}
-
-/** Wraps the progress, so that a node is done only with its last component. */
-function acrossComponents(component: Component, { progress, journal }: Execution): ProgressRecorder {
-  const overall = (name: string, state: NodeState): NodeState => {
-    const isOver = state === "done" || state === "unchanged";
-    if (state === "running" || hasGoneWrong(state)) return state;
-    if (!wasTouched(journal.entry(name))) return isOver ? "waiting" : state;
-    return isOver && component === components.at(-1) ? "done" : "partly-done";
-  };
-  return { ...progress, node: (name, state, reason) => progress.node(name, overall(name, state), reason) };
-}
-
-/** Gives a last state to each node that has none yet. */
-function showOutcome({ nodes }: KubernetesPlan, { state }: ExecutionResult, { progress, journal }: Execution): void {
-  const open = progress.current().nodes.filter((node) => node.state !== "done" && !hasGoneWrong(node.state));
-  const planned = new Set(nodes.map(({ intent }) => intent.node.name));
-  for (const { name } of open.filter((node) => planned.has(node.name))) {
-    const isChanged = wasTouched(journal.entry(name));
-    if (state === "succeeded") progress.node(name, isChanged ? "done" : "unchanged");
-    else progress.node(name, isChanged ? "partly-done" : "not-started");
-  }
 }
 
 async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<ExecutionResult | undefined> {

@@ -6,6 +6,7 @@ import type { Clock } from "../../operations/ports/clock.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
 import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { pauseTimeOf, stateOf } from "../../operations/state/operation-status.ts";
 import { isStuck } from "../sync-state.ts";
 
 export type Review =
@@ -46,7 +47,7 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
   if (isBusy) return { kind: "nothing-to-say" };
 
   const { record } = state;
-  if (record === undefined || record.givenUpBy !== undefined) {
+  if (record === undefined || record.status.kind === "discarded") {
     const [last] = entries;
     return { kind: last === undefined || last.state === "succeeded" ? "nothing-to-say" : "over" };
   }
@@ -58,16 +59,16 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
   if (isAbandoned(record, clock.now())) return unfinished("paused", abandoned, record.approval !== undefined);
 
   const entry = entries.find((candidate) => candidate.id === id);
-  if (entry?.state === "running" && (record.state === "running" || record.state === "cancelled")) {
+  if (entry?.state === "running" && (stateOf(record) === "running" || stateOf(record) === "cancelled")) {
     await audit.saveEntry({ ...entry, state: "cancelled", reason: killed }, abortable);
     return unfinished("cancelled", killed, entry.url === undefined);
   }
 
-  if (record.state === "running") return unfinished("cancelled", killed, false);
-  return isStuck(record) ? unfinished(record.state, unresolved, false) : { kind: "nothing-to-say" };
+  if (stateOf(record) === "running") return unfinished("cancelled", killed, false);
+  return isStuck(record) ? unfinished(stateOf(record), unresolved, false) : { kind: "nothing-to-say" };
 }
 
 function isAbandoned(record: OperationRecord, now: number): boolean {
-  const awaitsRun = record.state === "handed-over" || isBetweenJobs(record);
-  return awaitsRun && now - (record.pausedAt ?? now) > maxHandoverMs;
+  const awaitsRun = stateOf(record) === "handed-over" || isBetweenJobs(record);
+  return awaitsRun && now - pauseTimeOf(record) > maxHandoverMs;
 }

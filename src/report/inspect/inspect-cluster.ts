@@ -31,7 +31,7 @@ import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listAffectedNodes } from "../../operations/state/bad-changes.ts";
 import { hasActivated } from "../../operations/state/node-attempt.ts";
-import { openChangeOf } from "../../operations/state/operation-record.ts";
+import { emptyCarryover, openChangeOf } from "../../operations/state/operation-record.ts";
 import { missingAppsHint } from "../../operations/state/revert-hint.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
@@ -178,12 +178,12 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
 
 /** A read-only command starts no test pod, so only the journal shows a node that looks well and has failed one. */
 function findUnverified(stored: LockReading | undefined): readonly GateFinding[] {
-  if (stored?.kind !== "free" || stored.record === undefined || stored.record.givenUpBy !== undefined) return [];
+  if (stored?.kind !== "free" || stored.record === undefined || stored.record.status.kind === "discarded") return [];
 
   const { nodes, command } = stored.record;
   const hint = "Run `continue` to check the node again. If you have undone the change by hand, run `abort`.";
   return nodes
-    .filter((entry) => entry.deferred ?? (openChangeOf(entry)?.before !== undefined && hasActivated(entry)))
+    .filter((entry) => entry.deferredBaseline ?? (openChangeOf(entry)?.before !== undefined && hasActivated(entry)))
     .map(({ name }) => {
       const message = `${name} hasn't passed its verification since "${command}" changed it`;
       return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
@@ -194,20 +194,20 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
 async function findMissingApps(stored: LockReading | undefined, source: AppSource): Promise<readonly GateFinding[]> {
   if (stored === undefined || stored.kind === "unknown") return [];
 
-  const { evictedApps = [], command = "", givenUpBy } = journalOf(stored) ?? {};
+  const { carryover = emptyCarryover, command = "", status } = journalOf(stored) ?? {};
   const isRunning = stored.kind === "operation" && !stored.expired;
-  const due = evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
+  const due = carryover.evictedApps.filter(({ isOverdue }) => isOverdue || !isRunning);
   const missing = listMissing(await readAppStatuses(due, source));
   if (missing.length === 0) return [];
 
   const finding = describeMissingApps(missing);
-  if (givenUpBy !== undefined) return [{ ...finding, severity: "warning" }];
+  if (status?.kind === "discarded") return [{ ...finding, severity: "warning" }];
   return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
 }
 
 /** Until they have run, the cluster stays as the Jobs before have left it, for example with Ceph's `noout`. */
 function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
-  if (stored === undefined || !("record" in stored) || !stored.record?.owesAfterJobs) return [];
+  if (stored === undefined || !("record" in stored) || !stored.record?.carryover.afterJobsDue) return [];
 
   const isRunning = stored.kind === "operation" && !stored.expired;
   const message = `The Jobs with \`when: after\` of \`${stored.record.command}\` have yet to run`;

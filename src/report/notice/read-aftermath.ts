@@ -40,7 +40,7 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
     readJournal(result, context).catch(unlessSilent),
   ]);
 
-  const missingApps = record?.evictedApps?.filter(({ isOverdue }) => isOverdue).length;
+  const missingApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue).length;
   const service: Availability = observation
     ? judgeCluster(observation, cluster, result.progress.nodes, missingApps)
     : { kind: "unknown" };

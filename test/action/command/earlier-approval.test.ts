@@ -5,6 +5,7 @@ import type { CommandEvent } from "../../../src/action/command/command-event.ts"
 import { notNextRun, verifyEarlierApproval } from "../../../src/action/command/earlier-approval.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
+import { emptyJournal, pausedFor } from "../../support/journals.ts";
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
 
 const dayMs = 86_400_000;
@@ -15,11 +16,11 @@ async function paused() {
   const scene = await startRequestScene();
   const { world, repository, issue, comment } = scene;
   const given = { at: Date.now() - dayMs, pullRequest: issue.number, requester: comment.user, approvedBy: ["bob"] };
-  const approval = { ...given, kind: "command", rules: "environment environment talos-main" } as const;
+  const approval = { ...given, kind: "command", approvalSettings: "environment environment talos-main" } as const;
   const facts: { record: OperationRecord; abortedAt?: number; hasEnded?: boolean; after?: readonly string[] } = {
     record: {
-      ...{ version: 1, id: "1", command: "reboot all", cluster: "main", requester: "alice", startedAt: given.at },
-      ...{ state: "paused", pausedFor: "waiting", digest: "", digestParts: {}, nodes: [] },
+      ...{ ...emptyJournal, id: "1", command: "reboot all", cluster: "main", requester: "alice", startedAt: given.at },
+      ...{ status: pausedFor("waiting"), digest: "", digestParts: {}, nodes: [] },
       revision: scene.sha,
       approval,
     },
@@ -36,7 +37,7 @@ async function paused() {
       scene.settle(`${clusterSettings}    onMerge: sync\n`);
       world.mergePullRequest(issue, "alice", "squash");
       const revision = repository.branches.get("main");
-      edit({ command: "sync", revision, approval: { ...approval, kind, push: issue.number, desired: "" } });
+      edit({ command: "sync", revision, approval: { ...approval, kind, push: issue.number, desiredStateHash: "" } });
     },
     async verify(event: Partial<CommandEvent> = {}, variables = {}) {
       const { record, abortedAt, hasEnded, after } = facts;
@@ -59,7 +60,7 @@ type Change = (scene: Scene) => unknown;
 describe("verifyEarlierApproval() for a command", () => {
   it.each<[string, Change]>([
     ["nothing has changed", () => undefined],
-    ["it paused for the time limit", ({ edit }) => edit({ pausedFor: "time_limit" })],
+    ["it paused for the time limit", ({ edit }) => edit({ status: pausedFor("time_limit") })],
     ["an abort came before the approval", ({ facts }) => Object.assign(facts, { abortedAt: Date.now() - 2 * dayMs })],
     ["the sync of a merge has ended", ({ facts }) => Object.assign(facts, { hasEnded: true })],
     ["merges wait for another cluster", ({ facts }) => Object.assign(facts, { after: ["staging"] })],
@@ -72,10 +73,10 @@ describe("verifyEarlierApproval() for a command", () => {
   });
 
   it.each<[string, Change]>([
-    ["has failed", ({ edit }) => edit({ state: "failed" })],
-    ["was stopped", ({ edit }) => edit({ state: "cancelled" })],
-    ["was interrupted", ({ edit }) => edit({ state: "running" })],
-    ["was left for another runner", ({ edit }) => edit({ state: "handed-over" })],
+    ["has failed", ({ edit }) => edit({ status: { kind: "failed" } })],
+    ["was stopped", ({ edit }) => edit({ status: { kind: "cancelled" } })],
+    ["was interrupted", ({ edit }) => edit({ status: { kind: "running" } })],
+    ["was left for another runner", ({ edit }) => edit({ status: { kind: "handed-over", at: 0 } })],
     ["is destructive", ({ edit }) => edit({ command: "reset talos-m02 --confirm talos-m02" })],
     ["has no approval from GitHub", ({ edit }) => edit({ approval: undefined })],
     ["has expired", ({ approval }) => Object.assign(approval, { at: Date.now() - 15 * dayMs })],
@@ -151,7 +152,11 @@ describe("verifyEarlierApproval() for a merge", () => {
 describe("verifyEarlierApproval() for the next run of an operation", () => {
   it.each<[string, Change, unknown]>([
     ["accepts a run that was created at the pause", () => undefined, undefined],
-    ["refuses a run that was created later", ({ edit }) => edit({ pausedAt: Date.now() - 200_000 }), notNextRun],
+    [
+      "refuses a run that was created later",
+      ({ edit }) => edit({ status: { kind: "handed-over", at: Date.now() - 200_000 } }),
+      notNextRun,
+    ],
     [
       "refuses a run for another pull request",
       ({ approval }) => Object.assign(approval, { pullRequest: 99 }),
@@ -176,7 +181,7 @@ describe("verifyEarlierApproval() for the next run of an operation", () => {
     const scene = await paused();
     const start = { path: ".github/workflows/talos.yaml", event: "workflow_dispatch", ref: "refs/heads/main" };
     const run = startRun(scene.world.state, scene.repository, { ...start, actor: scene.comment.user });
-    scene.edit({ state: "handed-over", pausedAt: Date.now() });
+    scene.edit({ status: { kind: "handed-over", at: Date.now() } });
     change(scene);
 
     const event = { pullRequest: scene.issue.number, handOver: { operation: "1" } };

@@ -3,7 +3,7 @@ import { outlookOf } from "../../../src/action/operate-phase/find-outlook.ts";
 import { describeOutlook } from "../../../src/report/operation/describe-outlook.ts";
 
 const given = { at: Date.parse("2026-11-01T08:30:00Z"), requester: { login: "alice", id: 1 }, approvedBy: ["bob"] };
-const unscheduled = { ...given, kind: "command", rules: "" } as const;
+const unscheduled = { ...given, kind: "command", approvalSettings: "" } as const;
 const approval = { ...unscheduled, desired: "" };
 
 const scheduled = "The next scheduled run tries again. To try now, comment `/talos continue`.";

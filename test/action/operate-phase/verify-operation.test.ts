@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { startRun } from "../../../simulators/github/runs/run-lifecycle.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import { verifyOperation, verifyResume } from "../../../src/action/operate-phase/verify-operation.ts";
+import { emptyJournal, pausedFor } from "../../support/journals.ts";
 import { clusterSettings, type RequestScene, startRequestScene } from "../../support/request-scene.ts";
 
 const reboot = "reboot talos-m02";
@@ -167,13 +168,13 @@ describe("verifyOperation()", () => {
 
 describe("verifyResume()", () => {
   const record = {
-    version: 1,
+    ...emptyJournal,
     id: "1",
     command: reboot,
     cluster: "main",
     requester: "alice",
     startedAt: 0,
-    state: "paused",
+    status: pausedFor("waiting"),
     digest,
     digestParts: {},
     nodes: [],

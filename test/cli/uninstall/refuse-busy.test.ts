@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { commandOptions } from "../../../src/cli/terminal/command.ts";
 import { refuseBusy } from "../../../src/cli/uninstall/refuse-busy.ts";
+import { emptyJournal } from "../../support/journals.ts";
 
 const options = commandOptions({ talosconfig: "my config" });
 const holder = { name: "ann", identity: "run-1" };
-const record = (state: string) => ({ command: "upgrade all", state });
+const record = (kind: string) => ({ ...emptyJournal, command: "upgrade all", status: { kind } });
 const marked = { name: "m02", cordon: { operation: "1", at: "" } };
 
 function hintFor({ lock = {}, nodes = [] }: { readonly lock?: object; readonly nodes?: readonly object[] }) {
@@ -28,7 +29,7 @@ test.each([
   { when: "one was killed", lock: { kind: "operation", expired: true, record: record("running") }, hint: "abort" },
   {
     when: "one has failed, and owes its Jobs",
-    lock: { record: { ...record("failed"), owesAfterJobs: true } },
+    lock: { record: { ...record("failed"), carryover: { afterJobsDue: true } } },
     hint: "Run them with: talos-chatops continue --cluster main",
   },
   { when: "our cordon has no journal", nodes: [{ ...marked, unschedulable: true }], hint: "kubectl uncordon m02" },

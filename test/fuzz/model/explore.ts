@@ -9,8 +9,8 @@ import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import type { ExecutablePlan } from "../../../src/operations/engine/planning/executable-plan.ts";
-import { inheritFailures } from "../../../src/operations/engine/planning/plan-takeover.ts";
-import { inheritNodes, resumeNodes } from "../../../src/operations/engine/start-journal.ts";
+import { inheritFrom } from "../../../src/operations/engine/planning/plan-takeover.ts";
+import { newJournal, resumeJournal } from "../../../src/operations/engine/start-journal.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
 import { canRunChecks } from "../../../src/operations/rules/failing-checks.ts";
 import type { Action, Decision } from "../../../src/operations/rules/rollout.ts";
@@ -23,6 +23,7 @@ import {
   type OperationRecord,
   openChangeOf,
 } from "../../../src/operations/state/operation-record.ts";
+import { emptyJournal, withCheckBaseline } from "../../support/journals.ts";
 import { begin, entryOf, keepChange, mayLackConfig, note, step } from "./perform.ts";
 import {
   type Fault,
@@ -105,7 +106,7 @@ function wayTo({ origin }: Pick<Visit, "origin">): string {
 }
 
 function firstState({ names, faults }: Model): State {
-  const journal = { nodes: names.map((name) => newEntry(name, "command")) };
+  const journal = { ...emptyJournal, nodes: names.map((name) => newEntry(name, "command")) };
   const machines = Object.fromEntries(names.map((name) => [name, {}]));
   const process = { actions: {}, failures: {}, unchanged: [] };
   return {
@@ -126,13 +127,13 @@ function keyOf({ machines, faults, mayRevert, mayBeKilled, journal, stored, proc
     const { phase, verified, attempt, revertible } = entry;
     const { symptoms, passedChecks } = baselineOf(entry) ?? revertible?.before ?? {};
     const effects = attempt && [attempt.hasChanged, attempt.cordon, attempt.config, attempt.disruption?.by];
-    const log = phase.kind === "done" ? [] : [effects, openChangeOf(entry)?.change];
+    const log = phase.kind === "done" ? [] : [effects, openChangeOf(entry)?.changeKind];
     return [phase.kind, verified !== undefined, revertible !== undefined, symptoms, passedChecks, log];
   };
-  const describeJournal = ({ nodes, knownFailures, verifiedKinds }: State["journal"]) => [
+  const describeJournal = ({ nodes, carryover, verifiedCountByKind }: State["journal"]) => [
     nodes.map(describeEntry),
-    knownFailures,
-    verifiedKinds,
+    carryover.checkBaseline,
+    verifiedCountByKind,
   ];
   const describeNode = ([name, { isRebooting, isCordoned, hasChange, wasChanged }]: [string, Machine]) => [
     [isRebooting, isCordoned, hasChange, wasChanged, process.unchanged.includes(name)],
@@ -233,14 +234,21 @@ function restart(how: "continue" | "take over", model: Model, state: State, { ha
   // These functions read no more of a plan and a journal than this.
   const plan = {
     intent: rolloutOf(model, state.process).intent,
-    prepared: { configs: [], observation: observe(model, state) },
+    prepared: { configs: [], nodes: [], digest: { parts: {} }, observation: observe(model, state) },
   } as unknown as ExecutablePlan;
-  const stored = state.stored as OperationRecord;
+  const stored = {
+    ...state.stored,
+    digestParts: {},
+    status: { kind: hasFailed ? "failed" : "running" },
+  } as OperationRecord;
   const cluster = { checks: [{ onFailure: model.onFailure }] } as unknown as Cluster;
   state.journal =
     how === "continue"
-      ? { ...stored, ...resumeNodes(plan, { ...stored, state: hasFailed ? "failed" : "running" }) }
-      : inheritNodes({ ...plan, knownFailures: inheritFailures(stored, cluster) }, stored);
+      ? resumeJournal(stored, plan)
+      : newJournal(stored, {
+          ...plan,
+          ...inheritFrom(stored, plan, { cluster, failedValues: undefined, isUnattended: false }),
+        });
   state.stored = state.journal;
 
   // A new operation is approved to make the change again, after a revert has taken it back.
@@ -282,7 +290,7 @@ function obey(decision: Decision, model: Model, state: State): boolean {
       return false;
     case "settle":
       for (const name of decision.nodes) note(state, name, { kind: "checks-passed" });
-      state.journal = { ...state.journal, knownFailures: decision.knownFailures };
+      state.journal = { ...state.journal, carryover: withCheckBaseline(decision.knownFailures) };
       return false;
     case "blame":
       for (const name of decision.nodes) state.process.failures[name] = decision.failure;
@@ -330,6 +338,7 @@ function hidesHarm(name: string, state: State): boolean {
 /** It answers only for its own changes: not for those that an earlier operation has finished, or a check that failed before. */
 function requireDone({ names }: Model, state: State): void {
   const { machines, journal, faults } = state;
+  const baseline = journal.carryover.checkBaseline;
   assert(
     Object.values(machines).every(({ hasChange, isCordoned }) => hasChange && !isCordoned),
     "false done: work is left",
@@ -338,7 +347,9 @@ function requireDone({ names }: Model, state: State): void {
   const own = names.filter((name) => entryOf(state, name)?.verified || entryOf(state, name)?.attempt);
   assert(!own.some((name) => isHarmed(state, name)), "false done: a node is harmed");
   assert(
-    own.length === 0 || !faults.includes("breaks-check") || journal.knownFailures?.length,
+    own.length === 0 ||
+      !faults.includes("breaks-check") ||
+      (baseline.kind === "recorded" && baseline.failures.length > 0),
     "false done: the check is broken",
   );
 }

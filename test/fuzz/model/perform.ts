@@ -35,7 +35,7 @@ export function begin(action: Action, model: Model, state: State): void {
 
   const symptoms = symptomsOf(model, state, name).map(({ kind }) => kind);
   const before = { config: "old", system: "old", symptoms, passedChecks: action.passedChecks };
-  note(state, name, { kind: "begin", change: action.change, before });
+  note(state, name, { kind: "begin", changeKind: action.changeKind, before });
 }
 
 function stepsOf(action: Action, { reboots }: Model, state: State): string[] {
@@ -109,7 +109,7 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
     intent: own,
     settings,
     underWay,
-    formerHosts: undefined,
+    formerPodHosts: undefined,
     entries: [],
   });
   if (result.kind === "go") return undefined;
@@ -175,10 +175,10 @@ function end(action: Action, state: State): void {
   if (action.kind === "watch") note(state, name, { kind: "watched", boot: undefined, hasTask: true });
   if (action.kind !== "change") return;
 
-  if (action.change && !isControlPlane(name)) {
+  if (action.changeKind && !isControlPlane(name)) {
     state.journal = {
       ...journal,
-      verifiedKinds: { [action.change]: (journal.verifiedKinds?.[action.change] ?? 0) + 1 },
+      verifiedCountByKind: { [action.changeKind]: (journal.verifiedCountByKind?.[action.changeKind] ?? 0) + 1 },
     };
   }
 

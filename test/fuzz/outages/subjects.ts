@@ -68,7 +68,7 @@ export async function runWithOutage(action: Action, job: Job, outage?: Outage) {
     violations: cluster.violations,
     cordoned: cluster.nodes.filter(({ cordon }) => cordon).length,
     isLocked: cluster.lease !== undefined,
-    journal: cluster.record?.state,
+    journal: cluster.record?.status.kind,
     isPushRefused: (cluster.merges.handled?.refusedAt ?? 0) > 0,
     backups: services.bucket.objects.size,
     // A retry may repeat a report.

@@ -156,7 +156,7 @@ describe("an internal error is thrown after the lock is released", () => {
     };
 
     await expect(scene.operate("reboot w1", { process })).rejects.toBe(bug);
-    expect(scene.world).toMatchObject({ lease: undefined, record: { state: "failed" } });
+    expect(scene.world).toMatchObject({ lease: undefined, record: { status: { kind: "failed" } } });
   });
 
   it("from the revert of an earlier node", async () => {

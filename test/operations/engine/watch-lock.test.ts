@@ -20,5 +20,5 @@ it.each([0, 3_600_000])("abortOperation() gives up an operation that was killed 
   await scene.world.time.elapse(elapsedMs);
 
   expect(await abort(scene)).toContain("The cordon stays on w1");
-  expect(scene.world).toMatchObject({ lease: undefined, record: { state: "cancelled", givenUpBy: "bob" } });
+  expect(scene.world).toMatchObject({ lease: undefined, record: { status: { kind: "discarded", by: "bob" } } });
 });

@@ -4,16 +4,17 @@ import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluste
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { complete, entryAfter } from "../../support/entry-after.ts";
+import { emptyJournal } from "../../support/journals.ts";
 
 const record: OperationRecord = {
-  version: 1,
+  ...emptyJournal,
   id: "20261123-upgrade",
   command: "upgrade all",
   cluster: "main",
   revision: "0".repeat(40),
   requester: "octocat",
   startedAt: 1,
-  state: "running",
+  status: { kind: "running" },
   digest: "d",
   digestParts: {},
   nodes: [entryAfter("m1"), entryAfter("m2")],
@@ -79,7 +80,7 @@ describe("openJournal() after the lock was lost", () => {
     const { cluster, journal } = scene();
     await journal.write("m1", { step: "drain" }, abortable);
     cluster.lost.abort();
-    const left: OperationRecord = { ...record, state: "failed", nodes: [entryAfter("m1", [complete])] };
+    const left: OperationRecord = { ...record, status: { kind: "failed" }, nodes: [entryAfter("m1", [complete])] };
     cluster.record = left;
     const going = journal.write("m1", { step: "reboot" }, abortable);
     await expect(going.catch(code)).resolves.toBe("lock_held");
@@ -94,15 +95,15 @@ describe("openJournal() after the lock was lost", () => {
     const { cluster, journal } = scene();
     await journal.write("m1", { step: "uncordon" }, abortable);
     cluster.lost.abort();
-    await journal.close(state, keeps);
-    expect(cluster.record?.state).toBe(stored);
+    await journal.close({ kind: "end", state, at: 0 }, keeps);
+    expect(cluster.record?.status.kind).toBe(stored);
   });
 
   it("stores the end even if the lock expires during the release", async () => {
     const { cluster, journal } = scene();
     await journal.write("m1", { step: "uncordon" }, abortable);
     cluster.expiresInRelease = true;
-    await journal.close("succeeded", false);
+    await journal.close({ kind: "end", state: "succeeded", at: 0 }, false);
     expect(cluster.record).toBeUndefined();
   });
 
@@ -111,7 +112,7 @@ describe("openJournal() after the lock was lost", () => {
     await journal.write("m1", { step: "uncordon" }, abortable);
     cluster.lost.abort();
     cluster.record = { ...record, id: "later" };
-    await journal.close("succeeded", false);
+    await journal.close({ kind: "end", state: "succeeded", at: 0 }, false);
     expect(cluster.record?.id).toBe("later");
   });
 

@@ -110,7 +110,7 @@ describe("a cluster with `after`", () => {
     world.runsJob = () => (isSynced() ? { end: { kind: "failed", reason: "exit code 1" } } : {});
     await fleet.run();
 
-    world.record &&= { ...world.record, state: "cancelled" };
+    world.record &&= { ...world.record, status: { kind: "cancelled" } };
     await fleet.run(30);
     expectHeld(fleet, "check Jobs");
   });
@@ -156,7 +156,7 @@ describe("a cluster with `after`", () => {
         process.dead = what === killedAt;
       };
       await production.run(process);
-      expect(production.world.record?.state).toBe("running");
+      expect(production.world.record?.status.kind).toBe("running");
 
       fleet.at("staging").world.at("w1").kubeletReady = false;
       await fleet.run(30);
@@ -247,7 +247,7 @@ describe("a cluster with `after`", () => {
     const fleet = await start(atNoon);
     await fleet.merge(both(upgrade));
     await fleet.run();
-    expect(fleet.at("production").world.record?.state).toBe("paused");
+    expect(fleet.at("production").world.record?.status.kind).toBe("paused");
 
     fleet.at("staging").world.at("w1").kubeletReady = false;
     await fleet.merge({});

@@ -26,7 +26,13 @@ function edit(pull: Pull, change: (text: string) => string): void {
 
 function commandApproval({ cluster, world }: MergeScene) {
   const requester = { login: "alice", id: 1 };
-  return { kind: "command", at: world.time.now(), requester, approvedBy: ["bob"], rules: rulesOf(cluster) } as const;
+  return {
+    kind: "command",
+    at: world.time.now(),
+    requester,
+    approvedBy: ["bob"],
+    approvalSettings: rulesOf(cluster),
+  } as const;
 }
 
 /** Does something while no API server answers. */

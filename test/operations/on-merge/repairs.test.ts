@@ -1,6 +1,7 @@
 /** A repair ignores the window and may skip the drain. So without a person, damage alone doesn't make one. */
 
 import { expect, it } from "vitest";
+import { pauseReasonOf } from "../../../src/operations/state/operation-status.ts";
 import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
 import type { SceneOptions } from "../../support/world/operate-scene.ts";
 
@@ -23,7 +24,7 @@ it("an update waits for its window although a kubelet hangs, and asks nobody", a
   const push = scene.push({ talos: "v1.13.9" });
   await scene.run();
 
-  expect([writesIn(scene, /^(cordon|reboot)/), scene.world.record?.pausedFor]).toEqual([[], "outside_window"]);
+  expect([writesIn(scene, /^(cordon|reboot)/), pauseReasonOf(scene.world.record)]).toEqual([[], "outside_window"]);
   expect(push.notice).toBeUndefined();
 });
 
@@ -48,13 +49,13 @@ it.each([
     world.work.lacks = (_, skill) => skill === "app" && writesIn(scene, /^apply/).length > 0;
     scene.push({ sysctl: 2 });
     await scene.run();
-    expect(world.record?.pausedFor).toBe("waiting");
+    expect(pauseReasonOf(world.record)).toBe("waiting");
 
     world.work.lacks = () => false;
     freezeKubelet(scene, "w1", seconds);
     scene.push({ sysctl, talos: "v1.13.9" });
     await scene.run();
-    expect([writesIn(scene, /^(cordon|reboot)/), world.record?.pausedFor]).toEqual([[], "outside_window"]);
+    expect([writesIn(scene, /^(cordon|reboot)/), pauseReasonOf(world.record)]).toEqual([[], "outside_window"]);
   },
 );
 
@@ -91,7 +92,7 @@ it("a push waits for its window if Kubernetes is back within minutes", async () 
 
   scene.push({ talos: "v1.13.9", sysctl: 2 });
   await scene.run();
-  expect([writesIn(scene, /^(apply|install|reboot)/), world.record?.pausedFor]).toEqual([[], "outside_window"]);
+  expect([writesIn(scene, /^(apply|install|reboot)/), pauseReasonOf(world.record)]).toEqual([[], "outside_window"]);
 });
 
 it("a revert gets in if the node fails after the sync has ended", async () => {

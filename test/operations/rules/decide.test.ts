@@ -19,6 +19,7 @@ import {
   revert,
   write,
 } from "../../support/entry-after.ts";
+import { emptyJournal, withCheckBaseline } from "../../support/journals.ts";
 import {
   type ClusterChanges,
   intent,
@@ -81,9 +82,12 @@ function decideFor(
   const plan = { tasks, intent: sync, settings: toOperations(settings), owned: new Set(names) };
 
   const record = {
+    ...emptyJournal,
     nodes: names.map((name) => entryAfter(name, entries[name])),
-    verifiedKinds: Object.fromEntries(tasks.slice(0, workers.length).map((task) => [kindOfChange(task), verified])),
-    knownFailures: [],
+    verifiedCountByKind: Object.fromEntries(
+      tasks.slice(0, workers.length).map((task) => [kindOfChange(task), verified]),
+    ),
+    carryover: withCheckBaseline([]),
     ...journal,
   };
   const situation: ObservedState = {
@@ -103,7 +107,7 @@ function describeDecision(decision: Decision): string {
 }
 
 const warning = ceph("HEALTH_WARN");
-const known = { knownFailures: hashFailures([warning]) };
+const known = { carryover: withCheckBaseline(hashFailures([warning])) };
 const reverting = ceph("HEALTH_WARN", { onFailure: "revert" });
 const allDone = Object.fromEntries(names.map((name) => [name, done]));
 const waits = ["wait check_false", "pause waiting"] as const;
@@ -145,13 +149,13 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     },
     {
       name: "doesn't hold a fix",
-      journal: { fixes: ["c-w2"] },
+      journal: { replacedNodes: ["c-w2"] },
       state: { checks: [warning] },
       expected: "change c-w2",
     },
     {
       name: "that passes leaves the Jobs before in front of a revert's reboot",
-      journal: { fixes: ["c-w2"], reverts: ["c-w2"] },
+      journal: { replacedNodes: ["c-w2"], nodesToRevert: ["c-w2"] },
       state: { checks: [], awaitsBeforeJobs: true },
       expected: "run-before-jobs",
     },

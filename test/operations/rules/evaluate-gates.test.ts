@@ -32,7 +32,7 @@ function judge({ work, cluster, reboots = false, allow }: Case) {
     intent: sync,
     settings,
     underWay: [],
-    formerHosts: undefined,
+    formerPodHosts: undefined,
     entries: [],
   }).kind;
 }

@@ -1,4 +1,5 @@
 /** The table of obstacles decides. Each row is measured by what the rules do, and each cell has to change that. */
+
 import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { GateFinding } from "../../../src/health/gate.ts";
@@ -17,6 +18,7 @@ import type { Failure, ObservedState } from "../../../src/operations/rules/rollo
 import { toScope } from "../../../src/operations/rules/rollout-scope.ts";
 import { waitOrPause } from "../../../src/operations/rules/wait-or-pause.ts";
 import { begin, entryAfter } from "../../support/entry-after.ts";
+import { emptyJournal } from "../../support/journals.ts";
 import { intent, nodeIntent, observedCluster } from "../../support/observed-cluster.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
@@ -64,7 +66,7 @@ const sync = intent(
 );
 const tasks = sync.nodes.map((one) => ({ intent: one, summary: "", unchanged: false, revertible: true }));
 const plan = { tasks, intent: sync, settings, owned: new Set(names) };
-const journal = { nodes: names.map((name) => entryAfter(name, [begin])) };
+const journal = { ...emptyJournal, nodes: names.map((name) => entryAfter(name, [begin])) };
 const state: ObservedState = {
   ...{ cluster: observedCluster(names), statuses: new Map(), checks: [], running: new Set(), isFailing: false },
   ...{

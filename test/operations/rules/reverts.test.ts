@@ -1,4 +1,5 @@
 /** Which nodes are reverted after c-m3 has failed with a change. */
+
 import { describe, expect, it } from "vitest";
 import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { NodeIntent } from "../../../src/health/intent.ts";
@@ -21,6 +22,7 @@ import {
   revert,
   write,
 } from "../../support/entry-after.ts";
+import { emptyJournal } from "../../support/journals.ts";
 import { type ClusterChanges, intent, node, observedCluster, silent } from "../../support/observed-cluster.ts";
 
 const names = ["c-m1", "c-m2", "c-m3"];
@@ -65,7 +67,7 @@ function afterStop({ autoRevert = true, cluster, runnerNode, ...more }: Case) {
     ...{ cluster: observedCluster(names, cluster), statuses: new Map(), checks: [], running: new Set(), startedAt: 0 },
     ...{ isFailing: true, failures, waitingSince: new Map() },
   };
-  return { failure, failures, scope: toScope(plan, { nodes }, state) };
+  return { failure, failures, scope: toScope(plan, { ...emptyJournal, nodes }, state) };
 }
 
 describe("canRevert()", () => {

@@ -8,7 +8,7 @@ import type { NodeRecord } from "../../../src/operations/state/operation-record.
 const before = { config: "old", system: "v1.13.8", symptoms: [], passedChecks: true };
 const begin = { kind: "begin", before } as const;
 const revertible = { before, system: "v1.13.9", hasRebooted: true };
-const verify = { kind: "complete", hasWorked: true, verified: { boot: "a", podKeys: [] }, revertible } as const;
+const verify = { kind: "complete", hasWorked: true, verified: { boot: "a", passedPodProbes: [] }, revertible } as const;
 const revert = { kind: "revert", cause: "harm", failure: "it is unhealthy", before } as const;
 const first = newEntry("m1", "kubernetes");
 
@@ -21,7 +21,7 @@ const events: readonly NodeEvent[] = [
   { kind: "advance", work: "config" },
   { kind: "assign", work: "kubelet" },
   { kind: "inherit", before },
-  { kind: "resume", afterStop: true, sent: [] },
+  { kind: "resume", afterStop: true, sentConfigs: [] },
   { kind: "postpone", earlier: first },
   { kind: "write", step: "apply", at: 1, sends: "new", revertsAt: 2 },
   { kind: "written", step: "confirm" },
@@ -76,7 +76,7 @@ describe("transition()", () => {
     verify,
     { kind: "fail" },
     { kind: "keep" },
-    { kind: "resume", afterStop: true, sent: [] },
+    { kind: "resume", afterStop: true, sentConfigs: [] },
   ])("doesn't let a harmed node go on after $kind", (event) =>
     expect(play(begin, revert, event).phase.kind).toBe("reverting"),
   );
@@ -84,8 +84,8 @@ describe("transition()", () => {
   it.each<[NodeEvent, boolean]>([
     [{ kind: "advance", work: "config" }, true],
     [{ kind: "advance", work: "kube-apiserver" }, false],
-    [{ kind: "resume", afterStop: false, sent: [] }, true],
-    [{ kind: "resume", afterStop: true, sent: [] }, false],
+    [{ kind: "resume", afterStop: false, sentConfigs: [] }, true],
+    [{ kind: "resume", afterStop: true, sentConfigs: [] }, false],
   ])("after %j, a verified change may still be reverted: %s", (event, expected) => {
     expect(play(begin, verify, event).revertible !== undefined).toBe(expected);
   });

@@ -99,7 +99,7 @@ describe("operate() upgrade-k8s", () => {
       expect(states(result)?.find((one) => one.startsWith("m3"))).toBe("m3 failed");
       for (const name of untouched) expect(Buffer.from(cluster.world.at(name).config).toString()).not.toContain("34.2");
       expect(cluster.world.violations).toEqual([]);
-      expect(cluster.world).toMatchObject({ record: { state: "failed" }, lease: undefined });
+      expect(cluster.world).toMatchObject({ record: { status: { kind: "failed" } }, lease: undefined });
     },
   );
 

@@ -2,11 +2,18 @@ import { expect, it } from "vitest";
 import type { HistoryEntry } from "../../../src/operations/state/history.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { reviewLastOperation } from "../../../src/report/announce/review-last-operation.ts";
+import { emptyJournal, pausedFor } from "../../support/journals.ts";
 
 const hour = 3_600_000;
 const operation = { id: "a", command: "reboot all", revision: "main", requester: "alice", startedAt: 0 };
-const record = { ...operation, version: 1, cluster: "main", digest: "", digestParts: {}, nodes: [] } as const;
-const approval = { kind: "command", at: 0, requester: { login: "alice", id: 1 }, approvedBy: [], rules: "" } as const;
+const record = { ...operation, ...emptyJournal, cluster: "main", digest: "", digestParts: {}, nodes: [] } as const;
+const approval = {
+  kind: "command",
+  at: 0,
+  requester: { login: "alice", id: 1 },
+  approvedBy: [],
+  approvalSettings: "",
+} as const;
 
 interface Case {
   readonly name: string;
@@ -23,25 +30,25 @@ const cases: readonly Case[] = [
   {
     name: "a wait for a window",
     state: "paused",
-    journal: { pausedFor: "outside_window" },
+    journal: { status: pausedFor("outside_window") },
     review: { kind: "nothing-to-say" },
   },
   {
     name: "a recent handover",
     state: "handed-over",
-    journal: { pausedAt: 2 * hour },
+    journal: { status: { kind: "handed-over", at: 2 * hour } },
     review: { kind: "nothing-to-say" },
   },
   {
     name: "a lost handover",
     state: "handed-over",
-    journal: { pausedAt: 0, approval },
+    journal: { status: { kind: "handed-over", at: 0 }, approval },
     review: { kind: "unfinished", isNews: true },
   },
   {
     name: "a lost next job",
     state: "paused",
-    journal: { pausedAt: 0, approval, pausedFor: "time_limit" },
+    journal: { status: pausedFor("time_limit"), approval },
     review: { isNews: true },
   },
   ...[{ state: "succeeded" } as const, { id: "b" }, { command: "forged", reason: "forged" }].map((forged) => ({
@@ -57,7 +64,10 @@ it.each(cases)("reviewLastOperation() judges $name", async ({ state, journal, fo
   const entry = { ...operation, isResumed: false, approvedBy: [], url: "https://example.com/run", state, changes: [] };
   const ports = {
     clock: { now: () => 2 * hour },
-    lock: { read: async () => ({ kind: "free", record: journal && { ...record, state, ...journal } }) as const },
+    lock: {
+      read: async () =>
+        ({ kind: "free", record: journal && { ...record, status: { kind: "failed" as const }, ...journal } }) as const,
+    },
     audit: { readHistory: async () => [{ ...entry, ...forged }], saveEntry: async () => undefined },
   };
 

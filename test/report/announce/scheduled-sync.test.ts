@@ -38,8 +38,8 @@ async function start({ closesAt = "05:00", hasApproval = true } = {}) {
     at: world.time.now(),
     requester: { login: requester, id: 1 },
     approvedBy: [],
-    rules: "",
-    desired: "hash",
+    approvalSettings: "",
+    desiredStateHash: "hash",
   };
 
   const run = async (execute: (ports: OperatePorts) => Promise<OperationResult>) => {

@@ -265,7 +265,12 @@ export class MergeScene {
     const { digest } = await prepareOperation(spec, context.ports, context);
 
     const people = { requester: personOf("alice"), approvedBy: [], pullRequest: change && this.trialNumber };
-    const approval = { kind: "command", at: this.world.time.now(), rules: rulesOf(this.cluster), ...people } as const;
+    const approval = {
+      kind: "command",
+      at: this.world.time.now(),
+      approvalSettings: rulesOf(this.cluster),
+      ...people,
+    } as const;
     const approvalFor: OperatePorts["approvalFor"] = ({ configs }) =>
       spec.command.name === "sync" ? withDesired(approval, configs) : approval;
     return this.#operate(spec, { approvalFor }, { digest: digest.value });

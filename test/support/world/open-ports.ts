@@ -30,6 +30,7 @@ import type { KubernetesControl } from "../../../src/operations/ports/kubernetes
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
 import type { TestPodControl } from "../../../src/operations/ports/test-pod-control.ts";
+import { transitionStatus } from "../../../src/operations/state/operation-status.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { parseImageReference } from "../../../src/talos/images/image-reference.ts";
 import { tryParseSchematic } from "../../../src/talos/schematic/parse-schematic.ts";
@@ -763,8 +764,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
         world.abortedAt = world.time.now();
         world.lease?.abort.abort(by);
         // Without its permit, a journal that waits counts as cancelled.
-        if (!world.lease && world.record && world.record.state !== "failed")
-          world.record = { ...world.record, state: "cancelled" };
+        if (!world.lease && world.record) world.record = transitionStatus(world.record, { kind: "revoke" });
         return world.lease !== undefined;
       }),
   };

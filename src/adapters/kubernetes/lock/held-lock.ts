@@ -4,6 +4,7 @@ import { randomUUID } from "node:crypto";
 import type { HeldLock } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
 import type { OperationRecord } from "../../../operations/state/operation-record.ts";
+import { stateOf } from "../../../operations/state/operation-status.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { attempt } from "../connection/api-failure.ts";
 import type { CallOptions } from "../connection/call-api.ts";
@@ -174,7 +175,7 @@ class Heartbeat {
     await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
 
     this.#requireHeld();
-    const failed = record?.state === "failed" ? record.id : null;
+    const failed = record && stateOf(record) === "failed" ? record.id : null;
     await checkpoints.update({ version: position.version, failed }, options);
   }
 

@@ -1,8 +1,10 @@
 /** Signs the whole journal, and accepts one only if it is authentic and current. */
+
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import { journalSchema } from "../../../operations/state/journal-schema.ts";
 import type { OperationRecord } from "../../../operations/state/operation-record.ts";
+import { isStopped, transitionStatus } from "../../../operations/state/operation-status.ts";
 import { maxPlainBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
@@ -70,13 +72,12 @@ export function withPermit(
 ): OperationRecord | undefined {
   if (journal === undefined) return undefined;
 
-  if (journal.permit === permit || hasEnded(journal.record)) return journal.record;
-  return { ...journal.record, state: "cancelled" };
+  return journal.permit === permit ? journal.record : transitionStatus(journal.record, { kind: "revoke" });
 }
 
 /** Tells whether an operation has finished or stopped. Only a new approval can resume it then. */
 export function hasEnded(record: OperationRecord | undefined): boolean {
-  return record === undefined || record.state === "failed" || record.state === "cancelled";
+  return record === undefined || isStopped(record);
 }
 
 /** An expired certificate could backdate the start. A backdated approval expires. */

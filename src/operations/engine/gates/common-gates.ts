@@ -8,7 +8,7 @@ import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Product } from "../../../shared/errors.ts";
-import { unverifiedOf } from "../../state/operation-record.ts";
+import { hasUnverifiedChange } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { chooseTestPod } from "../../steps/run-test-pod.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
@@ -41,7 +41,7 @@ export async function withCommonGates(
 ): Promise<ExecutablePlan> {
   const { revision, observation, found } = inputs;
   const failing = await findFailingChecks(draft, spec.cluster, ports.access.kubernetes, revision.context);
-  const plan = withJobs(draft, spec, found);
+  const plan = withJobs(draft, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // A branch's name may be a guess at a secret.
@@ -117,7 +117,7 @@ function listTestPod(
   found = previous,
 ) {
   const changesNode = rollouts.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
-  const inheritsChange = rollouts.length > 0 && found?.nodes.some(unverifiedOf);
+  const inheritsChange = rollouts.length > 0 && found?.nodes.some(hasUnverifiedChange);
   return changesNode || inheritsChange ? chooseTestPod(cluster.operations, intent.consents) : undefined;
 }
 

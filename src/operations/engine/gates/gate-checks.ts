@@ -41,10 +41,10 @@ export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFind
 }
 
 function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan): string {
-  const { intent, reverts = [], fixes = [], knownFailures } = plan;
+  const { intent, nodesToRevert = [], replacedNodes = [], carryover } = plan;
   const rebooting = intent.nodes.flatMap(({ node, disrupts }) => (disrupts ? node.name : []));
-  const unhindered = reverts.filter((name) => !rebooting.includes(name) || check?.onFailure === "revert");
-  const exempt = [...new Set([...(intent.repairs ?? []), ...fixes, ...unhindered])];
+  const unhindered = nodesToRevert.filter((name) => !rebooting.includes(name) || check?.onFailure === "revert");
+  const exempt = [...new Set([...(intent.repairs ?? []), ...replacedNodes, ...unhindered])];
   if (check !== undefined && !guardsAll(check)) {
     const exception = exempt.length === 0 ? "" : ` The change of ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if that takes too long.${exception}`;
@@ -55,7 +55,7 @@ function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan):
   if (hasDisruptiveWork(plan) || obstacleOf(finding) === "check_unreadable") {
     return "The operation waits for the check before each node, and pauses if that takes too long.";
   }
-  if (knownFailures !== undefined)
+  if (carryover?.checkBaseline.kind === "recorded")
     return "The operation waits for the check if the unfinished operation has broken it.";
   return "These changes need no reboot, so the operation waits for the check only if it gets worse.";
 }

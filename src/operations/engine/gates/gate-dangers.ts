@@ -161,7 +161,7 @@ async function findUnreadableConfig(
 
 /** Checks whether a sync applies the node's config before its first upgrade, or together with it. */
 function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolean {
-  const kinds = rounds.filter(({ nodes, reverts }) => nodes.includes(name) && !reverts).map(({ kind }) => kind);
+  const kinds = rounds.filter(({ nodes, isRevert }) => nodes.includes(name) && !isRevert).map(({ kind }) => kind);
   const first = kinds.find((kind) => kind !== "kubernetes");
   return first === "config" || (first === "nodes" && kinds[kinds.indexOf(first) + 1] !== "config");
 }

@@ -31,7 +31,7 @@ export async function withHandChanges(
 
   const handChanges = await findHandChanges(compared, spec, inputs, ports);
   const plan = { ...compared, prepared: { ...compared.prepared, handChanges } };
-  const news = handChanges.filter(({ id }) => !spec.previous?.undoes?.includes(id));
+  const news = handChanges.filter(({ id }) => !spec.previous?.overriddenManualChanges.includes(id));
   return news.length === 0 ? plan : replaceFindings(plan, [describeFinding(news, plan, spec), ...findings]);
 }
 

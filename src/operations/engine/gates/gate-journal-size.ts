@@ -50,7 +50,7 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
     // One more node may be under way than are done, so only half of them have a baseline at once.
     return index % 2 === 0 ? entry : transition(entry, { kind: "checks-passed" });
   });
-  const formerHosts = nodes.map(({ name }) => name);
+  const formerPodHosts = nodes.map(({ name }) => name);
   const evictedApps = listEvicted({ prepared, intent });
   return {
     evictedApps,
@@ -58,7 +58,7 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
     digestParts: shortParts(prepared.digest.parts),
     rounds,
     nodes,
-    formerHosts,
+    formerPodHosts,
   };
 }
 
@@ -104,13 +104,13 @@ function fullestEntry(
   };
 
   const events: readonly NodeEvent[] = [
-    { kind: "begin", before, fields: typicalHashes.map((text) => text.slice(0, 6)) },
+    { kind: "begin", before, changedFields: typicalHashes.map((text) => text.slice(0, 6)) },
     { kind: "write", step: "reboot", at, first: { start, image: target?.image, cordon: "removed" } },
     ...sent.map((one) => ({ kind: "write", step: "apply", at, sends: shortHash(one) }) as const),
     {
       kind: "complete",
       hasWorked: true,
-      verified: { boot: hash("boot id").slice(-8), podKeys: typicalHashes.slice(0, 2) },
+      verified: { boot: hash("boot id").slice(-8), passedPodProbes: typicalHashes.slice(0, 2) },
       revertible: { before: small, system, hasRebooted: true },
     },
   ];

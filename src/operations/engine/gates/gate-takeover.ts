@@ -8,7 +8,7 @@ import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { obstacleOf } from "../../rules/obstacles.ts";
-import { type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import { type OperationRecord, unverifiedBaseline } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { missingAppsHint, withRevertHint } from "../../state/revert-hint.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -23,10 +23,10 @@ export async function gateTakeover(
   return [...noteReverts(plan), ...gatePendingReboots(plan, found), ...(await gateApps(plan, found, source))];
 }
 
-function noteReverts({ reverts = [] }: ExecutablePlan): readonly GateFinding[] {
-  if (reverts.length === 0) return [];
+function noteReverts({ nodesToRevert = [] }: ExecutablePlan): readonly GateFinding[] {
+  if (nodesToRevert.length === 0) return [];
 
-  const message = `The failed change comes off ${shortList(reverts, 8)} first, one node at a time`;
+  const message = `The failed change comes off ${shortList(nodesToRevert, 8)} first, one node at a time`;
   const hint =
     "Harmed nodes and missing apps don't hold the revert up. The rules that protect etcd's quorum and your data do.";
   return [{ code: "revert_first", severity: "info", message, evidence: [], hint }];
@@ -35,7 +35,7 @@ function noteReverts({ reverts = [] }: ExecutablePlan): readonly GateFinding[] {
 function gatePendingReboots({ prepared }: ExecutablePlan, found: OperationRecord): readonly GateFinding[] {
   return found.nodes.flatMap((entry): readonly GateFinding[] => {
     const { name } = entry;
-    const pending = pendingReboot(unverifiedOf(entry), factsIn(prepared.observation, name));
+    const pending = pendingReboot(unverifiedBaseline(entry), factsIn(prepared.observation, name));
     if (pending === undefined) return [];
 
     const live = prepared.configs.find((configs) => configs.name === name)?.live;
@@ -49,30 +49,30 @@ function gatePendingReboots({ prepared }: ExecutablePlan, found: OperationRecord
 
 async function gateApps(
   plan: ExecutablePlan,
-  { evictedApps = [] }: OperationRecord,
+  { carryover }: OperationRecord,
   source: Abortable & { readonly kubernetes: KubernetesProbe },
 ): Promise<readonly GateFinding[]> {
   const { observation } = plan.prepared;
-  const overdue = evictedApps.filter(({ isOverdue }) => isOverdue);
+  const overdue = carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missing = listMissing(await readAppStatuses(overdue, { ...source, observation }));
   return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint: describeEffect(plan) }];
 }
 
-function describeEffect({ evictedApps = [], reverts = [] }: ExecutablePlan): string {
-  const waits = evictedApps.some(({ isOverdue }) => isOverdue);
+function describeEffect({ carryover, nodesToRevert = [] }: ExecutablePlan): string {
+  const waits = carryover?.evictedApps.some(({ isOverdue }) => isOverdue);
   if (!waits) return "The operation goes on without these apps.";
-  if (reverts.length > 0) return "The operation waits for these apps after the revert.";
+  if (nodesToRevert.length > 0) return "The operation waits for these apps after the revert.";
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
 }
 
 /** Adds a revert hint to the first error of a plan, if that error is about harm that an unverified change may have done. */
 export function withRevertHints(
   findings: readonly GateFinding[],
-  { reverts }: ExecutablePlan,
+  { nodesToRevert = [] }: ExecutablePlan,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
   const [first, ...others] = findings;
-  if (first?.severity !== "error" || obstacleOf(first) === undefined || reverts !== undefined) return findings;
+  if (first?.severity !== "error" || obstacleOf(first) === undefined || nodesToRevert.length > 0) return findings;
 
   // A sync would be refused too while a node doesn't answer.
   const hasSilentNode = errorsOf(findings).some(({ code }) => code === "node_unreachable");

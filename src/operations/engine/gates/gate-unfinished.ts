@@ -18,14 +18,14 @@ interface Leftover {
 
 /** Reports the journal that comes with the lock. It never blocks the repair of an unhealthy node. */
 export function gateUnfinished(
-  { prepared, intent, reverts }: ExecutablePlan,
+  { prepared, intent, nodesToRevert }: ExecutablePlan,
   found: OperationRecord | undefined,
 ): readonly GateFinding[] {
   if (found === undefined || found.nodes.length === 0) return [];
 
   const finding = gateLeftovers(found, prepared.observation, intent);
   // After a revert, nobody wants the rest of the failed operation.
-  return [reverts && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
+  return [nodesToRevert?.length && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
 }
 
 /**
@@ -35,7 +35,7 @@ export function gateUnfinished(
  * Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config.
  */
 function gateLeftovers(
-  { id, command, requester, nodes, givenUpBy }: OperationRecord,
+  { id, command, requester, nodes, status }: OperationRecord,
   observation: ClusterObservation,
   intent: OperationIntent,
 ): GateFinding {
@@ -50,8 +50,8 @@ function gateLeftovers(
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
   const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
-  if (givenUpBy !== undefined) {
-    const message = describe(`This operation takes over from ${title}, which ${givenUpBy} has given up`, leftovers);
+  if (status.kind === "discarded") {
+    const message = describe(`This operation takes over from ${title}, which ${status.by} has given up`, leftovers);
     const isSettled = leftovers.every(({ node }) => included.includes(node));
     if (isSettled) return { ...finding, severity: "info", message };
     return { ...finding, severity: "warning", message, hint: "Run `sync` when those nodes are healthy." };

@@ -1,6 +1,8 @@
 import type { PlanDigest } from "../../../diff/plan.ts";
+import { hasBeenChanged } from "../../state/node-attempt.ts";
 import type { Reason } from "../../state/operation.ts";
-import { isSameHash, isStopped, type OperationRecord } from "../../state/operation-record.ts";
+import { isSameHash, type OperationRecord } from "../../state/operation-record.ts";
+import { isStopped } from "../../state/operation-status.ts";
 import type { ApprovedPlan } from "./operation-spec.ts";
 
 /** Names the parts that differ, such as `live/talos-m01`. Returns `digest` if the approval has no parts. */
@@ -64,10 +66,7 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
 
 /** Names the nodes whose config or image the recorded operation may have changed. */
 export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<string> {
-  const changed = nodes.filter(
-    ({ attempt, changedEarlier, sent }) => changedEarlier || sent.length > 0 || attempt?.hasChanged,
-  );
-  return new Set(changed.map(({ name }) => name));
+  return new Set(nodes.filter(hasBeenChanged).map(({ name }) => name));
 }
 
 function differing(before: Readonly<Record<string, string>>, now: Readonly<Record<string, string>>): readonly string[] {

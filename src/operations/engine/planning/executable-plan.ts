@@ -13,29 +13,31 @@ import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
 import type { ExpectedBatch } from "../../state/estimate-time.ts";
 import type { Reason, SuggestedChange } from "../../state/operation.ts";
-import type { OperationRecord, Round } from "../../state/operation-record.ts";
+import type { NodeRecord, OperationRecord, Round } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
 import type { RunnerNode } from "./order-nodes.ts";
 
-export interface ExecutablePlan {
+/** What a new operation takes over from an unfinished one. `inheritFrom` decides it. */
+export interface Inheritance extends Pick<OperationRecord, "nodesToRevert" | "replacedNodes" | "carryover"> {
+  /** The journal entries of the nodes whose earlier change the new operation has to verify. */
+  readonly unverifiedNodes: readonly NodeRecord[];
+  /** The values that the unfinished operation changed, unless it stopped while the cluster was healthy. */
+  readonly failedChange: OperationRecord["changedValues"] | undefined;
+}
+
+export interface ExecutablePlan extends Partial<Inheritance> {
   readonly prepared: OperationPlan;
   readonly intent: OperationIntent;
   /** All nodes of the cluster. */
   readonly nodes: readonly Node[];
   /** The runner's node. */
   readonly runnerNode: string | undefined;
-  /** These three are as in the journal. */
-  readonly reverts?: readonly string[];
-  readonly fixes?: readonly string[];
-  readonly evictedApps?: OperationRecord["evictedApps"];
-  /** What the checks said before the changes of that operation, if this one has to compare with that. */
-  readonly knownFailures?: readonly string[];
   /** The Kubernetes Jobs that it runs. */
   readonly jobs?: readonly KubernetesJob[];
   /** An earlier run has left the Jobs with `when: after` to this one. */
-  readonly owesAfterJobs?: boolean;
+  readonly afterJobsDue?: boolean;
   readonly takesSnapshot: boolean;
   /** What its time is estimated from. */
   readonly expected?: readonly ExpectedBatch[];
@@ -91,7 +93,7 @@ export function intentOf(
   drain?: DrainPolicy,
 ): OperationIntent {
   const { acceptDowntime, allow = [], withoutLock } = command;
-  const isFirstAttempt = found !== undefined && found.reverts === undefined;
+  const isFirstAttempt = found !== undefined && found.nodesToRevert.length === 0;
   return {
     traits,
     unfinishedRevert: isFirstAttempt ? undefined : failedValues,

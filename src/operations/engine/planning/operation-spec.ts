@@ -205,7 +205,7 @@ export interface OperatePorts extends PreparePorts {
 export interface OperationStart {
   readonly plan: OperationPlan;
   readonly isResumed: boolean;
-  /** As `OperationRecord.pausedFor`, if it is resumed. */
+  /** The reason code of the pause that it resumes from. */
   readonly pausedFor?: string;
   /** Without the lock, the Kubernetes API may be down. */
   readonly hasLock: boolean;

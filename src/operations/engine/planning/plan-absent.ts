@@ -178,7 +178,7 @@ function describeWorkaround(worker: ObservedNode, line: string, known: AbsenceIn
 
   if (kubernetesNode && hasOurCordon(kubernetesNode)) {
     const { unfinished } = known;
-    const isBlocked = typeof unfinished === "object" && unfinished.givenUpBy === undefined;
+    const isBlocked = typeof unfinished === "object" && unfinished.status.kind !== "discarded";
     const steps = isBlocked ? `To go on without it, run \`abort\` and then \`${line}\`.` : without;
     return `An operation has left ${name} cordoned, and may have broken it. ${steps}`;
   }

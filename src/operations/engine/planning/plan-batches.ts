@@ -15,7 +15,7 @@ import {
 import { ownedBy, type RolloutNode, toScope } from "../../rules/rollout-scope.ts";
 import type { TaskKind } from "../../state/estimate-time.ts";
 import { newEntry } from "../../state/node-lifecycle.ts";
-import { type OperationRecord, workOf } from "../../state/operation-record.ts";
+import { emptyCarryover, type OperationRecord, workOf } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { type ExecutablePlan, type PlannedRollout, replaceFindings } from "./executable-plan.ts";
@@ -52,7 +52,7 @@ function predictBatches(
   plan: ExecutablePlan,
   { cluster, previous }: OperationSpec,
 ) {
-  const verified = { ...previous?.verifiedKinds };
+  const verified = { ...previous?.verifiedCountByKind };
   const back = new Set<string>();
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
@@ -92,7 +92,7 @@ function scopeOf(
   settings: OperationSettings,
   record: OperationRecord | undefined,
 ) {
-  const { intent, runnerNode, prepared, reverts, fixes, evictedApps } = plan;
+  const { intent, runnerNode, prepared, nodesToRevert = [], replacedNodes = [], carryover = emptyCarryover } = plan;
   const rounds = plan.rounds?.slice(plan.rollouts?.indexOf(rollout));
   const tasks = rollout.tasks.filter(({ unchanged }) => !unchanged);
   const planned = tasks.map((task) => task.intent.node);
@@ -100,7 +100,7 @@ function scopeOf(
   const state = { cluster: prepared.observation, running: new Set<string>() };
   return toScope(
     { tasks, runnerNode, intent, settings, owned: ownedBy(intent) },
-    { nodes, rounds, reverts, fixes, evictedApps },
+    { nodes, rounds, nodesToRevert, replacedNodes, carryover, verifiedCountByKind: {} },
     state,
   );
 }

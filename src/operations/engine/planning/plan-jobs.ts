@@ -5,7 +5,6 @@ import { type KubernetesJob, parseJob } from "../../../desired/config/parse-job.
 import type { GateFinding } from "../../../health/gate.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { formatLocation, UserError } from "../../../shared/errors.ts";
-import type { OperationRecord } from "../../state/operation-record.ts";
 import { bindParts } from "./bind-plan.ts";
 import { jobsPart, owedJobsPart } from "./compare-digests.ts";
 import { type ExecutablePlan, hasDisruptiveWork, replaceFindings } from "./executable-plan.ts";
@@ -26,20 +25,14 @@ const droppedJobs: GateFinding = {
 
 /**
  * Adds the Jobs to a plan. A manifest that can't be used is a finding.
- *
- * @param found the journal that a new operation replaces
  */
-export function withJobs(
-  plan: ExecutablePlan,
-  spec: OperationSpec,
-  found: OperationRecord | undefined,
-): ExecutablePlan {
+export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
   const { jobs: settings = [] } = spec.cluster;
   const { traits, consents: given } = plan.intent;
   // Without the lock, it leaves the journal as it is.
   if (traits.lock === "none") return plan;
 
-  const isOwed = (spec.previous ?? found)?.owesAfterJobs === true;
+  const isOwed = plan.carryover?.afterJobsDue === true;
   // An operation that acquires the lock late can't rely on Kubernetes.
   const runsJobs = traits.lock !== "late" && settings.length > 0;
   const runsAfterJobs = runsJobs && settings.some(({ when }) => when === "after");
@@ -47,9 +40,9 @@ export function withJobs(
   if (!runsJobs) return replaceFindings(plan, known);
 
   // Without the Kubernetes API, nobody can read whether the Jobs after are due.
-  const owesAfterJobs = runsAfterJobs && (isOwed || repairsApi(plan));
+  const afterJobsDue = runsAfterJobs && (isOwed || repairsApi(plan));
   const takesNodeDown = isDisruptive(plan);
-  const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || owesAfterJobs };
+  const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || afterJobsDue };
   const wanted = settings.filter((job) => due[job.when] && (guardsAll(job) || hasDisruptiveWork(plan)));
   const skipped = wanted.filter(({ when }) => given.allow?.includes(consents[when]));
 
@@ -67,7 +60,7 @@ export function withJobs(
   const prepared = bindParts(plan.prepared, parts);
   prepared.redactor.addVisible(jobs.flatMap(({ namespace, name, images }) => [namespace, name, ...images]));
   const kubernetesJobs = jobs.map(({ when, namespace, name, images }) => ({ when, namespace, name, images }));
-  const planned = { ...plan, jobs, owesAfterJobs, prepared: { ...prepared, kubernetesJobs } };
+  const planned = { ...plan, jobs, afterJobsDue, prepared: { ...prepared, kubernetesJobs } };
   return replaceFindings(planned, [...known, ...findings]);
 }
 

@@ -17,6 +17,7 @@ import {
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { hasSentComponent } from "../../state/node-attempt.ts";
 import { openChangeOf } from "../../state/operation-record.ts";
+import { stateOf } from "../../state/operation-status.ts";
 import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -72,7 +73,8 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
   const wasUpdate = entry?.attempt?.hasInstalled || hasSentComponent(entry);
   if (isPlainUpdate(bound.diffs.get(name)) && !wasUpdate) return false;
 
-  const hasFailedLater = unfinished?.state === "failed" && changedNodes(unfinished.nodes).has(name);
+  const hasFailedLater =
+    unfinished !== undefined && stateOf(unfinished) === "failed" && changedNodes(unfinished.nodes).has(name);
   return openChangeOf(entry)?.before !== undefined || hasFailedLater || needsNoWindow(bound.diffs.get(name));
 }
 
@@ -127,7 +129,7 @@ export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly Gate
   const { intent, prepared } = plan;
   const { observation } = prepared;
   const { repairs } = intent;
-  const onlyReverts = Boolean(plan.reverts?.length) && !repairs?.length;
+  const onlyReverts = Boolean(plan.nodesToRevert?.length) && !repairs?.length;
   if (onlyReverts) return tolerateForRevert(protectQuorum(plan, findings), observation);
   if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
 

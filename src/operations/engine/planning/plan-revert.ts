@@ -14,23 +14,30 @@ import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import { runningComponents } from "../../../health/kubernetes-objects.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
-import { isWaiting, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import {
+  hasUnverifiedChange,
+  isWaiting,
+  type OperationRecord,
+  unverifiedBaseline,
+} from "../../state/operation-record.ts";
+import { stateOf } from "../../state/operation-status.ts";
 import { pendingReboot } from "../../state/pending-reboot.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /** Returns what an unfinished operation has changed, unless all was well when it stopped, as at the end of a window. */
-function failedChangeOf(found: OperationRecord | undefined): OperationRecord["change"] {
+export function failedChangeOf(found: OperationRecord | undefined): OperationRecord["changedValues"] | undefined {
   if (found === undefined) return undefined;
 
-  const hasHarm = found.nodes.some(unverifiedOf) || found.evictedApps !== undefined || found.reverts !== undefined;
-  return hasHarm || found.state === "failed" || isWaiting(found) ? found.change : undefined;
+  const hasHarm =
+    found.nodes.some(hasUnverifiedChange) || found.carryover.evictedApps.length > 0 || found.nodesToRevert.length > 0;
+  return hasHarm || stateOf(found) === "failed" || isWaiting(found) ? found.changedValues : undefined;
 }
 
 /** Returns the values that a plan may take back. A resumed operation has none, unless it was approved as a revert. */
 export function findFailedValues({ previous }: OperationSpec, found: OperationRecord | undefined) {
-  if (previous === undefined) return failedChangeOf(found)?.values;
-  return previous.reverts && previous.change?.values;
+  if (previous === undefined) return failedChangeOf(found)?.hashes;
+  return previous.nodesToRevert.length > 0 ? previous.changedValues.hashes : undefined;
 }
 
 /** Names the nodes that get previous values back. Only a sync can split those from the other changes of a commit. */
@@ -40,7 +47,7 @@ export function findReverts(
   failed: ChangedValues | undefined,
 ): readonly string[] {
   if (failed === undefined) return [];
-  if (plan.rounds) return [...new Set(plan.rounds.flatMap(({ reverts, nodes }) => (reverts ? nodes : [])))];
+  if (plan.rounds) return [...new Set(plan.rounds.flatMap(({ isRevert, nodes }) => (isRevert ? nodes : [])))];
 
   return listWork(plan).flatMap((planned) => (onlyReverts(planned, plan, found, failed) ? planned.node.name : []));
 }
@@ -55,18 +62,18 @@ function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: Operation
   if (plan.intent.traits.choosesBootEntry) return talosChanges(facts).some((part) => hasFailedValue(part, failed));
 
   const entry = found.nodes.find((node) => node.name === name);
-  return pendingReboot(unverifiedOf(entry), facts) !== undefined;
+  return pendingReboot(unverifiedBaseline(entry), facts) !== undefined;
 }
 
 /** Later nodes add few values of their own, and each costs a comparison. */
 const maxNodes = 200;
 
 /** Describes the change of a new operation for its journal. It includes that of a failed one that it takes over. */
-export function recordChange(plan: ExecutablePlan, found: OperationRecord | undefined, startedAt: number) {
-  const { values = [], since = startedAt } = failedChangeOf(found) ?? {};
+export function recordChange(plan: ExecutablePlan, startedAt: number) {
+  const { hashes = [], since = startedAt } = plan.failedChange ?? {};
   const onNodes = listWork(plan).slice(0, maxNodes);
   const changes = [...listKubernetesChanges(plan), ...onNodes.flatMap((planned) => listNodeChanges(planned, plan))];
-  return { values: withChanges(values, changes), since };
+  return { hashes: withChanges(hashes, changes), since };
 }
 
 function listWork({ rollouts = [] }: ExecutablePlan): readonly NodeIntent[] {

@@ -1,72 +1,114 @@
-/** Decides what the harm of an unfinished operation means for the one that takes over. */
+/**
+ * A new operation that finds the journal of an unfinished operation *takes over*: its own journal replaces the old one.
+ * `inheritFrom` decides what survives. In contrast, `continue` resumes the old operation with its whole journal.
+ *
+ * For example, a run is killed right after it applied a config to m02, and Alice then runs `reboot m03`. The new
+ * operation inherits the baseline of m02, and verifies m02 before it touches m03.
+ */
 
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
-import { hasCordoned } from "../../state/node-attempt.ts";
-import { isSameHash, type OperationRecord, unverifiedOf } from "../../state/operation-record.ts";
+import { findSymptoms } from "../../../health/node-conditions.ts";
+import { apps, resources } from "../../../health/node-probes/pods.ts";
+import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
+import { isRevertOf } from "../../rules/rollout-scope.ts";
+import { hasCordoned, hasSentComponent, mayHaveRebooted } from "../../state/node-attempt.ts";
+import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle.ts";
+import {
+  type Baseline,
+  type Carryover,
+  emptyCarryover,
+  hasUnverifiedChange,
+  isSameHash,
+  type NodeRecord,
+  type OperationRecord,
+  type Round,
+  unverifiedBaseline,
+  workOf,
+} from "../../state/operation-record.ts";
+import { stateOf } from "../../state/operation-status.ts";
 import { bindParts } from "./bind-plan.ts";
 import { revertsPart } from "./compare-digests.ts";
-import type { ExecutablePlan } from "./executable-plan.ts";
+import type { ExecutablePlan, Inheritance } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
-import { findReverts } from "./plan-revert.ts";
+import { findAccepted } from "./plan-repair.ts";
+import { failedChangeOf, findReverts } from "./plan-revert.ts";
 
-interface Takeover {
-  /** The journal of the unfinished operation. */
-  readonly found: OperationRecord | undefined;
+interface TakeoverContext {
+  readonly cluster: Pick<Cluster, "checks">;
+  /** The values that the unfinished operation changed, if it failed and the new plan may be compared with them. */
   readonly failedValues: ChangedValues | undefined;
+  /** The new operation is an automatic sync. */
   readonly isUnattended: boolean | undefined;
 }
 
-/** Adds what the plan takes back, and what it inherits. A resumed operation has that in its own journal. */
-export function withTakeover(plan: ExecutablePlan, spec: OperationSpec, takeover: Takeover): ExecutablePlan {
-  const { found } = takeover;
-  if (spec.previous !== undefined) {
-    const { reverts, fixes, evictedApps } = spec.previous;
-    return { ...plan, reverts, fixes, evictedApps };
+/** Adds the inheritance to a plan, so that the gates can describe it. A resumed operation has it in its own journal. */
+export function withTakeover(
+  plan: ExecutablePlan,
+  { previous }: OperationSpec,
+  { found, ...context }: TakeoverContext & { readonly found: OperationRecord | undefined },
+): ExecutablePlan {
+  if (previous !== undefined) {
+    const { nodesToRevert, replacedNodes, carryover } = previous;
+    return { ...plan, nodesToRevert, replacedNodes, carryover };
   }
   if (found === undefined) return plan;
 
-  const reverts = findReverts(plan, found, takeover.failedValues);
+  const inheritance = inheritFrom(found, plan, context);
+  // A revert skips some waits, so the approval must cover which nodes count as reverted.
+  const reverted = inheritance.nodesToRevert.toSorted().join();
+  const prepared = reverted === "" ? plan.prepared : bindParts(plan.prepared, [[revertsPart, reverted]]);
+  return { ...plan, ...inheritance, prepared };
+}
+
+/** Returns everything that a new operation inherits from the unfinished operation that it has found. It is pure. */
+export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, context: TakeoverContext): Inheritance {
+  const nodesToRevert = findReverts(plan, found, context.failedValues);
+  // After a user has discarded the operation, its earlier attempts no longer count against a new change.
+  const { formerPodHosts, inconclusiveAttempts } = found.status.kind === "discarded" ? emptyCarryover : found.carryover;
+
   return {
-    ...plan,
-    prepared: reverts.length > 0 ? bindParts(plan.prepared, [[revertsPart, reverts.toSorted().join()]]) : plan.prepared,
-    reverts: unlessEmpty(reverts),
-    fixes: unlessEmpty(findFixes(plan, reverts, found)),
-    evictedApps: unlessEmpty(inheritApps(reverts, takeover)),
-    knownFailures: inheritFailures(found, spec.cluster),
+    nodesToRevert,
+    replacedNodes: findReplacedNodes(plan, nodesToRevert, found),
+    unverifiedNodes: inheritNodes({ ...plan, nodesToRevert }, found),
+    failedChange: failedChangeOf(found),
+    carryover: {
+      checkBaseline: inheritCheckBaseline(found, context),
+      evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
+      formerPodHosts,
+      inconclusiveAttempts,
+      afterJobsDue: found.carryover.afterJobsDue,
+      runningHook: found.carryover.runningHook,
+    },
   };
 }
 
-const unlessEmpty = <Item>(items: readonly Item[]) => (items.length > 0 ? items : undefined);
-
 /**
- * Returns the apps that the new operation waits for, so that a second `sync` doesn't drain the next node either.
+ * Returns the evicted apps that the new operation waits for before it drains another node.
  *
- * A person goes on without the apps that a pause has named by stopping that operation, and then giving a command.
+ * If a user stopped the old operation before this command, don't wait for the overdue apps again. An automatic sync still
+ * waits. A revert marks all apps as overdue, so that it only waits for them after it has finished.
  */
-function inheritApps(reverts: readonly string[], { found, isUnattended }: Takeover) {
-  const isAccepted = !isUnattended && (found?.givenUpBy !== undefined || found?.state === "cancelled");
-  const apps = found?.evictedApps?.filter(({ isOverdue }) => !(isOverdue && isAccepted)) ?? [];
-  return reverts.length > 0 ? apps.map((app) => ({ ...app, isOverdue: true })) : apps;
+function inheritApps(found: OperationRecord, isRevert: boolean, { isUnattended }: TakeoverContext) {
+  const skipsOverdue = !isUnattended && (found.status.kind === "discarded" || stateOf(found) === "cancelled");
+  const apps = found.carryover.evictedApps.filter(({ isOverdue }) => !(isOverdue && skipsOverdue));
+  return isRevert ? apps.map((app) => ({ ...app, isOverdue: true })) : apps;
 }
 
 /**
- * Returns the `knownFailures` of the unfinished operation, if its last changes may have broken a check.
+ * Returns the old operation's check baseline if its unverified changes may have broken a check.
  *
- * For example, a sysctl on m01 makes Ceph unhealthy, and the sync pauses. A new sync would find Ceph unhealthy at its
- * start, take that for an old problem, and give the sysctl to m02. With the inherited failures, Ceph counts as worse.
+ * For example, a sysctl on m01 makes Ceph unhealthy, and the sync pauses. With a new baseline, the next sync would treat
+ * that as an existing problem, and apply the sysctl to m02. With the old baseline, it waits for Ceph.
  *
- * A change with a reboot can't spread in that way, because it waits for every failing check. So after such a change,
- * the failures are inherited only if a check has `onFailure: revert`, which needs them to blame the change.
+ * A change that drains nodes can't spread in this way, because it waits for every failing check. It only needs the old
+ * baseline if a check has `onFailure: revert`, which compares with the baseline to blame the change.
  */
-export function inheritFailures(
-  found: OperationRecord | undefined,
-  { checks }: Cluster,
-): readonly string[] | undefined {
-  const suspects = found?.nodes.filter(unverifiedOf) ?? [];
-  const canBlame = checks.some(({ onFailure }) => onFailure === "revert");
-  return suspects.some((entry) => canBlame || !hasCordoned(entry)) ? found?.knownFailures : undefined;
+function inheritCheckBaseline(found: OperationRecord, { cluster }: TakeoverContext): Carryover["checkBaseline"] {
+  const canBlame = cluster.checks.some(({ onFailure }) => onFailure === "revert");
+  const isNeeded = found.nodes.filter(hasUnverifiedChange).some((entry) => canBlame || !hasCordoned(entry));
+  return isNeeded ? found.carryover.checkBaseline : { kind: "not-recorded" };
 }
 
 /**
@@ -75,8 +117,8 @@ export function inheritFailures(
  * For example, Ceph has been unhealthy since the change of m02. Any other config for m02 may be the fix, if it needs no
  * reboot. Work with a reboot counts only if it is the revert.
  */
-function findFixes({ intent, prepared }: ExecutablePlan, reverts: readonly string[], found: OperationRecord) {
-  const unverified = new Set(found.nodes.filter(unverifiedOf).map(({ name }) => name));
+function findReplacedNodes({ intent, prepared }: ExecutablePlan, reverts: readonly string[], found: OperationRecord) {
+  const unverified = new Set(found.nodes.filter(hasUnverifiedChange).map(({ name }) => name));
   const onlyAppliesConfigs = intent.traits.appliesConfig && !prepared.taskKinds?.includes("kubernetes");
   const changing = new Set(prepared.nodes.flatMap(({ node, unchanged }) => (unchanged ? [] : node.name)));
 
@@ -86,10 +128,105 @@ function findFixes({ intent, prepared }: ExecutablePlan, reverts: readonly strin
     // The unfinished operation may have been the fix itself.
     const part = `desired/${name}`;
     const isOtherConfig =
-      !isSameHash(found.digestParts[part], prepared.digest.parts[part]) || found.fixes?.includes(name);
+      !isSameHash(found.digestParts[part], prepared.digest.parts[part]) || found.replacedNodes.includes(name);
     return onlyAppliesConfigs && !disrupts && changing.has(name) && isOtherConfig;
   };
   return intent.nodes
     .filter((planned) => unverified.has(planned.node.name) && isFix(planned))
     .map(({ node }) => node.name);
+}
+
+/**
+ * Returns a new journal entry for each node that the old operation changed but didn't verify.
+ *
+ * Two kinds of unhealthy node aren't inherited: one outside the plan, which the gates deal with, and one that the command
+ * accepts with `--allow unhealthy-nodes`.
+ */
+function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly NodeRecord[] {
+  const accepted = findAccepted(plan);
+  const verifiable = new Set([...plan.intent.nodes.map(({ node }) => node.name), ...findWatchable(plan)]);
+
+  return found.nodes.flatMap((entry) => {
+    const { name } = entry;
+    const before = unverifiedBaseline(entry);
+    if (before === undefined || accepted.includes(name) || !verifiable.has(name)) return [];
+
+    const event = inheritNode(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan);
+    return transition(newEntry(name, workOf(plan.rounds)), event);
+  });
+}
+
+/**
+ * Defers a node's probes until the failed change is off all nodes, unless the node's own revert is the only step.
+ *
+ * For example, m02 has lost its pod network, and gets it back only when m01 has its previous MTU too.
+ */
+function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): NodeEvent {
+  const { nodesToRevert = [], rounds = [] } = plan;
+  const steps = rounds.filter((round) => round.isRevert);
+  const isOnlyStep = nodesToRevert.every((one) => one === name) && steps.length <= 1 && steps[0]?.kind !== "kubernetes";
+  if (nodesToRevert.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
+
+  const meanwhile = { ...before, probeTargets: undefined, mustLead: undefined };
+  return { kind: "inherit", before: meanwhile, deferredBaseline: { ...before, mustLead: undefined } };
+}
+
+/**
+ * Says which probes an unverified node still has to pass. For example, a Talos release has left m02 short of memory:
+ * - The next push only sets a sysctl, so m02 keeps the release. m02 has to pass all its probes, or the sysctl would
+ *   clear the bad release for m03.
+ * - The push only reverts the release. m02 no longer owes the probes `apps` and `resources`, because an app that has
+ *   broken by itself must not hold up the revert.
+ * - The push brings another Kubernetes release, one component after another. m02 owes no old probe, because it would
+ *   fail after the first component and never get the one that fixes it.
+ */
+function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
+  if (probeTargets === undefined) return {};
+
+  const kept = { ...probeTargets, hasRebooted: probeTargets.hasRebooted || mayHaveRebooted(entry) };
+  if (!plan.nodesToRevert?.includes(entry.name)) {
+    const isReplaced = hasWork(entry.name, plan) && getsOtherKubernetes(entry, plan, found);
+    return isReplaced ? { probeTargets: undefined, mustLead: undefined } : { probeTargets: kept };
+  }
+  if (!onlyReverts(plan)) return { probeTargets: kept };
+
+  const owed = parseProbeTargets(kept.keys).filter(({ probe }) => probe !== apps && probe !== resources);
+  return { probeTargets: { ...kept, keys: owed.map(({ key }) => key) } };
+}
+
+/** Any other work may bring a part of the failed change to more nodes. */
+function onlyReverts({ rollouts = [], rounds, nodesToRevert = [] }: ExecutablePlan): boolean {
+  return rollouts.every(({ tasks }, index) =>
+    tasks.every(
+      ({ intent, unchanged }) =>
+        unchanged || isRevertOf(intent.node.name, { nodesToRevert, rounds: rounds?.slice(index) }),
+    ),
+  );
+}
+
+function hasWork(name: string, { rollouts = [] }: ExecutablePlan): boolean {
+  return rollouts.some(({ tasks }) => tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged));
+}
+
+/** Checks whether the node's unverified change is a Kubernetes version that the plan no longer wants. */
+function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: ExecutablePlan, found: OperationRecord) {
+  const part = `desired/${entry.name}`;
+  const isSameState = isSameHash(found.digestParts[part], prepared.digest.parts[part]);
+  if (isSameState || !hasSentComponent(entry)) return false;
+
+  const versionsIn = (some: readonly Round[]) =>
+    some.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
+  const [tried] = versionsIn(found.rounds ?? []);
+  const wanted = versionsIn(rounds);
+  return tried === undefined || (wanted.length > 0 && !wanted.includes(tried));
+}
+
+/**
+ * Names the nodes that the operation can verify even if its plan doesn't change them: the healthy ones.
+ *
+ * An operation without a rollout, such as `restore`, can verify none.
+ */
+function findWatchable({ rollouts, prepared: { observation } }: ExecutablePlan): ReadonlySet<string> {
+  const healthy = observation.nodes.filter((observed) => findSymptoms(observed, observation.kubernetes).length === 0);
+  return new Set(rollouts === undefined ? [] : healthy.map(({ node }) => node.name));
 }

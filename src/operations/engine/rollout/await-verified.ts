@@ -22,7 +22,7 @@ export async function awaitVerified(lacking: readonly ProbeTarget[], execution: 
   const { journal, nodes } = execution;
   for (const entry of journal.nodes().filter((one) => openChangeOf(one) === undefined)) {
     const node = nodes.find(({ name }) => name === entry.name);
-    const keys = entry.verified?.podKeys.filter((key) => lacking.some((one) => one.key === key)) ?? [];
+    const keys = entry.verified?.passedPodProbes.filter((key) => lacking.some((one) => one.key === key)) ?? [];
     if (node === undefined || keys.length === 0) continue;
 
     const result = await testAgain(node, keys, execution);

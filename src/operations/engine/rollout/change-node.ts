@@ -57,7 +57,6 @@ const stillUnhealthyHint =
 export async function changeNode(change: NodeChange, execution: Execution): Promise<JournalUpdate> {
   const { node: name, task, view, status, isFirst, awaitCordons } = change;
   const { journal, progress, observer } = execution;
-  progress.node(name, "running");
   const endWork = progress.startWork(name);
   const requireFreshDecision = watchPreparation(change, execution);
   const isWatched = needsWatch(task, isFirst, journal.entry(name));
@@ -71,7 +70,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
       explain(error, context, execution),
     );
     const isRevert = isRevertOf(name, journal.current());
-    if (isRevert && task.config) noteStalePods(context, journal.current().change?.since, execution);
+    if (isRevert && task.config) noteStalePods(context, journal.current().changedValues.since, execution);
     // A failure on a later node must not bring the failed change back to this one.
     const revertible = isVerified && !isRevert ? await readRevertible(context, execution) : undefined;
     const verified = isVerified ? await readVerified(context.node, execution) : undefined;
@@ -79,7 +78,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   } catch (error) {
     hasWorked = false;
     if (!(error instanceof StaleDecision)) throw error;
-    return () => progress.node(name, "waiting");
+    return () => undefined;
   } finally {
     endWork(hasWorked);
     observer.noteChange(task.intent.node);
@@ -108,16 +107,19 @@ function watchPreparation({ node: name, prepared }: NodeChange, execution: Execu
 
 /** Notes the change in the journal, which stores it with the node's first write. */
 async function begin(action: NodeChange, execution: Execution) {
-  const { node: name, task, view, status, change } = action;
+  const { node: name, task, view, status, changeKind } = action;
   const { journal, previousStates } = execution;
   if (status === "done") return;
 
-  if (status === "started" || !takesEffect(task)) return journal.note(name, { kind: "begin", change });
+  if (status === "started" || !takesEffect(task)) return journal.note(name, { kind: "begin", changeKind });
 
   const { before, config } = await readBaseline(task, view, action, execution);
   const known = findKubernetesNode(view, view.observation.kubernetes);
-  if (known && admits(known)) journal.noteHost(name);
-  journal.note(name, { kind: "begin", change, before, fields: hashFields(task) });
+  if (known && admits(known)) {
+    const formerPodHosts = [...new Set([...journal.current().carryover.formerPodHosts, name])];
+    journal.update({ carryover: { formerPodHosts } });
+  }
+  journal.note(name, { kind: "begin", changeKind, before, changedFields: hashFields(task) });
   previousStates.set(name, { config, before, task });
 }
 
@@ -155,7 +157,8 @@ function goesOnDespite(symptoms: readonly Symptom[], name: string, { journal, in
   const entry = journal.entry(name);
   const obstacle = obstacleOfSymptoms(symptoms, entry);
   return (
-    meaningOf(obstacle, intent.consents) === "accepted" || (obstacle === "damaged" && entry?.deferred !== undefined)
+    meaningOf(obstacle, intent.consents) === "accepted" ||
+    (obstacle === "damaged" && entry?.deferredBaseline !== undefined)
   );
 }
 
@@ -217,12 +220,14 @@ async function findPendingReboot({ node, task, before, reading, ports, signal }:
 
 async function readVerified(node: Node, execution: Execution): Promise<Complete["verified"]> {
   const { keys = [] } = baselineOf(execution.journal.entry(node.name))?.probeTargets ?? {};
-  const podKeys = parseProbeTargets(keys).flatMap(({ key, probe }) => (probe.podChecks ? key : []));
-  return { boot: (await readBoot(node, execution)).id, podKeys };
+  const passedPodProbes = parseProbeTargets(keys).flatMap(({ key, probe }) => (probe.podChecks ? key : []));
+  return { boot: (await readBoot(node, execution)).id, passedPodProbes };
 }
 
-function noteEnd({ node: name, change }: NodeChange, event: Complete, { journal, progress }: Execution): void {
-  if (change !== undefined) journal.countVerified(change);
+function noteEnd({ node: name, changeKind }: NodeChange, event: Complete, { journal }: Execution): void {
   journal.note(name, event);
-  progress.node(name, event.hasWorked ? "done" : "unchanged");
+  if (changeKind === undefined) return;
+
+  const counts = journal.current().verifiedCountByKind;
+  journal.update({ verifiedCountByKind: { ...counts, [changeKind]: (counts[changeKind] ?? 0) + 1 } });
 }

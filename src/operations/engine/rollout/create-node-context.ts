@@ -80,7 +80,7 @@ export function createNodeContext(
     whyCordoned: watchNewPods(view, execution),
     verify: (options) => verifyChange(context, options, isWatched, execution),
     gate: (seconds = cluster.operations.rebootSeconds) =>
-      progress.step(name, "check", (detail) => awaitNodeGates(view, execution, seconds, detail)),
+      context.step("check", (detail) => awaitNodeGates(view, execution, seconds, detail)),
     endPreparation: async () => {
       requireFreshDecision?.();
       if (task.intent.disrupts) await noteReadyApps(context, execution);
@@ -126,7 +126,7 @@ function awaitNodeGates({ node, entry }: NodeView, execution: Execution, seconds
       intent,
       settings: cluster.operations,
       underWay: [...underWay],
-      formerHosts: journal.current().formerHosts,
+      formerPodHosts: journal.current().carryover.formerPodHosts,
       entries: [entry, journal.entry(node.name)],
       isRevert: isRevertOf(node.name, journal.current()),
     });

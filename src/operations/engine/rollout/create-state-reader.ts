@@ -76,7 +76,7 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
     return {
       ...{ cluster, statuses, checks, apps, hold, running, startedAt },
       awaitsBeforeJobs: awaitsBeforeJobs(execution),
-      isFailing: actions.isFailing,
+      isFailing: execution.failing.size > 0,
       failures: new Map(actions.failures),
       stop: checkStop(execution)?.reason,
       waitingSince: waiting.since,

@@ -70,10 +70,10 @@ export async function beginLateRevert(
 
 /** Checks that the node is still as the change has left it. */
 function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
-  const { revertible, sent = [] } = entry ?? {};
+  const { revertible, sentConfigs = [] } = entry ?? {};
   if (revertible === undefined || live.persistentConfig !== undefined) return false;
 
-  const latest = sent.at(-1) ?? revertible.before.config;
+  const latest = sentConfigs.at(-1) ?? revertible.before.config;
   return runsSystem(live, parseBootedSystem(revertible.system)) && isOwnConfig(live.config, [], latest);
 }
 

@@ -26,7 +26,7 @@ export function findPreviousConfig(
 
   const copies = [previousStates.get(name)?.config, live.persistentConfig, live.config];
   const copy = copies.find((config) => config && isSameHash(sha256(config), before.config));
-  if (copy !== undefined || before.image === undefined || !isOwnConfig(live.config, entry?.sent)) return copy;
+  if (copy !== undefined || before.image === undefined || !isOwnConfig(live.config, entry?.sentConfigs)) return copy;
 
   const { field, reference } = before.image;
   return Buffer.from(patchImage(Buffer.from(live.config).toString(), field, reference, name));

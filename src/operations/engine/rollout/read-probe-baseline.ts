@@ -41,7 +41,9 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
   const owed = listOwed(execution.journal.entry(node.name));
   const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
   const canRunPods = canDrain(observation, node.name);
-  const isSecondTry = execution.journal.current().inconclusiveAttempts?.some((attempt) => attempt.node === node.name);
+  const isSecondTry = execution.journal
+    .current()
+    .carryover.inconclusiveAttempts.some((attempt) => attempt.node === node.name);
   const subject = {
     node,
     facts: factsOf(node, reading),

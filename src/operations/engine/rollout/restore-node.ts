@@ -65,7 +65,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
 
   // While the revert was interrupted, a person may have repaired the node.
   const entry = execution.journal.entry(node.name);
-  const isOwn = isOwnConfig(live.persistentConfig ?? live.config, entry?.sent, before?.config);
+  const isOwn = isOwnConfig(live.persistentConfig ?? live.config, entry?.sentConfigs, before?.config);
   if (entry?.phase.kind === "reverting" && !isOwn) throw changedSincePlan(node);
 
   const found = findPreviousConfig(node.name, live, execution);

@@ -69,7 +69,8 @@ export async function revertInconclusive(
   }
 
   journal.note(name, { kind: "restored" });
-  journal.noteInconclusiveAttempt(name);
+  const earlier = journal.current().carryover.inconclusiveAttempts;
+  journal.update({ carryover: { inconclusiveAttempts: [...earlier, { node: name, at: execution.clock.now() }] } });
   const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
   return new UserError(`${back}. Nothing shows that the change is the cause`, { code: waitingCode, hint, log });
 }
@@ -84,7 +85,7 @@ async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | und
   if (isHealed) return "The problem is gone without it";
 
   // Workers that change together can all meet one outage.
-  const isRepeat = execution.journal.current().inconclusiveAttempts?.some(({ at }) => at <= changedAt);
+  const isRepeat = execution.journal.current().carryover.inconclusiveAttempts.some(({ at }) => at <= changedAt);
   return isRepeat ? "An earlier try has ended in the same way" : undefined;
 }
 

@@ -68,7 +68,7 @@ export async function undoChange(
   task: NodeTask,
   execution: Execution,
 ): Promise<JournalUpdate> {
-  const { journal, progress } = execution;
+  const { journal } = execution;
   const revert = {
     task,
     cause: "other-node",
@@ -84,10 +84,7 @@ export async function undoChange(
   }
 
   await verifyRevert(task, execution);
-  return () => {
-    journal.note(node.name, { kind: "restored" });
-    progress.node(node.name, "reverted");
-  };
+  return () => journal.note(node.name, { kind: "restored" });
 }
 
 async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
@@ -173,7 +170,7 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
 }
 
 /** Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one. */
-function isChangeGone(name: string, { nodes, change, startedAt }: OperationRecord): boolean {
-  const hasTakenOver = change !== undefined && change.since < startedAt;
+function isChangeGone(name: string, { nodes, changedValues, startedAt }: OperationRecord): boolean {
+  const hasTakenOver = changedValues.since < startedAt;
   return !hasTakenOver && nodes.every((entry) => (entry.name === name ? mayHaveRebooted(entry) : !entry.verified));
 }

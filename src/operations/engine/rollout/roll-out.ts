@@ -2,21 +2,19 @@
 
 import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
-import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
+import { conclude, type Execution, type ExecutionResult, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
 import { givesUpOnApps, withOverdue, withoutSettled } from "../../rules/await-apps.ts";
 import { decide } from "../../rules/decide.ts";
 import { isForCheck, outdatesChecks } from "../../rules/failing-checks.ts";
 import type { Decision, ObservedState, Rollout, RolloutEnd, SettleDecision, Wait } from "../../rules/rollout.ts";
-import { hasGoneWrong } from "../../state/operation.ts";
-import { isFinished } from "../../state/operation-record.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
-import { changedNodes } from "../planning/compare-digests.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { type Activity, createStateReader, type StateReader } from "./create-state-reader.ts";
 import { prepareHandover } from "./hand-over.ts";
 import { RunningActions } from "./running-actions.ts";
+import { updateApps } from "./track-apps.ts";
 import { Waiting } from "./waiting.ts";
 
 /**
@@ -33,7 +31,6 @@ export async function rollOut(
   const actions = new RunningActions(tasks, execution);
   const waiting = new Waiting(execution);
   const checkJobs = new CheckJobs(execution);
-  showFinished(plan, execution);
 
   let result: ExecutionResult;
   try {
@@ -45,7 +42,9 @@ export async function rollOut(
 
   await checkJobs.reset();
   waiting.end(result.state !== "succeeded" && result.state !== "handed-over");
-  showUnfinished(plan, result, execution);
+  if (result.state === "handed-over") {
+    for (const { intent } of tasks) execution.journal.note(intent.node.name, { kind: "hand-over" });
+  }
   return { ...result, bug: result.bug ?? actions.bug };
 }
 
@@ -57,7 +56,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 
   for (;;) {
     const next = decide(plan, journal.current(), state, clock.now());
-    if (givesUpOnApps(next, journal.current())) journal.updateApps((apps) => withOverdue(apps, state.apps));
+    if (givesUpOnApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
     if (next.kind === "finish" && next.warning) waiting.end(true);
     if (isEnding(next)) return { ending: next, state };
 
@@ -76,11 +75,12 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 /** Records in the journal which nodes or apps have settled. That needs no new observation. */
 function recordSettled(next: SettleDecision, state: ObservedState, { journal }: Execution): ObservedState {
   if (next.kind === "settle") {
-    journal.settle(next.nodes, next.knownFailures);
+    for (const name of next.nodes) journal.note(name, { kind: "checks-passed" });
+    journal.update({ carryover: { checkBaseline: { kind: "recorded", failures: next.knownFailures } } });
     return state;
   }
 
-  journal.updateApps((apps) => withoutSettled(apps, next.settled));
+  updateApps(journal, (apps) => withoutSettled(apps, next.settled));
   return { ...state, apps: state.apps?.filter((status) => !next.settled.includes(status)) };
 }
 
@@ -163,28 +163,8 @@ async function end(
     case "hand-over":
       return prepareHandover(ending.node, state.cluster, execution);
     case "stop":
-      for (const [name, reason] of ending.failed) setState({ name }, "failed", execution, reason);
-      for (const [name, reason] of ending.affectedNodes ?? [])
-        execution.progress.node(name, "keeps-bad-change", reason);
+      for (const [name, reason] of ending.failed) recordFault(name, "fail", reason, execution);
+      for (const [name, reason] of ending.affectedNodes ?? []) recordFault(name, "fail-elsewhere", reason, execution);
       return { state: "failed", reason: ending.reason };
-  }
-}
-
-function showFinished({ tasks }: Rollout, { journal, progress }: Execution): void {
-  const nodes = tasks.map(({ intent }) => intent.node);
-  for (const { name } of nodes) if (isFinished(journal.entry(name))) progress.node(name, "done");
-}
-
-function showUnfinished({ tasks }: Rollout, { state }: ExecutionResult, execution: Execution): void {
-  const { journal, progress } = execution;
-  const failed = new Set(progress.current().nodes.flatMap((node) => (hasGoneWrong(node.state) ? [node.name] : [])));
-  const changed = changedNodes(journal.nodes());
-  const nodes = tasks.map(({ intent }) => intent.node);
-  for (const { name } of nodes) {
-    const entry = journal.entry(name);
-    if (isFinished(entry) || failed.has(name)) continue;
-
-    if (state === "handed-over") setState({ name }, "handed-over", execution);
-    else progress.node(name, state === "paused" && changed.has(name) && entry?.attempt ? "partly-done" : "not-started");
   }
 }

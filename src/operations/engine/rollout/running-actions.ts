@@ -1,8 +1,14 @@
-/** Runs the actions that `decide` has started, side by side, and keeps what became of them. */
+/**
+ * Runs the actions that `decide` has chosen, at most one for each node.
+ *
+ * The result of an action isn't applied when the action ends, but when the loop calls `collect` before its next
+ * observation. For example, w2 may finish while the loop is reading the cluster. If the journal said at once that w2
+ * was verified, `decide` would compare that with a reading from during the reboot, and conclude that w2 has failed.
+ */
 
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { bugOf, type Execution, reasonToEnd } from "../../execution/execution.ts";
+import { bugOf, type Execution, reasonToEnd, recordFault } from "../../execution/execution.ts";
 import { type NodeTask, type NodeView, viewOf } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
@@ -15,19 +21,20 @@ import { revertHarm, undoChange } from "./revert-node.ts";
 import { watchNode } from "./watch-node.ts";
 
 export class RunningActions {
-  /** By node. It changes only in `collect` and `blame`, and so does `running`. */
+  /** The collected failures, by node. */
   readonly failures = new Map<string, Failure>();
+  /** The actions that haven't been collected, by node. These promises never reject. */
   readonly running = new Map<string, Promise<void>>();
   /** The first internal error. */
   bug: unknown;
   readonly #tasks: ReadonlyMap<string, NodeTask>;
   readonly #execution: Execution;
-  /** An observation must not be older than what the journal says, so the results wait here until the next one begins. */
+  /** The results that wait for `collect`, by node. */
   readonly #ended = new Map<string, JournalUpdate>();
+  /** See `NodeChange.prepared`. */
   readonly #prepared = new Set<string>();
   /** Each kind of action on a node reconnects only once, because the action itself may be what cuts the connection. */
   readonly #reconnected = new Set<string>();
-  #hasUncollectedFailure = false;
 
   constructor(tasks: readonly NodeTask[], execution: Execution) {
     this.#tasks = new Map(tasks.map((task) => [task.intent.node.name, task]));
@@ -44,6 +51,7 @@ export class RunningActions {
   start(actions: readonly Action[], cluster: ClusterObservation): Promise<void> | undefined {
     const drains = (action: Action) =>
       action.kind === "change" && action.status === "pending" && this.task(action.node).intent.drains;
+    // Every node of a batch is cordoned before any is drained, so that no pod moves to a node that is about to go down.
     const cordons = new Map(actions.filter(drains).map(({ node }) => [node, Promise.withResolvers<void>()]));
     const awaitCordons = async (name: string) => {
       cordons.get(name)?.resolve();
@@ -54,47 +62,42 @@ export class RunningActions {
       const { node } = action;
       const view = viewOf(node, cluster, this.#execution.journal.entry(node));
       const performing = this.#perform(action, view, () => awaitCordons(node))
-        .catch((error: unknown) => this.#reconnect(error, action, view))
+        .catch((error: unknown) => {
+          this.#execution.failing.add(node);
+          return this.#reconnect(error, action, view);
+        })
         .finally(cordons.get(node)?.resolve);
-      this.running.set(node, this.#follow(action, performing));
+      this.running.set(node, this.#awaitResult(action, performing));
     }
     return this.whenOneEnds();
   }
 
-  /** Undefined if nothing is running. */
+  /** Returns a promise that resolves when any action ends, or undefined if none is running. */
   whenOneEnds(): Promise<void> | undefined {
     return this.running.size === 0 ? undefined : Promise.race(this.running.values());
   }
 
-  /** Takes over the results of the actions that have ended. */
+  /** Applies the results of the actions that have ended to the journal and to `failures`. */
   collect(): void {
     for (const [name, updateJournal] of this.#ended) {
       updateJournal();
       this.running.delete(name);
+      this.#execution.failing.delete(name);
     }
     this.#ended.clear();
-    this.#hasUncollectedFailure = false;
   }
 
-  /** Checks whether a running action has failed. It may need a minute to clean up, in which no other may start. */
-  get isFailing(): boolean {
-    const { nodes } = this.#execution.progress.current();
-    const hasFailedStep = nodes.some(
-      ({ name, steps }) => this.running.has(name) && steps.some(({ state }) => state === "failed"),
-    );
-    return hasFailedStep || this.#hasUncollectedFailure;
-  }
-
+  /** Records a failure that `decide` has found in an observation, such as a check that a change broke. */
   blame(names: readonly string[], failure: Failure): void {
     for (const name of names) this.failures.set(name, failure);
   }
 
-  /** Waits for all actions after a cancellation or an internal error. The journal keeps their nodes as they are. */
+  /** Waits for all actions after a cancellation or an internal error. Their nodes keep their phases. */
   async abandon(): Promise<void> {
     await Promise.all(this.running.values());
     this.collect();
     for (const [name, { code, message, hint }] of this.failures) {
-      this.#execution.progress.node(name, "failed", { code, message, hint });
+      recordFault(name, "interrupt", { code, message, hint }, this.#execution);
     }
   }
 
@@ -111,6 +114,7 @@ export class RunningActions {
         return watchNode(view, this.#tasks.has(name), execution);
       case "revert": {
         const revert = action.isHarm ? revertHarm : revertInconclusive;
+        // Even a successful revert ends the operation, so it returns the error to report.
         throw await revert(view, this.#lastTask(view), this.failures.get(name), execution);
       }
       case "undo":
@@ -131,11 +135,14 @@ export class RunningActions {
     );
   }
 
-  /** After a lost connection, the action ends without a result, as if its runner was lost. `decide` starts what is left. */
+  /**
+   * Waits for the connection if the action only failed for lack of one, and otherwise throws the error again.
+   * The action then ends without a result, and `decide` resumes it from the journal.
+   */
   async #reconnect(error: unknown, { kind }: Action, { node }: NodeView): Promise<JournalUpdate> {
     const execution = this.#execution;
     const key = `${kind} ${node.name}`;
-    // A revert always ends with an error, which says what has become of the node.
+    // The error of a revert describes the node. If the revert itself failed, that failure is its cause.
     const cause = kind === "revert" && error instanceof UserError ? error.cause : error;
     if (this.#reconnected.has(key) || !(await isLostConnection(cause, execution, node))) throw error;
 
@@ -143,11 +150,11 @@ export class RunningActions {
     await reconnect(execution, node).catch((lasting: unknown) => {
       throw kind === "revert" && lasting instanceof UserError ? error : lasting;
     });
-    return kind === "change" ? () => execution.progress.node(node.name, "waiting") : () => undefined;
+    return () => undefined;
   }
 
-  /** Never rejects. */
-  async #follow({ kind, node: name }: Action, performing: Promise<JournalUpdate>): Promise<void> {
+  /** Waits for an action, and keeps its result or failure for `collect`. Never rejects. */
+  async #awaitResult({ kind, node: name }: Action, performing: Promise<JournalUpdate>): Promise<void> {
     const { underWay, signal } = this.#execution;
     underWay.add(name);
     try {
@@ -158,7 +165,6 @@ export class RunningActions {
       const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
       const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
       this.#ended.set(name, () => this.failures.set(name, { ...reasonToEnd(error, signal), ...cause }));
-      this.#hasUncollectedFailure = true;
     } finally {
       underWay.delete(name);
     }

@@ -4,6 +4,7 @@ import { type EvictedApp, listReadyApps, withEvicted } from "../../../health/app
 import { type AppStatus, readAppStatuses } from "../../../health/apps/read-app-statuses.ts";
 import { isApp } from "../../../health/node-probes/pods.ts";
 import type { Execution } from "../../execution/execution.ts";
+import type { Journal } from "../../execution/journal.ts";
 import type { WaitContext } from "../../execution/node-task.ts";
 import { retryKubernetes } from "../../execution/poll.ts";
 import { listDueApps } from "../../rules/await-apps.ts";
@@ -35,7 +36,12 @@ export async function noteReadyApps(
   // A missing app gets new time when its stuck pod is evicted, because the eviction may fix it.
   const withNewTime = (app: EvictedApp) =>
     app.stuckOn === kubernetesName ? { ...app, isOverdue: undefined, stuckOn: undefined } : app;
-  journal.updateApps((apps) => withEvicted(apps.map(withNewTime), ready));
+  updateApps(journal, (apps) => withEvicted(apps.map(withNewTime), ready));
+}
+
+/** Changes the list of apps that the operation waits for. */
+export function updateApps(journal: Journal, change: (apps: readonly EvictedApp[]) => readonly EvictedApp[]): void {
+  journal.update({ carryover: { evictedApps: change(journal.current().carryover.evictedApps) } });
 }
 
 /** Reads the apps that should be back by now. */

@@ -51,7 +51,8 @@ export async function watchNode(view: NodeView, hasTask: boolean, execution: Exe
 
   const { id: boot, time } = await readBoot(node, execution);
   return () => {
-    if (entry && isUnplannedBoot(entry, boot)) journal.noteRestart(time);
+    const { firstUnplannedBootAt = time } = journal.current();
+    if (entry && isUnplannedBoot(entry, boot)) journal.update({ firstUnplannedBootAt });
     journal.note(node.name, { kind: "watched", boot, hasTask });
   };
 }

@@ -7,6 +7,7 @@ import { createAuthority } from "../../../../simulators/certificates/authority.t
 import type { LockHolder } from "../../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
 import { begin, storedEntryAfter, write } from "../../../support/entry-after.ts";
+import { emptyJournal, pausedFor } from "../../../support/journals.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { configMap } from "./objects.ts";
@@ -19,11 +20,11 @@ const octocat: LockHolder = {
 };
 const laptop: LockHolder = { name: "mona on a laptop", identity: "laptop-4711" };
 const journal: OperationRecord = {
-  ...{ version: 1, id: "20261123-084026-upgrade-1f3c", command: "upgrade all", cluster: "main", revision: "abc" },
-  ...{ requester: "octocat", startedAt: 1, state: "paused", digest: "d", digestParts: { config: "c" } },
+  ...{ ...emptyJournal, id: "20261123-084026-upgrade-1f3c", command: "upgrade all", cluster: "main", revision: "abc" },
+  ...{ requester: "octocat", startedAt: 1, status: pausedFor("waiting"), digest: "d", digestParts: { config: "c" } },
   nodes: [storedEntryAfter("talos-m01", [begin, write("reboot")])],
 };
-const cancelled = { ...journal, state: "cancelled" };
+const cancelled = { ...journal, status: { kind: "cancelled" } };
 const lockHeld = { code: "lock_held" };
 
 const lease = { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: "talos-chatops" } };
@@ -141,7 +142,7 @@ function describeAcquiring(openServer: OpenServer): void {
     const { previous } = await connect({ signer: signerFor(["os:admin"], authority) }).lock.acquire(laptop, abortable);
     const names = previous?.nodes.map(({ name }) => name).toSorted();
     expect(names?.join("")).toBe("aaaaabbbbb");
-    expect(previous?.state).toBe("paused");
+    expect(previous?.status.kind).toBe("paused");
   });
 }
 
@@ -202,7 +203,7 @@ function describeHolding(openServer: OpenServer): void {
     expect(await start().requestAbort(laptop.name, abortable)).toBe(true);
 
     await expect(held.save(ofKibibytes(241), abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    expect(await state()).toMatchObject({ record: { ...longest, state: "cancelled" } });
+    expect(await state()).toMatchObject({ record: { ...longest, status: { kind: "cancelled" } } });
   });
 
   test("is released only once, and can't save after that", async () => {
@@ -257,7 +258,7 @@ function describeExpiry(openServer: OpenServer): void {
     await age();
     const next = await hold(laptop);
 
-    await expect(held.save({ ...journal, state: "failed" }, abortable)).rejects.toMatchObject(lockHeld);
+    await expect(held.save({ ...journal, status: { kind: "failed" } }, abortable)).rejects.toMatchObject(lockHeld);
     await held.release({});
     await next.save({ ...journal, requester: "mona" }, abortable);
     expect(await state()).toMatchObject({ holder: laptop, record: { requester: "mona" } });
@@ -388,8 +389,8 @@ function describeTampering(openServer: OpenServer): void {
   test.each([
     { end: "was aborted", act: ({ start }: Scene) => start().requestAbort("mona", abortable) },
     { end: "has succeeded", act: ({ leave }: Scene) => leave(undefined) },
-    { end: "has failed", act: ({ leave }: Scene) => leave({ ...journal, state: "failed" }) },
-    { end: "was cancelled", act: ({ leave }: Scene) => leave({ ...journal, state: "cancelled" }) },
+    { end: "has failed", act: ({ leave }: Scene) => leave({ ...journal, status: { kind: "failed" } }) },
+    { end: "was cancelled", act: ({ leave }: Scene) => leave({ ...journal, status: { kind: "cancelled" } }) },
     { end: "was replaced", act: ({ leave }: Scene) => leave({ ...journal, id: "2" }) },
   ])("can't revive an operation that $end", async ({ act }) => {
     const scene = await withLock(openServer);

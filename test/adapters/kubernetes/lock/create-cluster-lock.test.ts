@@ -4,6 +4,7 @@ import type { Timers } from "../../../../src/adapters/kubernetes/lock/lease-cloc
 import type { LockHolder } from "../../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
 import { begin, storedEntryAfter, write } from "../../../support/entry-after.ts";
+import { emptyJournal } from "../../../support/journals.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
@@ -17,8 +18,8 @@ const octocat: LockHolder = {
 const laptop: LockHolder = { name: "mona on a laptop", identity: "laptop-4711" };
 
 const journal: OperationRecord = {
-  ...{ version: 1, id: "20261123-084026-upgrade-1f3c", command: "upgrade all", cluster: "main", revision: "abc" },
-  ...{ requester: "octocat", startedAt: 1, state: "running", digest: "d", digestParts: { config: "c" } },
+  ...{ ...emptyJournal, id: "20261123-084026-upgrade-1f3c", command: "upgrade all", cluster: "main", revision: "abc" },
+  ...{ requester: "octocat", startedAt: 1, status: { kind: "running" }, digest: "d", digestParts: { config: "c" } },
   nodes: [storedEntryAfter("talos-m01", [begin, write("reboot")])],
 };
 

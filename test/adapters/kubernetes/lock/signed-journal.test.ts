@@ -5,8 +5,10 @@ import type { CallApi } from "../../../../src/adapters/kubernetes/connection/cal
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import { abortOperation } from "../../../../src/operations/engine/watch-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
+import { emptyCarryover } from "../../../../src/operations/state/operation-record.ts";
 import { maxUnpackedBytes, packJournal } from "../../../../src/shared/pack-journal.ts";
 import { entryAfter, write } from "../../../support/entry-after.ts";
+import { emptyJournal, pausedFor } from "../../../support/journals.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { leaseApi } from "../lease-api.ts";
 
@@ -15,8 +17,16 @@ const holder = { name: "octocat", identity: "run-1" };
 const timers = { elapsedMs: () => 0, after: () => () => undefined };
 const ignored = { kind: "free", hasInvalidJournal: true };
 const paused: OperationRecord = {
-  ...{ version: 1, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "octocat", startedAt: 1 },
-  ...{ state: "paused", digest: "d", digestParts: {}, nodes: [entryAfter("m1")] },
+  ...{
+    ...emptyJournal,
+    id: "1",
+    command: "sync",
+    cluster: "main",
+    revision: "abc",
+    requester: "octocat",
+    startedAt: 1,
+  },
+  ...{ status: pausedFor("waiting"), digest: "d", digestParts: {}, nodes: [entryAfter("m1")] },
 };
 
 const long = { ...paused, digest: "x".repeat(300_000) };
@@ -59,9 +69,12 @@ describe("the journal", () => {
       ...added,
       nodes: [{ ...entry, phase: { ...entry.phase, ...added }, ...added }],
       rounds: [{ kind: "config", nodes: ["m1"], ...added }],
-      inconclusiveAttempts: [{ node: "m1", at: 1, ...added }],
-      hook: { namespace: "jobs", name: "before", ...added },
-      approval: { kind: "command", at: 1, requester, approvedBy: [], rules: "", ...added },
+      carryover: {
+        ...emptyCarryover,
+        inconclusiveAttempts: [{ node: "m1", at: 1, ...added }],
+        runningHook: { namespace: "jobs", name: "before", ...added },
+      },
+      approval: { kind: "command", at: 1, requester, approvedBy: [], approvalSettings: "", ...added },
     };
 
     await leave(record);
@@ -75,7 +88,7 @@ describe("the journal", () => {
     { revision: "fork" },
     { command: "upgrade m1" },
     { nodes: [] },
-    { state: "handed-over" },
+    { status: { kind: "handed-over", at: 0 } },
     { cluster: "other" },
     { fieldOfLaterVersion: 1 },
   ])("is ignored after the edit %j, and doesn't block the lock", async (edit) => {
@@ -101,13 +114,13 @@ describe("the journal", () => {
     const at = Date.parse("2091-01-01");
     const requester = { login: "alice", id: 1 };
 
-    await leave({ ...paused, approval: { kind: "review", at, requester, approvedBy: ["bob"], rules: "" } });
+    await leave({ ...paused, approval: { kind: "review", at, requester, approvedBy: ["bob"], approvalSettings: "" } });
     expect(await read()).toEqual(ignored);
   });
 
   test("is missed if it is deleted after a failure, until the next operation", async () => {
     const { leave, annotate, read } = scene();
-    await leave({ ...paused, state: "failed" });
+    await leave({ ...paused, status: { kind: "failed" } });
     annotate({ "talos-chatops/record": null });
     expect(await read()).toEqual(ignored);
 
@@ -149,7 +162,7 @@ describe("the journal", () => {
   });
 
   test.each([
-    { end: "failed", later: { ...paused, state: "failed" } as const },
+    { end: "failed", later: { ...paused, status: { kind: "failed" } } as const },
     { end: "succeeded", later: undefined },
   ])("can't be put back after its operation has $end", async ({ later }) => {
     const { leave, annotate, read } = scene();
@@ -185,7 +198,7 @@ describe("an abort", () => {
     const aborting = abortOperation(lock(), "mona", { ...abortable, clock: realClock, say: () => undefined });
     await expect(aborting).rejects.toMatchObject({ code: "nothing_to_continue" });
     annotate(copy);
-    expect(await read()).toMatchObject({ record: { state: "cancelled" }, abortedAt: 1_000_000 });
+    expect(await read()).toMatchObject({ record: { status: { kind: "cancelled" } }, abortedAt: 1_000_000 });
 
     await leave(paused);
     expect(await read()).toMatchObject({ record: paused });
@@ -230,7 +243,7 @@ test("the lock is acquired although its permit is revoked between two requests",
   };
 
   const { previous } = await lock(signerFor(), racing).acquire(holder, abortable);
-  expect(previous).toEqual({ ...paused, state: "cancelled" });
+  expect(previous).toEqual({ ...paused, status: { kind: "cancelled" } });
 });
 
 test("a forged lock expires within ten minutes", async () => {

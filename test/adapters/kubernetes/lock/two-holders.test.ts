@@ -7,6 +7,7 @@ import type { CallApi } from "../../../../src/adapters/kubernetes/connection/cal
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import type { ClusterLock, HeldLock } from "../../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
+import { emptyJournal } from "../../../support/journals.ts";
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
 
@@ -53,8 +54,8 @@ interface Process {
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 const page = (writer: string, count: number): OperationRecord => ({
-  ...{ version: 1, id: writer, command: "reboot all", cluster: "main", revision: "abc", requester: writer },
-  ...{ startedAt: count, state: "running", digest: "", digestParts: {}, nodes: [] },
+  ...{ ...emptyJournal, id: writer, command: "reboot all", cluster: "main", revision: "abc", requester: writer },
+  ...{ startedAt: count, status: { kind: "running" }, digest: "", digestParts: {}, nodes: [] },
 });
 
 type Kind = "acquire" | "act" | "release" | "sleep" | "wake" | "kill" | "cut off" | "reconnect" | "abort" | "unlock";

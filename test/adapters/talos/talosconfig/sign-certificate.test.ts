@@ -9,6 +9,7 @@ import { readAuthority } from "../../../../src/adapters/talos/talosconfig/read-a
 import { rolesOf } from "../../../../src/adapters/talos/talosconfig/read-credential.ts";
 import { signCertificate } from "../../../../src/adapters/talos/talosconfig/sign-certificate.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
+import { emptyJournal, pausedFor } from "../../../support/journals.ts";
 
 const now = new Date("2026-06-01T12:00:00Z");
 const issuer = createAuthority({ notBefore: new Date("2020-01-01"), notAfter: new Date("2060-01-01") });
@@ -56,8 +57,8 @@ describe("what an expired certificate has signed is accepted after the renewal",
 
   test("a journal, which the new certificate can also continue", () => {
     const record: OperationRecord = {
-      ...{ version: 1, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "ann" },
-      ...{ startedAt: signedAt, state: "paused", digest: "d", digestParts: {}, nodes: [] },
+      ...{ ...emptyJournal, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "ann" },
+      ...{ startedAt: signedAt, status: pausedFor("waiting"), digest: "d", digestParts: {}, nodes: [] },
     };
     const position = { version: "2", replaces: "1", permit: "p" };
     const verified = [expired, renewed].map((signer) =>

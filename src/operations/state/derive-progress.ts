@@ -1,0 +1,81 @@
+/** Derives every state that a report shows from the journal. No other code sets these states. */
+
+import { once } from "../../shared/memoize.ts";
+import { components } from "../../talos/images/kubernetes-images.ts";
+import { hasBeenChanged, isUnsettled } from "./node-attempt.ts";
+import { newEntry } from "./node-lifecycle.ts";
+import type { NodeState, OperationProgress, StepProgress } from "./operation.ts";
+import {
+  isDone,
+  isFinished,
+  type NodeRecord,
+  type OperationRecord,
+  openChangeOf,
+  type Round,
+} from "./operation-record.ts";
+import { stateOf } from "./operation-status.ts";
+
+export type DisplayedJournal = Pick<OperationRecord, "status" | "nodes" | "rounds">;
+
+/** Each update of a large cluster would otherwise search these lists once for every node. */
+const entriesByName = new WeakMap<readonly NodeRecord[], ReadonlyMap<string, NodeRecord>>();
+const namesInRound = new WeakMap<Round, ReadonlySet<string>>();
+
+/**
+ * Returns the progress with the states of the operation and its nodes as the journal has them.
+ *
+ * @param log the steps and messages of this run. Its states are ignored, but a node whose state is the same keeps its
+ * identity, so that reporters can skip it.
+ */
+export function deriveProgress(log: OperationProgress, journal: DisplayedJournal): OperationProgress {
+  const entries = once(entriesByName, journal.nodes, () => new Map(journal.nodes.map((entry) => [entry.name, entry])));
+  const nodes = log.nodes.map((node) => {
+    const state = nodeStateOf(entries.get(node.name) ?? newEntry(node.name, "command"), journal, node.steps);
+    return state === node.state ? node : { ...node, state };
+  });
+  return { ...log, state: stateOf(journal), nodes };
+}
+
+/**
+ * Returns the state of a node across all rounds of the operation.
+ *
+ * @param steps the steps that the current run has started on the node
+ */
+export function nodeStateOf(
+  entry: NodeRecord,
+  journal: DisplayedJournal,
+  steps: readonly StepProgress[] = [],
+): NodeState {
+  const operation = stateOf(journal);
+  if (entry.fault !== "none") return entry.fault;
+  if (entry.phase.kind === "reverted" && operation !== "succeeded") return "reverted";
+  if (operation === "cancelled" && isUnsettled(entry)) return "failed";
+  if (operation === "running" && isInProgress(entry, steps)) return "running";
+
+  const isChanged = isDone(entry) || hasBeenChanged(entry);
+  if (operation === "succeeded" || !hasWorkLeft(entry, journal)) return isChanged ? "done" : "unchanged";
+  if (operation === "handed-over") return "handed-over";
+  if (isChanged) return "partly-done";
+  return operation === "running" ? "waiting" : "not-started";
+}
+
+/** Checks whether this run is working on the node. A change from an earlier run may still be waiting for its turn. */
+function isInProgress(entry: NodeRecord, steps: readonly StepProgress[]): boolean {
+  if (steps.length === 0 || isFinished(entry)) return false;
+  return openChangeOf(entry) !== undefined || steps.at(-1)?.state === "running";
+}
+
+function hasWorkLeft(entry: NodeRecord, { rounds }: DisplayedJournal): boolean {
+  const isOver = hasFinishedRound(entry);
+  if (rounds === undefined) return !isOver;
+
+  const includesNode = (round: Round) => once(namesInRound, round, () => new Set(round.nodes)).has(entry.name);
+  return rounds.slice(isOver ? 1 : 0).some(includesNode);
+}
+
+/** Checks whether the node has finished the current round. A Kubernetes upgrade visits it once for each component. */
+function hasFinishedRound(entry: NodeRecord): boolean {
+  const { work } = entry.phase;
+  const hasLaterComponent = work === "kubernetes" || components.slice(0, -1).some((component) => component === work);
+  return work === "manifests" || (isFinished(entry) && !hasLaterComponent);
+}
