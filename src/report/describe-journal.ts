@@ -9,9 +9,10 @@ import {
   awaitsNextRun,
   isScheduled,
   type NodePhase,
+  nextRunMs,
   type OperationRecord,
 } from "../operations/state/operation-record.ts";
-import { pauseReasonOf, stateOf } from "../operations/state/operation-status.ts";
+import { pauseReasonOf, pauseTimeOf, stateOf } from "../operations/state/operation-status.ts";
 import { shortList } from "../shared/plain-text.ts";
 
 export interface JournalContext {
@@ -45,7 +46,10 @@ export function describeJournal(record: OperationRecord, context: JournalContext
   if (record.status.kind === "interrupted") return { kind: "stopped", text: `interrupted${openNodes}` };
   if (stateOf(record) === "cancelled") return { kind: "stopped", text: `stopped${openNodes}` };
   if (stateOf(record) === "running") return describeLoss(`interrupted${openNodes}`, record, context);
-  if (stateOf(record) === "handed-over") return { kind: "stopped", text: "waits for another runner" };
+  if (stateOf(record) === "handed-over") {
+    const isExpected = record.approval !== undefined && context.now - pauseTimeOf(record) < nextRunMs;
+    return { kind: isExpected ? "waiting" : "stopped", text: "waits for another runner" };
+  }
   if (awaitsNextRun(record, context.now)) return { kind: "waiting", text: "approved, continues in the next run" };
   return describePause(record, context);
 }

@@ -13,7 +13,7 @@ export const symptoms: Readonly<Record<string, readonly string[]>> = {
   "The drain is stuck": ["drain_blocked"],
   "A check never passes": ["job_failed"],
   "The operation is paused": ["waiting"],
-  "The runner died": ["runner_lost", "interrupted", "cancelled", "next_run_missing"],
+  "The runner died": ["runner_lost", "interrupted", "next_run_missing"],
   "Nothing happens after my comment": ["request_expired", "request_unknown", "workflow_outdated"],
   "The API is down": ["kubernetes_unreachable", "kubernetes_failed", "unreachable", "timeout"],
   "A change was reverted": ["canary_failed", "canary_not_reverted"],

@@ -14,6 +14,7 @@ import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-confi
 import { hasPart, type WorldNode } from "../support/world/world.ts";
 import { BatchLaws } from "./batch-laws.ts";
 import { followHints } from "./follow-hints.ts";
+import { checkReports } from "./report-laws.ts";
 import { runLastingHarm } from "./run-lasting-harm.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
 import { sample, sometimes } from "./sample.ts";
@@ -280,6 +281,7 @@ async function run(trial: Trial, line: string, kill?: number): Promise<Operation
   trial.laws?.require();
 
   const progress = result?.progress;
+  if (progress) checkReports(progress, world, scene.request("sync").cluster);
   world.log.push(
     `# ${progress?.state ?? "no outcome"}: ${progress?.reason?.message ?? ""}. ${progress?.reason?.hint ?? ""}`,
   );

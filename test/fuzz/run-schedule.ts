@@ -6,6 +6,7 @@
 
 import assert from "node:assert/strict";
 import { pendingInstall } from "../../src/diff/install-record.ts";
+import type { OperationResult } from "../../src/operations/operate.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
@@ -19,6 +20,7 @@ import {
   type Schedule,
 } from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
+import { checkReports } from "./report-laws.ts";
 import type { Scenario } from "./scenarios.ts";
 import { poolOptions, setUpPool } from "./worker-pool.ts";
 
@@ -115,12 +117,13 @@ async function runProcess(trial: Trial, name: string, faults: ProcessFaults, sce
     if (what === "save" && id !== found) replaced = found;
   });
   // Checked at once: a second operator may be queueing for the lock.
-  const onOperation = (progress: OperationProgress) => {
+  const onOperation = (progress: OperationResult["progress"]) => {
     if (scenario) operations.set(progress.id, scenario);
     if (progress.state === "running") return;
     world.log.push(`# ${name} ${progress.state}: ${progress.reason?.message ?? ""}`);
     if (progress.state === "succeeded") checkSuccess(trial, progress);
     checkMessages(world, progress, replaced);
+    checkReports(progress, world, scene.request("sync").cluster);
   };
   world.log.push(`# ${name} starts ${scenario?.command ?? "continue"}`);
   const watched = trial.laws?.watch({ ...options, onOperation }) ?? { ...options, onOperation };

@@ -2,6 +2,7 @@
  * Brings one good change to an untidy cluster, and resumes it after each pause.
  * Nothing may be reverted or fail, each pause needs a cause, and the change has to be done in the end.
  */
+
 import assert from "node:assert/strict";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { timeLimitCode } from "../../src/operations/state/operation-record.ts";
@@ -9,6 +10,7 @@ import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type RunOptions, type Scene } from "../support/world/operate-scene.ts";
 import { jobOf } from "../support/world/over-jobs.ts";
 import { createUntidySchedule, type UntidySchedule, untidyOptions } from "./create-untidy-schedule.ts";
+import { checkReports } from "./report-laws.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
 import { Troubles, timeOf } from "./troubles.ts";
 import { UntidyLaws } from "./untidy-laws.ts";
@@ -82,6 +84,7 @@ async function run(trial: Trial, line: string): Promise<OperationProgress | unde
 
   const { progress } = result;
   world.log.push(`# ${timeOf(world)} ${progress.state}: ${progress.reason?.message ?? ""}`);
+  checkReports(progress, world, scene.request("sync").cluster);
   laws.requireOutcome(progress, { line, startedAt });
   return progress;
 }

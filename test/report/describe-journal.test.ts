@@ -7,7 +7,14 @@ import { emptyJournal, pausedFor } from "../support/journals.ts";
 const now = Date.parse("2026-03-25T12:00:00Z");
 const windows = [{ days: ["sat"], from: "02:00", to: "05:00", timezone: "Europe/Berlin" }] as const;
 const requester = { login: "alice", id: 1 };
-const approval = { kind: "merge", at: now, requester, approvedBy: [], approvalSettings: "", desired: "hash" } as const;
+const approval = {
+  kind: "merge",
+  at: now,
+  requester,
+  approvedBy: [],
+  approvalSettings: "",
+  desiredStateHash: "hash",
+} as const;
 const waiting: OperationRecord = {
   ...emptyJournal,
   id: "20260325-120000-sync-1f3c",

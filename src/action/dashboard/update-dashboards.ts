@@ -3,11 +3,14 @@
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { composeEnding } from "../../report/dashboard/compose-nodes.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
+import { type Ending, requiresAction } from "../../report/notice/describe-ending.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 import { dashboardOf } from "../job/post-problem.ts";
 import { redactionFailed } from "../job/publisher.ts";
+import { sectionContext } from "./note-news.ts";
 import { readReviews } from "./read-reviews.ts";
 import { readSections } from "./read-sections.ts";
 
@@ -25,6 +28,23 @@ export function updateDashboards(job: Job): Promise<void> {
 /** Updates only what waits for a reviewer, for a job that can't reach the cluster. */
 export function updateReviews(clusterName: string, job: Job): Promise<void> {
   return update([clusterName], job, async (cluster, { name }) => ({ reviews: await readReviews(cluster, name, job) }));
+}
+
+/**
+ * Shows an operation's ending at once, in place of the sections that may say that the operation is running.
+ *
+ * It doesn't read the cluster, because a cancelled job has no time for that, and the job `close` has no access. Any other
+ * job calls `updateDashboards` before it exits, so an ending that requires no action can wait for that.
+ */
+export async function showEndingOnDashboard(ending: Ending, cluster: Cluster, job: Job): Promise<void> {
+  const { publisher, repository } = job;
+  const canWait = !requiresAction(ending) && !repository.signal.aborted;
+  if (!cluster.dashboard || ending.state === "refused" || canWait) return;
+
+  const sections = onlyClean(composeEnding(ending, sectionContext(cluster, job)), job);
+  await publisher.postProgress((github, abortable) =>
+    updateDashboard(github, dashboardOf(cluster, sections, publisher), abortable),
+  );
 }
 
 async function update(

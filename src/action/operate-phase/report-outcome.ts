@@ -7,7 +7,9 @@ import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
 import { type JournalApproval, noNextRunCode } from "../../operations/state/operation-record.ts";
+import type { FinalState } from "../../operations/state/operation-status.ts";
 import { completeHints, inComment } from "../../report/complete-hint.ts";
+import { requiresAction } from "../../report/notice/describe-ending.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
@@ -26,7 +28,7 @@ import { operationCheckOf } from "../command/sync-check.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { SafeProgress } from "./saved-state.ts";
-import type { FinalState, ProgressDisplay } from "./show-progress.ts";
+import type { ProgressDisplay } from "./show-progress.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 export interface OperateOutcome {
@@ -147,6 +149,8 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
   const shown = error && completeHints(redactor.error(error), {}, inComment);
   writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: shown }) });
 
+  if (isAbort(outcome)) return;
+
   // A handover has a reason if no run could take over. That is a failure too.
   const isPlannedPause = state === "paused" && progress?.reason?.code !== noNextRunCode;
   const reason = isPlannedPause ? undefined : progress?.reason?.message;
@@ -154,9 +158,15 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
   else if (state === "paused") conclude([]);
 }
 
-/** Checks whether this job did its part: the operation succeeded, paused or was handed over. */
-export function isSuccess({ state }: OperateOutcome): boolean {
-  return state === "succeeded" || state === "paused" || state === "handed-over";
+/** Checks whether this job did its part: the operation succeeded, paused, was handed over, or obeyed an abort. */
+export function isSuccess(outcome: OperateOutcome): boolean {
+  return ["succeeded", "paused", "handed-over"].includes(outcome.state) || isAbort(outcome);
+}
+
+/** Checks whether `abort` stopped the operation before its start or between two nodes. */
+function isAbort({ state, error, progress }: OperateOutcome): boolean {
+  if (state === "refused") return (progress?.reason ?? error)?.code === "cancelled";
+  return state === "cancelled" && progress !== undefined && !requiresAction(progress);
 }
 
 function shortJson(fields: object): string {

@@ -20,7 +20,6 @@ import { isStopped } from "../../operations/state/operation-status.ts";
 import { announceOperation } from "../../report/announce/announce-operation.ts";
 import type { Announcer } from "../../report/announce/announcer.ts";
 import { inComment } from "../../report/complete-hint.ts";
-import type { Aftermath } from "../../report/notice/describe-ending.ts";
 import { readAftermath } from "../../report/notice/read-aftermath.ts";
 import { openStates } from "../../report/operation/command-status.ts";
 import { supersededState } from "../../report/operation/render-merge-notice.ts";
@@ -48,6 +47,7 @@ import { findOutlook } from "./find-outlook.ts";
 import { nextRunPorts } from "./next-run.ts";
 import { readOperationEvent } from "./read-operation-event.ts";
 import { refuseRecordedAbort, relayAbort } from "./relay-abort.ts";
+import { type EndingContext, reportEnding, tellRefusal } from "./report-ending.ts";
 import {
   isSuccess,
   type OperateOutcome,
@@ -57,9 +57,8 @@ import {
   writeOperateOutputs,
 } from "./report-outcome.ts";
 import type { SafeProgress } from "./saved-state.ts";
-import { hasSteps, type ProgressDisplay, showProgress } from "./show-progress.ts";
+import { hasSteps, showProgress } from "./show-progress.ts";
 import { type RefreshPlan, showRemaining } from "./show-remaining.ts";
-import { tellEnding, tellRefusal } from "./tell-ending.ts";
 import {
   appliesHead,
   keepsApproval,
@@ -107,9 +106,12 @@ export async function runOperatePhase(
     if (!(error instanceof UserError)) throw error;
     publisher.log.failure(error);
     const event = operation.request ?? (task.kind === "command" ? task.event : {});
-    await reportRefusal(error, operation, commandPlace({ event, repository }, operation.number), publisher);
+    const place = commandPlace({ event, repository }, operation.number);
     outcome = { state: cancel.stop.aborted ? "cancelled" : "refused", error };
-    await tellRefusal(error, job, verified);
+    await tellRefusal(error, job, verified, async () => {
+      await reportRefusal(error, operation, place, publisher);
+      return {};
+    });
   }
 
   await publisher.react(commentId, isSuccess(outcome) ? "+1" : "-1", publisher.finalSignal());
@@ -206,16 +208,24 @@ async function executeOperation(
     const result = await announceOperation(ports, announcerOf(approved, continued, opened, publisher), execute);
     if (result.snapshot) noteSnapshot(cluster, result.snapshot, job);
     const outlook = await findOutlook(result.progress, lock, cluster);
-    const outcome = await reportResult({ ...result, outlook }, verified, display, publisher);
-    const aftermath = await readAftermath(result, { ...opened, cluster, reader: inComment, signal: options.stop });
-    await tellProgress(result.progress, { approved, continued, display, aftermath }, job);
+    const ending = {
+      ...endingContextOf(result.progress, approved, continued),
+      readAftermath: () => readAftermath(result, { ...opened, cluster, reader: inComment, signal: options.stop }),
+    };
+    const writeComment = () => reportResult({ ...result, outlook }, verified, display, publisher);
+    const outcome = await reportEnding(result.progress, ending, job, writeComment);
     return { ...outcome, origin: continued?.approval };
   } catch (thrown) {
     const error = scope.redactError(thrown);
-    const last = await display.fail(error, options.signal.aborted ? "cancelled" : "failed");
-    if (last !== undefined) await tellProgress(last, { approved, continued, display }, job);
+    const last = display.fail(error, options.signal.aborted ? "cancelled" : "failed");
+    if (last === undefined) throw error;
+
+    await reportEnding(last, endingContextOf(last, approved, continued), job, async () => {
+      await display.finish(last);
+      return { commentUrl: display.url() };
+    });
     // Once an operation has started, an error must not be reported as "nothing was changed".
-    if (last === undefined || !(error instanceof UserError)) throw error;
+    if (!(error instanceof UserError)) throw error;
 
     publisher.log.failure(error);
     return { state: last.state, error };
@@ -259,28 +269,25 @@ function announcerOf(
   return { ...origin, cluster, audit, notifier, requester, approvedBy, warn: publisher.log.warn };
 }
 
-interface Executed {
-  readonly approved: VerifiedOperation;
-  /** The journal, if the operation goes on under its approval. */
-  readonly continued: OperationRecord | undefined;
-  readonly display: ProgressDisplay;
-  readonly aftermath?: Aftermath;
-}
-
-async function tellProgress(progress: SafeProgress, { approved, continued, display, aftermath }: Executed, job: Job) {
+/**
+ * Decides who is told about an operation's ending.
+ *
+ * @param continued the journal, if the operation was resumed under its earlier approval
+ */
+function endingContextOf(
+  { state }: SafeProgress,
+  approved: VerifiedOperation,
+  continued: OperationRecord | undefined,
+): EndingContext {
   const { cluster, command, context, operation, approvedBy, runAgain } = approved;
   // The sync workflow knows whether a later run tries again, and tells the merged pull request if none does.
-  if (runAgain !== undefined && progress.state === "refused") return;
+  const isCommentOnly = runAgain !== undefined && state === "refused";
 
   const own = audienceOfCommand(context.event, approvedBy);
   const earlier = continued?.approval ? [continued.approval.requester.login] : [];
   const audience = { ...own, people: [...earlier, ...own.people] };
   const isContinued = command.name === "continue" && !runAgain && !context.event.handOver;
-  await tellEnding(
-    progress,
-    { number: operation.number, audience, cluster, detailsUrl: display.url(), isContinued, aftermath },
-    job,
-  );
+  return { number: operation.number, audience, cluster, isContinued, isCommentOnly };
 }
 
 async function unlock(lock: ClusterLock, state: LockState, { digest, number }: PlannedOperation, signal: AbortSignal) {

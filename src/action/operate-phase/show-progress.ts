@@ -7,7 +7,7 @@ import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
-import type { OperationState } from "../../operations/state/operation.ts";
+import type { FinalState } from "../../operations/state/operation-status.ts";
 import { keepFailure, replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";
@@ -23,8 +23,6 @@ import type { PacedUpdates } from "./throttle-updates.ts";
 import { commentPacing, throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
-export type FinalState = Exclude<OperationState, "running">;
-
 export interface ProgressDisplay {
   url(): string | undefined;
   update(progress: SafeProgress): void;
@@ -34,8 +32,8 @@ export interface ProgressDisplay {
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
   /** Writes the comment again after `finish`, with what was learned since. */
   amend(progress: SafeProgress, extras: Partial<ProgressContext>, planRedactor: Redactor): Promise<void>;
-  /** @returns the last progress, or undefined if the operation hasn't started */
-  fail(error: unknown, state: FinalState): Promise<(SafeProgress & { readonly state: FinalState }) | undefined>;
+  /** Returns the last progress as the error has ended it, or undefined if the operation hasn't started. */
+  fail(error: unknown, state: FinalState): (SafeProgress & { readonly state: FinalState }) | undefined;
 }
 
 /**
@@ -101,7 +99,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       comment.update(progress.id, () => render(progress));
       saveProgress(progress);
     },
-    async fail(error, state) {
+    fail(error, state) {
       // The journey has released the lock.
       if (latest === undefined) {
         saveHeld(undefined);
@@ -109,9 +107,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       }
 
       const failed = { ...latest, state, endedAt: Date.now(), reason: describeError(error, redactor) };
-      const last = latest.state === "running" ? failed : { ...latest, state: latest.state };
-      await finish(last);
-      return last;
+      return latest.state === "running" ? failed : { ...latest, state: latest.state };
     },
   };
 }

@@ -10,7 +10,7 @@ import { planSync } from "../../operations/on-merge/plan-sync.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { isTold } from "../../report/dashboard/render-dashboard.ts";
 import { describeSilence, renderDrift } from "../../report/notice/describe-drift.ts";
-import { beforeChanges } from "../../report/notice/read-aftermath.ts";
+import { beforeChanges, listUnreachable } from "../../report/notice/read-aftermath.ts";
 import { hasDrifted, isMatch, isMissing, isSettled, lacksOnlyInstaller } from "../../report/plan/plan-facts.ts";
 import { type Difference, endsWithMatch, groupDifferences } from "../../report/sync-state.ts";
 import { link } from "../../report/text/markdown.ts";
@@ -176,7 +176,10 @@ async function reportSilence(nodes: readonly string[], { cluster, sha }: Compari
   const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: givenReports(), signal: repository.signal };
   const plan = await withMergeContext(branch, connector, planSync).catch(ignoreUserError);
-  await tellOfSilence(nodes, cluster, plan && beforeChanges(plan, cluster).service, job);
+  // The notice must describe one observation, and a node may have recovered since the diff.
+  const stillSilent = nodes.filter((name) => !plan || listUnreachable(plan).includes(name));
+  if (stillSilent.length > 0)
+    await tellOfSilence(stillSilent, cluster, plan && beforeChanges(plan, cluster).service, job);
 }
 
 async function tellOfSilence(

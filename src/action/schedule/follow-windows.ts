@@ -55,7 +55,7 @@ async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise
   const state = await job.connector.withCluster(cluster, filesAt(sha), ({ write }) => write.lock.read({ signal }));
   const { record, unlockedAt = 0 } = state.kind === "free" ? state : {};
   // Between two jobs, an operation starts its next run itself.
-  if (record === undefined || isBetweenJobs(record)) return undefined;
+  if (record === undefined || isBetweenJobs(record) || record.status.kind === "handed-over") return undefined;
 
   const { kind } = describeJournal(record, { cluster, now: Date.now(), isRunning: false });
   // A window that passes while a person has locked the cluster isn't missed.

@@ -274,7 +274,8 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
   const { plan, progress } = context;
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
   const ended = await close(result, execution.journal, context);
-  const resolved = listResolved(plan.prepared, execution.observer.latest(), ended);
+  const lastObservation = execution.observer.latest();
+  const resolved = listResolved(plan.prepared, lastObservation, ended);
   const last = progress.end(execution.journal.current(), ended.reason, resolved);
   if (ended.bug !== undefined) throw ended.bug;
 
@@ -284,6 +285,7 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
   return {
     progress: createProgressRedactor(prepared)(last),
     prepared,
+    lastObservation,
     snapshot,
     suggestedChange: suggested && prepared.redactor.data(suggested),
   };

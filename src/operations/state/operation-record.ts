@@ -144,7 +144,7 @@ export function isScheduled(record: Pick<OperationRecord, "approval"> | undefine
 }
 
 /** Time for the next run to get a runner, and to plan. */
-const nextRunMs = 15 * 60_000;
+export const nextRunMs = 15 * 60_000;
 
 /** Checks whether an operation's next run is still expected. Until then, other operations wait for it. */
 export function awaitsNextRun(record: OperationRecord | undefined, now: number): boolean {

@@ -12,11 +12,13 @@ import { timeText } from "../describe-time.ts";
 import { nodeTable } from "../health/compose-health.ts";
 import { type Column, stateColumn } from "../health/health-tables.ts";
 import { knownProblems } from "../health/summarize-cluster.ts";
+import { type Ending, statusOf } from "../notice/describe-ending.ts";
 import { statuses } from "../status.ts";
 import { type PendingOperation, type PendingPush, pendingOperation, type SyncState } from "../sync-state.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { link, paragraph } from "../text/markdown.ts";
 import { packSection, type SectionContext } from "./compose-sections.ts";
+import type { Sections } from "./render-dashboard.ts";
 import { statusLine } from "./status-line.ts";
 
 type Report = Safe<ClusterReport>;
@@ -39,6 +41,17 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
   ];
   const paragraphs = lines.flatMap((line) => (line ? paragraph(line, "the cluster's state") : []));
   return packSection([...nodeTable(columns, report.nodes), ...paragraphs], "Read", context);
+}
+
+/** Writes the sections about the nodes and the history after an operation has ended, without a reading of the cluster. */
+export function composeEnding(ending: Ending, context: SectionContext): Sections {
+  const status = statusOf(ending, inComment);
+  const line = `${codeSpan(ending.command)} ${statuses[status].phrase || "has stopped"}.`;
+  const advice = advise("Comment `status` to see the nodes.", context);
+  return {
+    nodes: packSection([paragraph(statusLine(status, `${line} ${advice}`), "the operation")], "Reported", context),
+    operations: advise("Comment `history` to list them.", context),
+  };
 }
 
 /** A fourth column doesn't fit a phone. */
@@ -93,6 +106,6 @@ function describeLock({ lock }: SyncState, context: NodesContext): string | unde
   );
 }
 
-function advise(hint: string, { cluster }: NodesContext): string {
+function advise(hint: string, { cluster }: SectionContext): string {
   return hintText(completeHint(hint, aboutCluster(cluster), inComment));
 }

@@ -7,7 +7,7 @@ import { isLateWarning, type OperationProgress } from "../../operations/state/op
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
-import { completeHint, type Reader } from "../complete-hint.ts";
+import { completeHint, inComment, type Reader } from "../complete-hint.ts";
 import { describeService } from "../describe-service.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
 import { shortenHint } from "../shorten-hint.ts";
@@ -28,6 +28,8 @@ export interface NoticeOrigin {
 export interface Aftermath {
   /** Missing if nothing has looked at the cluster. */
   readonly service?: Availability;
+  /** The nodes that were unreachable when the operation ended, and are reachable now. */
+  readonly recovered?: readonly string[];
   /** What the plan does to each node, by name. */
   readonly changes?: ReadonlyMap<string, string>;
   /** For a pause until a maintenance window: the text of `describeJournal`. */
@@ -52,6 +54,8 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   const warnings = warningsOf(ending);
   const problems = [...(reason ? [reason] : []), ...warnings.slice(0, maxWarnings)];
   const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
+  if (reason && aftermath.recovered?.length)
+    messages.push(`Reachable again since then: ${shortList(aftermath.recovered, 4)}.`);
   const hint = [problems[0]?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
   const details = [...messages, describeChange(ending, aftermath), countNodes(ending)].filter(Boolean).join(" ");
   const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
@@ -74,8 +78,14 @@ export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undef
   return statuses[statusOf(ending, reader)].event;
 }
 
-function statusOf(ending: Ending, reader: Reader): Status {
-  // No run resumes the operation there, and only its own user can stop it without `abort`.
+/** Checks whether an operation that ended in a workflow run requires a user's action. */
+export function requiresAction(ending: Ending): boolean {
+  return needsPerson({ event: eventOf(ending, inComment) });
+}
+
+/** Classifies an operation's start or ending. `statuses` says what each status means for the user. */
+export function statusOf(ending: Ending, reader: Reader): Status {
+  // In a terminal, nothing resumes a pause automatically, and a stop without `abort` is the user's own Ctrl-C.
   const isInTerminal = reader.kind === "terminal";
   const { state, reason } = ending;
   const code = reason?.code ?? "";

@@ -2,9 +2,9 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
-import { type Availability, assessAvailability } from "../../health/assess-availability.ts";
+import { type Availability, assessAvailability, type KnownNodes } from "../../health/assess-availability.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { observeCluster } from "../../health/observe-cluster.ts";
+import { factsIn, observeCluster } from "../../health/observe-cluster.ts";
 import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import type { NodeProgress } from "../../operations/state/operation.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -42,17 +42,32 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
 
   const missingApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue).length;
   const service: Availability = observation
-    ? judgeCluster(observation, cluster, result.progress.nodes, missingApps)
+    ? judgeCluster(observation, cluster, { ...listChanged(result.progress.nodes), missingApps })
     : { kind: "unknown" };
 
   const scheduled = result.progress.reason?.code === "outside_window" ? record : undefined;
   const waitsFor = scheduled && describeJournal(scheduled, { cluster, now: given.clock.now(), isRunning: false }).text;
-  return { service, changes: listChanges(result.prepared), waitsFor };
+  const { prepared, lastObservation = prepared.observation } = result;
+  const recovered = listUnread(lastObservation).filter((name) => observation && factsIn(observation, name));
+  return { service, changes: listChanges(prepared), waitsFor, recovered: prepared.redactor.data(recovered) };
 }
 
 /** Returns what a plan knows, for a notice that is sent before any node changes. */
-export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<Omit<Aftermath, "waitsFor">> {
-  return { service: judgeCluster(plan.observation, cluster, []), changes: listChanges(plan) };
+export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<Pick<Aftermath, "service" | "changes">> {
+  return {
+    service: judgeCluster(plan.observation, cluster, { unverified: listUnreachable(plan) }),
+    changes: listChanges(plan),
+  };
+}
+
+/** Lists the nodes whose config or health a plan couldn't read. */
+export function listUnreachable({ findings, observation }: OperationPlan): readonly string[] {
+  const reported = findings.flatMap(({ code, node }) => (code === "node_unreachable" && node ? node : []));
+  return [...reported, ...listUnread(observation)];
+}
+
+function listUnread({ nodes }: ClusterObservation): readonly string[] {
+  return nodes.filter(({ reading }) => reading.kind !== "read").map(({ node }) => node.name);
 }
 
 function observeAgain({ nodes }: ClusterObservation, { access, signal }: AftermathContext) {
@@ -72,16 +87,14 @@ async function readJournal({ progress }: OperationResult, { access, signal }: Af
 
 type ChangedNode = Pick<NodeProgress, "name" | "state" | "steps">;
 
-function judgeCluster(
-  observation: ClusterObservation,
-  cluster: Cluster,
-  changed: readonly ChangedNode[],
-  missingApps?: number,
-): Availability {
+function judgeCluster(observation: ClusterObservation, cluster: Cluster, known: KnownNodes): Availability {
   const nodes = observation.nodes.map(({ node }) => node);
-  const harmed = changed.filter(isHarmed).map(({ name }) => name);
-  const unverified = changed.filter(hasFailedVerification).map(({ name }) => name);
-  return assessAvailability(observation, { optional: listOptional(cluster, nodes), harmed, unverified, missingApps });
+  return assessAvailability(observation, { ...known, optional: listOptional(cluster, nodes) });
+}
+
+function listChanged(nodes: readonly ChangedNode[]): KnownNodes {
+  const harmed = nodes.filter(isHarmed).map(({ name }) => name);
+  return { harmed, unverified: nodes.filter(hasFailedVerification).map(({ name }) => name) };
 }
 
 /** Checks whether the node has a change that has failed, there or on another node. */

@@ -7,6 +7,7 @@ import { isLateWarning } from "../../operations/state/operation.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, firstFew, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
+import { requiresAction } from "../notice/describe-ending.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
@@ -125,7 +126,7 @@ function timeText(progress: Progress): string | undefined {
 function composeReason(progress: Progress, context: ProgressContext): readonly Piece[] {
   const { reason, state } = progress;
   if (reason === undefined) return [];
-  if (reason.isScheduled) {
+  if (state !== "refused" && state !== "succeeded" && !requiresAction(progress)) {
     return [paragraph(alertBlock("NOTE", bold(reason.message), hintText(reason.hint ?? "")), "the reason")];
   }
 
@@ -290,7 +291,8 @@ function composeNextCommands(progress: Progress, { remaining }: ProgressContext)
   if (resume === undefined && progress.state !== "failed") return [];
 
   const commands = commandBlock(resume === undefined ? ["status"] : ["status", resume], progress);
-  return [paragraph(`Next, post a new comment:\n\n${commands}`, "the next commands")];
+  const lead = requiresAction(progress) ? "Next" : "To resume later";
+  return [paragraph(`${lead}, post a new comment:\n\n${commands}`, "the next commands")];
 }
 
 /** Shown once the operation has ended. */

@@ -233,6 +233,8 @@ export interface ApprovedPlan {
 }
 
 export interface OperationResult {
+  /** Undefined if no rollout has observed the cluster since the plan. It isn't redacted. */
+  readonly lastObservation?: ClusterObservation;
   readonly progress: Safe<OperationProgress>;
   /** The plan as it was when the operation started, or the new one after `plan_changed`. */
   readonly prepared: OperationPlan;

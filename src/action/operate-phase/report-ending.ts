@@ -1,4 +1,4 @@
-/** Tells people how an operation has ended, from the job that has executed it. */
+/** Reports how an operation has ended. The operate job, its post step and the job `close` all end here. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
@@ -6,6 +6,7 @@ import { inComment } from "../../report/complete-hint.ts";
 import { type Aftermath, describeEnding, type Ending } from "../../report/notice/describe-ending.ts";
 import { audienceOfPlanned } from "../command/audience.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
+import { showEndingOnDashboard } from "../dashboard/update-dashboards.ts";
 import { findCluster } from "../job/find-clusters.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
@@ -18,28 +19,40 @@ export interface EndingContext {
   readonly audience: Audience;
   /** Undefined if the settings can't be read. */
   readonly cluster: Cluster | undefined;
-  /** The comment with the progress. */
-  readonly detailsUrl?: string;
   /** A person has just asked to resume the operation, and waits for the result. */
   readonly isContinued?: boolean;
-  readonly aftermath?: Aftermath;
+  /** The sync workflow sends its own notice about this ending. */
+  readonly isCommentOnly?: boolean;
+  /** Observes the cluster for the notice. That can take half a minute, so the comment doesn't wait for it. */
+  readonly readAftermath?: () => Promise<Aftermath>;
 }
 
-/** Sends the notice for an outcome, if it has one, and notes that the outcome is reported. */
-export async function tellEnding(
+/**
+ * Updates the operation's comment, sends the notifications, and updates the dashboard.
+ *
+ * `statusOf` in describe-ending.ts decides whether an ending requires action, for all three.
+ * @param writeComment writes the final comment, if the operation has one. Its result is returned.
+ */
+export async function reportEnding<Written extends { readonly commentUrl?: string }>(
   ending: Ending,
   context: EndingContext,
-  { publisher, repository }: Pick<Job, "publisher" | "repository">,
-): Promise<void> {
-  const { number, audience, cluster, detailsUrl } = context;
-  const notice = describeEnding(ending, { reader: inComment, url: publisher.links.runUrl }, context.aftermath);
+  job: Job,
+  writeComment: () => Promise<Written>,
+): Promise<Written> {
+  const { number, audience, cluster } = context;
+  const { publisher, repository } = job;
+  const written = await writeComment();
+  if (context.isCommentOnly) return written;
+
+  const origin = { reader: inComment, url: publisher.links.runUrl };
+  const notice = describeEnding(ending, origin, await context.readAftermath?.());
   const incident = pauseOf(ending, context) ?? incidentOf(repository, number);
-  const clusters = cluster === undefined ? [] : [cluster];
+  const message = { audience, incident, clusters: cluster ? [cluster] : [], detailsUrl: written.commentUrl };
 
   publisher.concluded.add(number);
-  if (notice === undefined || (await tell({ notice, audience, incident, clusters, detailsUrl }, publisher))) {
-    markReported(number);
-  }
+  if (notice === undefined || (await tell({ ...message, notice }, publisher))) markReported(number);
+  if (cluster) await showEndingOnDashboard(ending, cluster, job);
+  return written;
 }
 
 /** Each scheduled run resumes a paused operation. Its pause is news only if the operation has got further. */
@@ -51,18 +64,23 @@ function pauseOf(ending: Ending, { isContinued }: EndingContext): string | undef
 }
 
 /**
- * Tells people that the operation in the job's inputs didn't start. They don't wait for it after its approval.
+ * Reports that the operation in the job's inputs didn't start.
  *
- * It does nothing if the job has dealt with the operation's outcome.
+ * It does nothing if the job has already reported the operation's ending.
  */
-export async function tellRefusal(error: unknown, job: Job, verified?: VerifiedOperation): Promise<void> {
+export async function tellRefusal(
+  error: unknown,
+  job: Job,
+  verified?: VerifiedOperation,
+  writeComment = async () => ({}),
+): Promise<void> {
   const operation = parseOperation(job.inputs.operation);
   if (job.publisher.concluded.has(operation.number)) return;
 
   const cluster = verified?.cluster ?? (await findCluster(operation.cluster, job));
   const audience = audienceOfPlanned(operation, verified?.approvedBy);
   const ending = endingOfError(error, "refused", { operation, cluster }, job.publisher);
-  await tellEnding(ending, { number: operation.number, audience, cluster }, job);
+  await reportEnding(ending, { number: operation.number, audience, cluster }, job, writeComment);
 }
 
 /** Describes an operation that an error has ended before it had any progress. */

@@ -1,0 +1,62 @@
+/** The laws for an operation's final reports, which every fault schedule checks. */
+
+import assert from "node:assert";
+import type { Cluster } from "../../src/desired/cluster/cluster.ts";
+import type { OperationResult } from "../../src/operations/operate.ts";
+import { inComment, inTerminal } from "../../src/report/complete-hint.ts";
+import { describeEnding, eventOf } from "../../src/report/notice/describe-ending.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
+import { needsPerson, statuses } from "../../src/report/status.ts";
+import { pendingOperation } from "../../src/report/sync-state.ts";
+import type { World, WorldNode } from "../support/world/world.ts";
+
+type Progress = OperationResult["progress"];
+
+/** Checks the final progress of a run against the simulated cluster. Call it as soon as the run has ended. */
+export function checkReports(progress: Progress, world: World, cluster: Cluster): void {
+  if (progress.state === "refused") return;
+  checkWarnings(progress, world);
+  checkAgreement(progress, world, cluster);
+}
+
+const isDown = ({ phase, kubeletReady }: WorldNode) => phase !== "running" || !kubeletReady;
+
+/** Says whether the simulated node still has the problem that a code reports. */
+const stillHolds: Readonly<Record<string, (node: WorldNode) => boolean>> = {
+  node_unreachable: isDown,
+  node_not_ready: isDown,
+  services_unhealthy: isDown,
+  cordoned_by_other: ({ cordon }) => cordon !== undefined,
+};
+
+function checkWarnings({ state, findings }: Progress, world: World): void {
+  for (const { code, node, message, hint = "" } of findings) {
+    assert(!node || (stillHolds[code]?.(world.at(node)) ?? true), `resolved warning: ${message}`);
+    assert(!/operation waits/.test(hint), `resolved warning: nothing waits for "${message}" any more`);
+    const describesObstacle = /^etcd_(degraded|lag|quorum)$/.test(code) && state === "succeeded";
+    assert(!describesObstacle || world.nodes.some(isDown), `resolved warning: ${message}`);
+  }
+}
+
+function checkAgreement(progress: Progress, world: World, cluster: Cluster): void {
+  const now = world.time.now();
+  const { record, lease } = world;
+  const isOwnJournal = record?.id === progress.id && lease === undefined;
+  const notice = describeEnding(progress, { reader: inComment });
+  const inNotice = notice !== undefined && needsPerson(notice);
+
+  const inReport = /\[!(CAUTION|IMPORTANT)\]|done with a warning/.test(renderProgress(progress, { now }));
+  assert.equal(inReport, inNotice, `the comment and the notification disagree after "${progress.state}"`);
+
+  // Without a journal, the dashboard shows the health of the nodes instead of the operation.
+  const shown = isOwnJournal ? pendingOperation({ lock: { kind: "free", record } }, { cluster, now }) : undefined;
+  if (shown === undefined) return;
+
+  const reader = record?.approval ? inComment : inTerminal;
+  const isNotified = needsPerson({ event: eventOf(progress, reader) });
+  assert.equal(
+    needsPerson(statuses[shown.state]),
+    isNotified,
+    `the dashboard and the notification disagree: ${shown.text}`,
+  );
+}
