@@ -48,7 +48,7 @@ const issuedBy = (issuer: string, endpoint = "https://a") =>
 
 const dangerous: readonly (readonly [change: string, live: string, desired: string])[] = [
   ["ingress filter", "", kind("NetworkLinkIngressConfig", "name: eth0")],
-  ["MTU", "", kind("LinkConfig", "name: eth0, mtu: 9000")],
+  ["MTU", "", "machine: {network: {interfaces: [{interface: eth0, mtu: 9000}]}}"],
   ["from DHCP", kind("DHCPv4Config", "name: eth0"), kind("LinkConfig", "name: eth0")],
   ["Talos CA", ...edit("machine.ca.crt")],
   ["Talos CA", "", root("machine.acceptedCAs", "[{crt: YQ==}]")],

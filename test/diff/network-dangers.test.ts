@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { findConfigDangers } from "../../src/diff/dangers/find-dangers.ts";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
+import { findConfigDangers, findDangers } from "../../src/diff/dangers/find-dangers.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
@@ -19,6 +20,7 @@ function consentsFor(before: string, after: string, hostname = "m1") {
 }
 
 describe("findConfigDangers() for an MTU", () => {
+  const named = doc("Hostname", "hostname: m1");
   const jumbo = "mtu: 9000";
   const bond = (fields: string, links = "eth0") => doc("Bond", `name: bond0, links: [${links}], ${fields}`);
   const bridge = (fields: string) => doc("Bridge", `name: br0, links: [eth0], ${fields}`);
@@ -48,6 +50,10 @@ describe("findConfigDangers() for an MTU", () => {
     ["a bridge", bridge(""), bridge(jumbo)],
     ["a route", oldRoute(""), oldRoute(jumbo)],
     ["a route that loses its limit", route("mtu: 1300"), route("")],
+    ["the removal of a link's only route", route("mtu: 1300"), ""],
+    ["another selector", devices(selected("igb", 9000)), devices(selected("ixgbe", 9000))],
+    ["a wider selector", devices(selected("igb, busPath: a", 9000)), alias + link(jumbo, "net0")],
+    ["a selector in place of a name", eth0(jumbo), alias + link(jumbo, "net0")],
     ["WireGuard", "", doc("Wireguard", "name: wg0, mtu: 1500")],
     ["KubeSpan", network("kubespan: {enabled: true, mtu: 1300}"), doc("KubeSpan", "enabled: true")],
     ["Flannel", doc("KubeFlannelCNI", ""), doc("KubeFlannelCNI", "backendMTU: 9000")],
@@ -55,7 +61,7 @@ describe("findConfigDangers() for an MTU", () => {
     ["a veth peer", "", doc("Veth", `name: a, peer: {name: b, ${jumbo}}`)],
     ["a reference", link(jumbo), link("mtu: ak://net/MTU")],
   ])("requires consent for %s", (_, live, desired) => {
-    expect(consentsFor(live, desired)).toEqual(["network"]);
+    expect(consentsFor(live + named, desired + named)).toEqual(["network"]);
     expect(consentsFor(desired, desired)).toEqual([]);
   });
 
@@ -78,9 +84,32 @@ describe("findConfigDangers() for an MTU", () => {
     ["a new VLAN on a jumbo link", link(jumbo), link(jumbo) + vlan(jumbo)],
     ["a bond over a jumbo link", link(jumbo), bond(jumbo)],
     ["KubeSpan with its default", "", doc("KubeSpan", "enabled: true")],
+    ["a dummy link", "", doc("DummyLink", `name: a, ${jumbo}`)],
+    ["a dummy interface", "", devices(`interface: a, dummy: true, ${jumbo}`)],
     ["a cycle", "", doc("VLAN", "name: a, parent: a")],
   ])("accepts %s", (_, live, desired) => {
-    expect(consentsFor(live, desired)).toEqual([]);
+    expect(consentsFor(live + named, desired + named)).toEqual([]);
+  });
+
+  test.each([
+    ["quiet", "bond=bond0:eth0::9000", ["network"]],
+    ["bond=bond0:eth0::9000", "bond=bond0:eth0,eth1::9000", ["network"]],
+    ["bond=bond0:eth0::1400", "bond=bond0:eth0", ["network"]],
+    ["bond=bond0:eth0::9000", "bond=bond0:eth0:mode=802.3ad:4000", []],
+    ["quiet", "bond=bond0:eth0", []],
+  ])("compares the kernel arguments %s and %s in a config and in a schematic", (before, after, consents) => {
+    const install = (argument: string) => `machine: {install: {extraKernelArgs: ["${argument}"]}}`;
+    expect(consentsFor(install(before), install(after))).toEqual(consents);
+
+    const schematic = (argument: string) => `customization: {extraKernelArgs: ["${argument}"]}`;
+    const config = parse("");
+    const image = `factory.talos.dev/metal-installer/${"a".repeat(64)}:v1.13.8`;
+    const { dangers } = findDangers(
+      { name: "m1", role: "worker" } as Node,
+      { config, hostname: "m1", version: "v1.13.8", platform: "metal", schematic: schematic(before) },
+      { config: undefined, bootConfig: config, image, schematic: schematic(after) },
+    );
+    expect(dangers.map(({ rule }) => rule.consent)).toEqual(consents);
   });
 });
 
@@ -88,6 +117,7 @@ describe("findConfigDangers() for a hostname from DHCP", () => {
   const dhcp = (name = "eth0", fields = "") => doc("DHCPv4", `name: ${name}, ${fields}`);
   const dhcp6 = doc("DHCPv6", "name: eth0");
   const staticLink = link("addresses: [{address: 192.0.2.99/24}], routes: [{gateway: 192.0.2.1}]");
+  const fallback = doc("VLAN", "name: a, parent: eth0, vlanID: 5, routes: [{gateway: 10.0.0.1, metric: 4096}]");
   const ownAddress = "addresses: [192.0.2.11/24]";
 
   test.each([
@@ -96,15 +126,16 @@ describe("findConfigDangers() for a hostname from DHCP", () => {
     ["a VLAN", eth0("vlans: [{vlanId: 5, dhcp: true}]"), eth0(`vlans: [{vlanId: 5, ${ownAddress}}]`)],
     ["the default, replaced by a document", "", staticLink],
     ["the default, replaced by an interface", "", eth0(ownAddress)],
+    ["the default, ended by a document for another link", "", link("addresses: [{address: 10.0.0.1/24}]", "eth1")],
     ["ignoreHostname", dhcp(), dhcp("eth0", "ignoreHostname: true")],
     ["ignoreHostname after the default", "", dhcp("eth0", "ignoreHostname: true")],
     ["one of two links", dhcp() + dhcp("eth1"), staticLink + dhcp("eth1")],
     ["DHCPv6", staticLink + dhcp6, staticLink],
     ["DHCPv4 while DHCPv6 stays", dhcp() + dhcp6, dhcp6],
-  ])("requires consent for %s, unless the name is configured or generated", (_, live, desired) => {
+  ])("requires consent for %s, unless the name is configured", (_, live, desired) => {
     expect(consentsFor(live, desired)).toEqual(["identity"]);
     expect(consentsFor(live, desired + doc("Hostname", "hostname: m1"))).toEqual([]);
-    expect(consentsFor(live, desired, "talos-a1b-c2d")).toEqual([]);
+    expect(consentsFor(live, desired, "talos-wrk-001")).toEqual(["identity"]);
   });
 
   test.each([
@@ -113,6 +144,7 @@ describe("findConfigDangers() for a hostname from DHCP", () => {
     ["a static address in addition", "", eth0(`dhcp: true, ${ownAddress}`)],
     ["a static storage link", "", devices("interface: eth1, addresses: [10.0.0.1/24]")],
     ["a link that was already static", eth0(ownAddress), staticLink],
+    ["a static VLAN with a fallback route", dhcp(), dhcp() + fallback],
     ["removing DHCPv6 only", dhcp() + dhcp6, dhcp()],
   ])("accepts %s", (_, live, desired) => {
     expect(consentsFor(live, desired)).toEqual([]);

@@ -19,7 +19,6 @@ import {
   readMatching,
   withDefault,
 } from "./config-rule.ts";
-import { findRaisedMtus } from "./find-raised-mtus.ts";
 import { losesDhcpHostname } from "./loses-dhcp-hostname.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
@@ -158,13 +157,6 @@ export const clusterRules: readonly ConfigRule[] = [
     find: added(ingressFilters),
   },
   {
-    consent: "network",
-    change: "An MTU is raised",
-    reason:
-      "If a switch drops the larger packets, new connections between nodes hang, and the health checks can miss that. Test the switch first: between two other hosts on it that use the new MTU, run `ping -M do -s SIZE HOST`, where SIZE is the MTU minus 28 (8972 for 9000).",
-    find: findRaisedMtus,
-  },
-  {
     consent: "control-plane",
     change: "The API server gets another port",
     strandsWorkers: true,
@@ -282,10 +274,14 @@ export function role(config: MachineConfig): readonly WatchedValue[] {
 
 const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
 
-/** Finds a hostname that may depend on DHCP. A single file can't show that, because another file may set the name. */
+/**
+ * Finds a hostname that may depend on DHCP. A single file can't show that, because another file may set the name.
+ *
+ * A name that looks generated counts too, because a DHCP server can assign one such as `talos-wrk-001`.
+ */
 function findLostDhcpName(pair: ConfigPair): readonly WatchedValue[] {
   const isConfigured = [pair.live, pair.desired].flatMap(at("machine.network.hostname")).length > 0;
-  if (pair.role === undefined || isConfigured || generatedHostname.test(pair.hostname)) return [];
+  if (pair.role === undefined || isConfigured) return [];
 
   return losesDhcpHostname(pair) ? [{ text: "", place: "the config sets no hostname" }] : [];
 }

@@ -1,6 +1,7 @@
 import { parseNumber } from "../../talos/fields/parse-scalar.ts";
 import { effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { byDefault, flagOf, textOf, writtenAt } from "../../talos/forms/values.ts";
+import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
 import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
@@ -36,10 +37,34 @@ export function findRaisedMtus({ live, desired }: ConfigPair): readonly WatchedV
     { place: "Flannel", before: flannelMtu(live) ?? ethernet, after: flannelMtu(desired) },
   ];
 
-  return changes.flatMap(({ place, before, after }) => {
+  const raised = changes.flatMap(({ place, before, after }) => {
     const isSafe = after === undefined || after.text === before.text || after.bytes <= before.bytes;
     return isSafe ? [] : [{ text: "", place, origin: after.origin }];
   });
+
+  const [oldBond, bond] = [live, desired].map((config) =>
+    valuesAt(config, kernelArguments).find(({ text }) => isBond(text)),
+  );
+  if (!raisesBondMtu(oldBond?.text, bond?.text)) return raised;
+  return [...raised, { text: "", place: "the kernel argument bond", origin: bond?.origin }];
+}
+
+/** Finds a higher MTU in the kernel arguments of a new schematic. */
+export function findRaisedBondMtu(live: Schematic | undefined, desired: Schematic | undefined): string | undefined {
+  const [oldBond, bond] = [live, desired].map((schematic) => schematic?.extraKernelArgs.find(isBond));
+  return desired && raisesBondMtu(oldBond, bond) ? "extraKernelArgs in the schematic" : undefined;
+}
+
+const kernelArguments = "machine.install.extraKernelArgs.*";
+const isBond = (argument: string) => argument.startsWith("bond=");
+
+/** Compares two arguments of the form `bond=NAME:PORTS:OPTIONS:MTU`. Source: `network/cmdline.go` in Talos 1.14. */
+function raisesBondMtu(before = "", after = ""): boolean {
+  const portsOf = (argument: string) => argument.split(":")[1];
+  const bytesOf = (argument: string) => Number(argument.split(":")[3] || ethernet.bytes);
+  const limit = portsOf(before) === portsOf(after) ? bytesOf(before) : Math.min(bytesOf(before), ethernet.bytes);
+  const isSafe = before === after || bytesOf(after) <= limit;
+  return !isSafe;
 }
 
 function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
@@ -48,6 +73,8 @@ function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
   const previousMtu = (link: MapNode) => liveMtus.get(pairs.get(link) ?? link);
 
   const changes = [...desiredMtus].flatMap(([link, after]) => {
+    if (writtenAt(link, "kind") === "DummyLinkConfig") return [];
+
     // A new link is compared with the links below it. If those are new too, they get their own comparison.
     const below = lowerLinks(link, desired).flatMap((lower) => previousMtu(lower) ?? desiredMtus.get(lower) ?? []);
     const before = previousMtu(link) ?? smallest(below) ?? defaultMtu(link);
@@ -58,7 +85,11 @@ function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
   const kept = new Set(pairs.values());
   const removed = [...liveMtus].filter(([link]) => isPhysical(link) && !kept.has(link));
   const place = "a link that returns to the default of 1500";
-  return [...changes, ...removed.map(([, before]) => ({ place, before, after: ethernet }))];
+  const resets = removed.flatMap(([link, before]) => {
+    const change = { place, before, after: ethernet };
+    return [change, ...compareRoutes(link, undefined, change)];
+  });
+  return [...changes, ...resets];
 }
 
 type LinkMtus = ReadonlyMap<MapNode, Mtu>;
@@ -91,9 +122,9 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
   for (const old of pairs.values()) unpaired.delete(old);
 
   for (const needsSameMtu of [true, false]) {
-    for (const [link, { text }] of [...desired].filter(([one]) => !pairs.has(one))) {
+    for (const [link, { text, bytes }] of [...desired].filter(([one]) => !pairs.has(one))) {
       const old = [...unpaired].find(
-        (one) => mayBeRenamed(one, link) && (!needsSameMtu || live.get(one)?.text === text),
+        (one) => mayBeRenamed(one, link, bytes) && (!needsSameMtu || live.get(one)?.text === text),
       );
       if (old === undefined) continue;
       pairs.set(link, old);
@@ -103,15 +134,20 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
   return pairs;
 }
 
-/** Checks whether two names can mean the same link. A config doesn't say which physical link a selector matches. */
-function mayBeRenamed(old: MapNode, link: MapNode): boolean {
+/**
+ * Checks whether two names can mean the same link.
+ *
+ * A config doesn't say which physical links a selector matches, so a different selector with jumbo frames counts as a
+ * new link. A selector that only moves to a `LinkAliasConfig` has the same name in both forms.
+ */
+function mayBeRenamed(old: MapNode, link: MapNode, mtu: number): boolean {
   const isSameType = ["kind", "vlanID"].every((key) => writtenAt(old, key) === writtenAt(link, key));
   const hasSelector = [old, link].some((one) => scalarAt(one, "name")?.value instanceof Secret);
-  return isSameType && (hasSelector || !isPhysical(link));
+  return isSameType && (!isPhysical(link) || (hasSelector && mtu <= ethernet.bytes));
 }
 
 /** Compares the routes that set an MTU in either config. Without such a route, the MTU of the link applies. */
-function compareRoutes(old: MapNode | undefined, link: MapNode, { place, before, after }: MtuChange) {
+function compareRoutes(old: MapNode | undefined, link: MapNode | undefined, { place, before, after }: MtuChange) {
   const routesOf = (one?: MapNode) => itemsAt(one, "routes").filter((route) => mtuAt(route) !== undefined);
   const pairs = matchBy("destination", routesOf(link), routesOf(old));
   const kept = new Set(pairs.values());

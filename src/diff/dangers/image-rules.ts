@@ -11,6 +11,7 @@ import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { LiveExtension } from "../live-nodes.ts";
 import { added, type ConfigRule, lost, readMatching } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
+import { findRaisedBondMtu, findRaisedMtus } from "./find-raised-mtus.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
 /** An upgrade of one node. What is undefined is unknown. */
@@ -46,6 +47,14 @@ export const installerPlace = "machine.install.image";
 
 /** Both a config and an upgrade can make these changes. */
 export const installerRules: readonly (ConfigRule & ImageRule)[] = [
+  {
+    consent: "network",
+    change: "An MTU is raised",
+    reason:
+      "If a switch drops the larger packets, new connections between nodes hang, and the health checks can miss that. Test the switch first: between two other hosts on it that use the new MTU, run `ping -M do -s SIZE HOST`, where SIZE is the MTU minus 28 (8972 for 9000).",
+    find: findRaisedMtus,
+    findInUpgrade: ({ live, schematic }) => findRaisedBondMtu(live.schematic, schematic),
+  },
   {
     consent: "disks",
     change: "A kernel argument wipes the system disk",

@@ -18,8 +18,10 @@ export function losesDhcpHostname({ live, desired, address }: ConfigPair): boole
 
   if (!before.requestsByV4 && !before.requestsByV6) {
     const usedDefault = before.hasDefault && !before.hasStaticMainLink;
-    return usedDefault && (after.hasStaticMainLink || (after.hasV4Client && !after.requestsByV4));
+    return usedDefault && (after.hasStaticMainLink || (!after.hasDefault && !after.requestsByV4));
   }
+
+  if (before.clients.every((client) => after.clients.includes(client))) return false;
 
   const stillRequests = before.requestsByV4 ? after.requestsByV4 || after.hasDefaultOnAllLinks : after.requestsByV6;
   return !stillRequests || (after.hasStaticMainLink && !before.hasStaticMainLink);
@@ -29,13 +31,14 @@ function readDhcp(config: MachineConfig, address: string | undefined) {
   const { documents } = effectiveConfig(config, linkForms);
   const ofKind = (kind: string) => documents.filter(({ id }) => id.kind === kind).map(({ root }) => root);
   const requesting = (kind: string) => ofKind(kind).filter((client) => !flagOf(client, "ignoreHostname"));
-  const dhcpLinks = new Set(requesting("DHCPv4Config").map((client) => linkKey(nodeAt(client, "name"))));
+  const linksOf = (kind: string) => requesting(kind).map((client) => linkKey(nodeAt(client, "name")));
+  const dhcpLinks = new Set(linksOf("DHCPv4Config"));
   const hasDefault = ofKind(defaultDhcp).length > 0;
 
   return {
+    clients: ["DHCPv4Config", "DHCPv6Config"].flatMap((kind) => linksOf(kind).map((link) => `${kind} ${link}`)),
     requestsByV4: dhcpLinks.size > 0,
     requestsByV6: requesting("DHCPv6Config").length > 0,
-    hasV4Client: ofKind("DHCPv4Config").length > 0,
     hasDefault,
     hasDefaultOnAllLinks: hasDefault && valuesAt(config, "machine.network.interfaces.*").length === 0,
     hasStaticMainLink: [...listLinks(config)].some(([key, link]) => !dhcpLinks.has(key) && isMainLink(link, address)),
