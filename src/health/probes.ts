@@ -131,13 +131,13 @@ export interface KubernetesProbe {
   /**
    * Asks the kubelet of a Node through the API server, as `kubectl logs` does. Rejects only if the signal aborts.
    * @param options.server the control plane node whose API server asks (default: any that answers)
-   * @returns undefined if there is no answer
+   * @returns false if the API server can't reach the kubelet or the request hangs, and undefined for any other failure
    */
   askKubelet(
     nodeName: string,
     path: "healthz" | "pods",
     options: Abortable & { readonly server?: Node },
-  ): Promise<string | undefined>;
+  ): Promise<string | false | undefined>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {

@@ -1,5 +1,9 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
+import { defaultRequestLimits } from "../../src/adapters/kubernetes/connection/send-request.ts";
+import { kubeconfig, type ScriptedResponse, startApi, status } from "../adapters/kubernetes/scripted-api.ts";
 import { codesOf } from "../support/observed-cluster.ts";
+import { signer } from "../support/signer.ts";
 import { inspect } from "../support/world/inspect-scene.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
@@ -75,4 +79,34 @@ it("health fails and points to the network if the API server can't reach a kubel
   expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([
     { code: "probe_failed", node: "w1", hint: expect.stringMatching(/MTU.*10250/) },
   ]);
+});
+
+const noRoute = { status: 503, body: { message: "error trying to reach service: dial tcp: no route to host" } };
+
+it.each<[string, ScriptedResponse, ScriptedResponse | undefined, string[]]>([
+  ["a 401", status(401, "Unauthorized"), undefined, ["warning"]],
+  ["a 403", status(403, "Forbidden"), undefined, ["warning"]],
+  ["a 429", status(429, "TooManyRequests"), undefined, ["warning"]],
+  ["a lost connection", "break", undefined, ["warning"]],
+  ["a kubelet that is unreachable once", noRoute, { status: 200, body: "ok" }, []],
+  ["a kubelet that stays unreachable", noRoute, undefined, ["error"]],
+  ["an unreachable kubelet, and then a hang", noRoute, "hang", ["error"]],
+])("health classifies %s", async (_, first, later, severities) => {
+  const pending = [first];
+  const { url } = await startApi({ answer: () => pending.pop() ?? later ?? first });
+  const { probe, close } = connectKubernetes({
+    kubeconfig: async () => kubeconfig({ server: url }),
+    servers: [],
+    limits: { ...defaultRequestLimits, callMs: later === "hang" ? 500 : defaultRequestLimits.callMs },
+    lockNamespace: "kube-system",
+    signer,
+    now: () => new Date(),
+  });
+  onTestFinished(close);
+
+  const { findings } = await inspect(await operateScene({ nodes: alone }), "health", {
+    probes: ({ kubernetes }) => ({ kubernetes: { ...kubernetes, askKubelet: probe.askKubelet } }),
+  });
+
+  expect(findings.filter(({ code }) => code === "probe_failed").map(({ severity }) => severity)).toEqual(severities);
 });

@@ -80,7 +80,7 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
     applyObject: (object) => kubernetes.control.applyObject(object, { ...unending, manager: "talos-suite" }),
     removeObject: (name) => kubernetes.control.removeObject(name, unending),
     pods: async ({ name }) =>
-      JSON.parse((await kubernetes.probe.askKubelet(name, "pods", unending)) ?? "{}").items ?? [],
+      JSON.parse((await kubernetes.probe.askKubelet(name, "pods", unending)) || "{}").items ?? [],
     async failingControllers(node) {
       const failures = await talos.nodes.controllers(node, unending);
       const stopped = failures.filter(({ isStopped }) => isStopped).map(({ controller }) => controller);

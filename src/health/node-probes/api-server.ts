@@ -26,6 +26,14 @@ export const apiClients: Probe = {
   },
 };
 
+/** This still counts against a change, because a faulty config can make the kubelet reject the API server. */
+const failedRequest: Outcome = {
+  state: "fails",
+  text: "a request to its kubelet through the API server failed",
+  isByApiServer: true,
+  onlyWarns: true,
+};
+
 /** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
 export const kubeletRoute: Probe = {
   topic: "access to the kubelet",
@@ -43,6 +51,7 @@ export const kubeletRoute: Probe = {
     const servers = server === node && suspects?.includes(kubernetesName) ? [server, undefined] : [server];
     const ask = (via: typeof server) => kubernetes.askKubelet(kubernetesName, "healthz", { signal, server: via });
     const answers = await Promise.all(servers.map(ask));
-    return answers.includes(undefined) ? { state: "fails", isByApiServer: true } : { state: "works" };
+    if (answers.includes(false)) return { state: "fails", isByApiServer: true };
+    return answers.includes(undefined) ? failedRequest : { state: "works" };
   },
 };

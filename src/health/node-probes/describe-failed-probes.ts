@@ -28,13 +28,22 @@ export async function describeFailedProbes(
       access,
     );
     const probeTargets = [...listProbeTargets(source, "always"), ...(access.withOptional ? listOptional(source) : [])];
-    return [{ name: node.name, tested: await runProbes(source, probeTargets) }];
+    return [{ name: node.name, tested: await runAndConfirm(source, probeTargets) }];
   };
   const results = (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();
 
   const failures = results.flatMap(({ name, tested }) => toFindings(name, tested));
   return access.withOptional ? [...failures, ...findUntested(results)] : failures;
 }
+
+/** Runs the probes. If one that only `health` uses finds an error, it runs again, and the second result counts. */
+async function runAndConfirm(source: ProbeSource, targets: readonly ProbeTarget[]): Promise<readonly ProbeResult[]> {
+  const results = await runProbes(source, targets);
+  const unconfirmed = results.filter((result) => result.probe.use === "health" && isError(result));
+  return [...results.filter((result) => !unconfirmed.includes(result)), ...(await runProbes(source, unconfirmed))];
+}
+
+const isError = ({ state, probe, onlyWarns }: ProbeResult) => state === "fails" && !probe.onlyWarns && !onlyWarns;
 
 function findUntested(results: readonly { name: string; tested: readonly ProbeResult[] }[]): readonly GateFinding[] {
   const untested = results.flatMap(({ name, tested }) => describeUntested(tested).map((text) => ({ name, text })));
@@ -52,8 +61,8 @@ function listOptional(source: ProbeSource): readonly ProbeTarget[] {
 }
 
 function toFindings(name: string, results: readonly ProbeResult[]): readonly GateFinding[] {
-  const errors = results.filter(({ state, probe }) => state === "fails" && !probe.onlyWarns);
-  const warnings = results.filter(({ state, probe }) => state === "fails" && probe.onlyWarns);
+  const errors = results.filter(isError);
+  const warnings = results.filter((result) => result.state === "fails" && !isError(result));
   const failed = [...errors, ...warnings];
   const unknown = results.filter(({ state, whyUntested }) => state === "unknown" && whyUntested === undefined);
   const texts = [...failed, ...unknown].map(describeProbeFailure);

@@ -65,6 +65,8 @@ export interface Outcome {
   readonly otherCause?: string;
   /** An API server has reported the failure, and may be its cause. */
   readonly isByApiServer?: boolean;
+  /** `health` only warns about this failure, because the runner's own request may be the cause. */
+  readonly onlyWarns?: true;
   /** Why the probe couldn't run. Completes "Not tested, because …". */
   readonly whyUntested?: string;
   /** For a probe that needs another host: an outage of that host doesn't explain the failure. */

@@ -29,6 +29,8 @@ import { readSelector } from "./read-selector.ts";
 
 /** The API server would wait 30 seconds for a kubelet that it has no route to. */
 const kubeletMs = 10_000;
+/** Source: `RoundTrip` in k8s.io/apimachinery/pkg/util/proxy/transport.go. */
+const proxyFailure = "error trying to reach service";
 
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
 export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, keyof ServerProbe> {
@@ -42,10 +44,11 @@ export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<Ku
       const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
       try {
         const { status, text } = await via(server)(request, { signal, isFinal: () => true, withinMs: kubeletMs });
-        return status === 200 ? text : undefined;
+        if (status === 200) return text;
+        return text.includes(proxyFailure) ? false : undefined;
       } catch (error) {
-        if (error instanceof ApiFailure) return undefined;
-        throw error;
+        if (!(error instanceof ApiFailure)) throw error;
+        return error.problem.kind === "timeout" ? false : undefined;
       }
     },
     resources: (selection, abortable) =>
