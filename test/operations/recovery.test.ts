@@ -121,6 +121,7 @@ describe.each([
     const { findings } = await prepare(line);
 
     expect(errorsOf(findings).map(({ code }) => code)).toEqual(errors);
+    for (const { evidence } of errorsOf(findings)) expect(evidence.join()).toContain(version ?? "v1.9");
   });
 });
 

@@ -116,7 +116,7 @@ export function requireVersion(value: ConfigValue, version: string | undefined, 
   if (version === undefined || !value.before(version)) return true;
   value.error(
     "talos_too_old",
-    `${usage} needs Talos ${version}, but the config is for ${value.validation.talosVersion}`.trim(),
+    `${usage} needs Talos ${version} and isn't available in ${value.validation.talosVersion}`.trim(),
     "Upgrade Talos first. The version comes from talosVersion in the settings, or else from the install image.",
   );
   return false;

@@ -21,7 +21,7 @@ export async function gateBootedVersion(desired: DesiredNode, machine: BareMachi
 
   const { name } = desired.node;
   const message = `${name} has booted Talos ${machine.version ?? `${booted} or older`}, which is too old for its config`;
-  const evidence = problems.slice(0, maxEvidence).map((one) => one.message.replace(/, but the config is for .*/, ""));
+  const evidence = problems.slice(0, maxEvidence).map((one) => one.message);
   const wipe = machine.systemDisk ? " Select the ISO's reset entry first, to wipe the installed Talos." : "";
   const hint = `Get the matching ISO with \`download-image ${name}\`, and boot the machine from it.${wipe}`;
   return [{ code: "machine_too_old", severity: "error", message, evidence, hint, node: name }];
