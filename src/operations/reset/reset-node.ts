@@ -1,7 +1,8 @@
 /** Wipes partitions of one node, and removes its etcd member. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { etcdMembers, etcdService } from "../../health/etcd-members.ts";
+import { etcdMembers } from "../../health/etcd-members.ts";
+import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView, rebootedSince } from "../execution/node-task.ts";
 import type { ResetRequest } from "../ports/node-control.ts";
@@ -12,7 +13,8 @@ import { verifyWiped } from "../steps/verify-wiped.ts";
 import { waitUntilBack, waitUntilGone } from "../steps/wait-for-node.ts";
 
 /** Plans the work that drains and wipes one node. It comes back only if it reboots and keeps its STATE partition. */
-export function resetNode(node: Node, request: ResetRequest): NodeTask {
+export function resetNode(node: Node, requested: ResetRequest, facts: NodeFacts | undefined): NodeTask {
+  const request = facts ? { ...requested, graceful: isGraceful(node, requested, facts) } : requested;
   const comesBack = request.reboot && !request.partitions.includes("STATE");
   return {
     intent: {
@@ -35,6 +37,16 @@ export function resetNode(node: Node, request: ResetRequest): NodeTask {
       );
     },
   };
+}
+
+/**
+ * Decides whether the reset is graceful.
+ *
+ * Talos knows its member's ID only while etcd is healthy, and a graceful reset can fail without that ID.
+ * See `LeaveEtcd` in v1alpha1_sequencer_tasks.go, and controllers/etcd/member.go (Talos 1.14).
+ */
+function isGraceful({ role }: Node, { graceful }: ResetRequest, { services }: NodeFacts): boolean {
+  return graceful && (role !== "controlplane" || services.some(({ id, healthy }) => id === "etcd" && healthy));
 }
 
 function summarize({ role }: Node, { partitions, graceful, reboot }: ResetRequest, comesBack: boolean): string {
@@ -72,10 +84,8 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
   const facts = factsOf(node, reading);
   checkRequest(node, request);
   const member = memberOf(observation, node);
-  // Talos knows its member's ID only while etcd is healthy, and a graceful reset can fail without that ID.
-  // See `LeaveEtcd` in v1alpha1_sequencer_tasks.go, and controllers/etcd/member.go (Talos 1.14).
-  const cannotLeave = isMember && etcdService({ node, reading })?.healthy !== true;
-  const graceful = request.graceful && !cannotLeave;
+  // etcd may have failed since the plan.
+  const graceful = isGraceful(node, request, facts);
 
   await disruptNode(context, {
     act: async () => {

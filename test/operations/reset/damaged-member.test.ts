@@ -8,7 +8,7 @@ const repair = "reset m2 --partitions EPHEMERAL --confirm m2";
 
 /** Starts a cluster in which etcd stays down on these nodes until its data is wiped. */
 async function withDamaged(...names: string[]) {
-  const { world, operate } = await operateScene();
+  const { world, operate, prepare } = await operateScene();
   world.defects = ({ node }) =>
     names.includes(node.name) && !world.log.includes(`reset ${node.name}`) ? [{ part: "etcd", afterMs: 0 }] : [];
   for (const name of names) world.follow(world.at(name));
@@ -18,7 +18,7 @@ async function withDamaged(...names: string[]) {
   const nodes = world.nodes.map(({ node }) => node);
   const observe = async () =>
     (await world.time.pass(observeCluster(nodes, probes, new AbortController()))) ?? expect.unreachable();
-  return { world, operate, observe };
+  return { world, operate, prepare, observe };
 }
 
 test("health and replace name the reset that repairs a damaged member", async () => {
@@ -45,4 +45,12 @@ test("the reset succeeds although the damaged member can't leave etcd gracefully
   const { operate, observe } = await withDamaged("m2");
   expect((await operate(repair))?.progress).toMatchObject({ state: "succeeded" });
   expect(gateCluster(await observe())).toEqual([]);
+});
+
+test.each([
+  { damaged: [], step: "leaves etcd" },
+  { damaged: ["m2"], step: "is removed from etcd" },
+])("the plan says $step if the damaged members are $damaged", async ({ damaged, step }) => {
+  const { prepare } = await withDamaged(...damaged);
+  expect((await prepare(repair)).nodes[0]?.summary).toContain(step);
 });
