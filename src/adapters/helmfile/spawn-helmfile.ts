@@ -5,6 +5,7 @@ import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { stripVTControlCharacters } from "node:util";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { reportsOutage } from "../../shared/reports-outage.ts";
 
 interface SpawnOptions {
   /** Completes "Cannot …". */
@@ -114,8 +115,18 @@ function showLine(line: string, isInKey: boolean): string {
   return line;
 }
 
+/**
+ * How Helm 3 and 4 report a failed download from an OCI registry or a chart repository.
+ * Other errors can look like an outage too, such as the timeout of `--wait`.
+ */
+const downloadPatterns = [
+  /failed to (perform "\w+" on source|do request|authorize)/,
+  /not a valid chart repository|failed to fetch https?:|Get "[^"]+\.tgz/,
+];
+
 function failure({ action }: SpawnOptions, cause: string): UserError {
-  return new UserError(`Cannot ${action}: ${cause}`, { code: "helmfile_failed", hint: hintFor(cause) });
+  const isOutage = downloadPatterns.some((pattern) => pattern.test(cause)) && reportsOutage(cause);
+  return new UserError(`Cannot ${action}: ${cause}`, { code: "helmfile_failed", hint: hintFor(cause), isOutage });
 }
 
 function hintFor(cause: string): string {

@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { systemErrorCode } from "../../shared/errors.ts";
+import { reportsOutage } from "../../shared/reports-outage.ts";
 
 export interface ProgramOptions {
   readonly input: string;
@@ -16,15 +17,6 @@ export type ProgramResult =
   | { readonly kind: "outage" }
   /** `reason` never quotes the program's output, which may contain secrets. */
   | { readonly kind: "failed"; readonly reason: string };
-
-/** Exit codes don't tell an outage from a missing secret, but most programs print the network error or the HTTP status. */
-const outagePatterns = [
-  /connection (refused|reset)|no route to host|unreachable|(unexpected|:) EOF/i,
-  /no such host|server misbehaving|could not resolve host|name resolution/i,
-  /\btimeout\b|timed out|deadline exceeded/i,
-  /too many requests|rate.?limit|bad gateway|service unavailable|internal server error/i,
-  /(\(|status|code|HTTP)[: =]*(429|50[0234])\b/i,
-];
 
 const maxErrorLength = 8192;
 
@@ -86,12 +78,6 @@ export async function runProgram(
   } finally {
     signal.removeEventListener("abort", cancel);
   }
-}
-
-function reportsOutage(errorText: string): boolean {
-  // References and quoted names are chosen by the user, and may contain a word such as "timeout".
-  const text = errorText.replaceAll(/\b\w+:\/\/[^\s"']+|["'][\w/.-]+["']/g, "");
-  return outagePatterns.some((pattern) => pattern.test(text));
 }
 
 function finish(code: number | null, killedBy: string | null, output: Buffer): ProgramResult {

@@ -80,6 +80,24 @@ describe("bootstrap apps", () => {
   });
 });
 
+test.each([
+  ["crds", 'failed to perform "FetchReference" on source: response status code 503: Service Unavailable', "succeeded"],
+  ["apps", 'Get "https://charts.example/web.tgz": dial tcp 192.0.2.1:443: i/o timeout', "succeeded"],
+  ["apps", "failed to fetch https://charts.example/index.yaml : 404 Not Found", "failed"],
+  ["apps", "INSTALLATION FAILED: context deadline exceeded", "failed"],
+  ["apps", "timed out waiting for the condition", "failed"],
+])("bootstrap %s, after Helm reports `%s` once, has %s", async (stage, error, state) => {
+  const failOnce = `case "$1" in template|sync) mkdir "$HOME/failed" && echo 'Error: ${error}' >&2 && exit 1;; esac`;
+  const folder = await installScripts([["helmfile", `${failOnce}; PATH="${simulatedPath}" exec helmfile "$@"`]]);
+  const files = helmfile(release("web"));
+  const { run } = await startApps(files, {
+    path: `${folder}:${simulatedPath}`,
+    bootstrap: { [stage]: Object.keys(files) },
+  });
+
+  expect((await run(stage)).state).toBe(state);
+});
+
 async function installScripts(scripts: readonly (readonly [string, string])[]): Promise<string> {
   const folder = await temporaryFolder(
     Object.fromEntries(scripts.map(([name, text]) => [name, `#!/bin/sh\n${text}\n`])),

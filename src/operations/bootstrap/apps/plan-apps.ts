@@ -1,6 +1,7 @@
 /** The stage `apps`: installs the missing releases with `helmfile sync`, one at a time. It upgrades nothing. */
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { retryOutage } from "../../execution/poll.ts";
 import type { Stage, StageContext, StageSource } from "../stage.ts";
 import { countOf, listLive, type ObjectReader, underLock } from "./live-objects.ts";
 import { type HelmfilePlan, planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
@@ -33,7 +34,7 @@ export async function planApps(source: StageSource): Promise<Stage> {
     async run(context) {
       let installed = 0;
       for (const release of await listEnabled(plan, context)) {
-        if (await install(release, plan, context)) installed += 1;
+        if (await retryOutage(() => install(release, plan, context), context)) installed += 1;
       }
       return `${installed} of ${all} installed`;
     },

@@ -2,7 +2,7 @@
 import { parse } from "yaml";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { waitWhile } from "../../execution/poll.ts";
+import { retryOutage, waitWhile } from "../../execution/poll.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { applyObjects, conditionOf, countOf, listLive, type ObjectReader } from "./live-objects.ts";
 import { planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
@@ -33,7 +33,7 @@ export async function planCrds(source: StageSource): Promise<Stage> {
       const helmfile = await context.ports.openHelmfile();
       const crds: ManifestObject[] = [];
       for (const file of helmfiles) {
-        const manifests = await helmfile.template(await callFor(file, context));
+        const manifests = await retryOutage(async () => helmfile.template(await callFor(file, context)), context);
         crds.push(...parseCrds(manifests, file));
       }
 
