@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { errorsOf } from "../../src/health/gate.ts";
 import type { NodeReading } from "../../src/health/observation.ts";
+import { operate } from "../../src/operations/operate.ts";
 import { atStep } from "../support/world/at-step.ts";
-import { operateScene, type RunOptions, type SceneOptions } from "../support/world/operate-scene.ts";
+import { operateScene, portsOf, type RunOptions, type SceneOptions } from "../support/world/operate-scene.ts";
 
 type Alarm = "NOSPACE" | "CORRUPT";
 
@@ -158,4 +159,21 @@ describe("the NOSPACE alarm", () => {
       reason: { code: "node_failed", hint: expect.stringContaining("quota-backend-bytes") },
     });
   });
+});
+
+it("etcd defrag decides again after a slow snapshot, and so notices a request to stop", async () => {
+  const { world, request, defragmented } = await start();
+  const ports = portsOf(world, world.process("runner"), {});
+  const [stop, { signal }] = [new AbortController(), new AbortController()];
+  async function* snapshot() {
+    await ports.clock.sleep(90_000, signal);
+    stop.abort();
+    yield new Uint8Array(32);
+  }
+  const write = { ...ports.write, nodes: { ...ports.write.nodes, snapshot } };
+
+  const running = operate(request("etcd defrag"), { ...ports, write }, undefined, { signal, stop: stop.signal });
+
+  expect((await world.time.pass(running))?.progress.state).toBe("cancelled");
+  expect(defragmented()).toEqual([]);
 });
