@@ -43,7 +43,7 @@ test.each([
   const upload = vi.spyOn(artifactClient, "uploadArtifact").mockRejectedValue(new Error(message));
   onTestFinished(() => upload.mockRestore());
 
-  await expect(openStore("http://github.invalid").upload("a.db", abortable)).rejects.toMatchObject({ isOutage });
+  await expect(openStore("http://github.invalid").upload?.("a.db", abortable)).rejects.toMatchObject({ isOutage });
 });
 
 test.each([200, 404])(

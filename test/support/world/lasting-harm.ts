@@ -4,7 +4,10 @@ import { starting } from "./app-scheduler.ts";
 import { hasChange } from "./lacking-scene.ts";
 import type { World, WorldNode } from "./world.ts";
 
-export const jumboFrames = "---\napiVersion: v1alpha1\nkind: LinkConfig\nname: eth0\nmtu: 9000\n";
+/** A `LinkConfig` disables the default DHCP client, so this adds one. */
+export const jumboFrames =
+  "---\napiVersion: v1alpha1\nkind: DHCPv4Config\nname: eth0\n" +
+  "---\napiVersion: v1alpha1\nkind: LinkConfig\nname: eth0\nmtu: 9000\n";
 
 /** Gives each node two apps whose volumes don't attach on a changed node. */
 export function breakVolumes({ apps }: World, isBad = hasChange): void {
