@@ -27,7 +27,7 @@ jobs:
       - run: npm ci
       - run: npm run bench
 
-  # The tests have only the first of these seeds, and a third of these interruptions.
+  # The tests have only the first of these seeds.
   faults:
     if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
     runs-on: ubuntu-24.04
@@ -47,7 +47,27 @@ jobs:
       - run: npm run fuzz -- --untidy 50 1
       - run: npm run fuzz -- --bad-changes 100 1
       - run: npm run fuzz -- --fleets 6 1
-      - run: npm run interrupt -- . 23
+
+  interruptions:
+    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        # Each write has ten interruptions. A count that shares no factor with ten gives every shard all ten kinds.
+        shard: [1/7, 2/7, 3/7, 4/7, 5/7, 6/7, 7/7]
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npm run interrupt -- . "$SHARD"
+        env:
+          SHARD: ${{ matrix.shard }}
 
   outages:
     if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork

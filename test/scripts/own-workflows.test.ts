@@ -3,6 +3,7 @@ import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { newestTalos } from "../../src/talos/releases.ts";
+import { parseShard, selectShard } from "../fuzz/interruptions/shard.ts";
 import { runScript } from "../support/installed-programs.ts";
 import { readWorkflow, scriptOf, workflowNames } from "../support/own-workflows.ts";
 import { readFolder } from "../support/render-repository.ts";
@@ -67,6 +68,18 @@ describe("the workflow Docs", () => {
     const builds = readWorkflow("docs").jobs["build"]?.steps?.filter(({ run }) => run?.includes("npm run build"));
     expect(builds?.map((step) => step.if)).toEqual([undefined]);
   });
+});
+
+test("the nightly shards run every interruption exactly once, in equal parts", () => {
+  const { strategy, steps } = readWorkflow("nightly").jobs["interruptions"] ?? {};
+  const cases = Array.from({ length: 409 }, (_, index) => index);
+  const shards = (strategy?.matrix["shard"] ?? []).map((text) =>
+    selectShard(cases, parseShard(text) ?? expect.unreachable()),
+  );
+
+  expect(steps).toContainEqual({ run: 'npm run interrupt -- . "$SHARD"', env: { SHARD: `\${{ matrix.shard }}` } });
+  expect(shards.flat().sort((a, b) => a - b)).toEqual(cases);
+  for (const { length } of shards) expect(Math.abs(length - cases.length / shards.length)).toBeLessThan(1);
 });
 
 describe("the nightly comparison with Talos", () => {

@@ -13,6 +13,7 @@ interface Job {
   readonly if?: string;
   readonly environment?: unknown;
   readonly permissions?: object;
+  readonly strategy?: { readonly matrix: Readonly<Record<string, readonly string[]>> };
   readonly uses?: string;
   readonly steps?: readonly { readonly name?: string; readonly if?: string; readonly run?: string }[];
 }
