@@ -24,14 +24,23 @@ export interface GateFinding extends Problem {
   readonly node?: string;
   /** The name for `--allow` that makes this finding a warning. Set by `requireConsent`. */
   readonly consent?: ConsentName;
+  /** The operation waits or pauses for this finding, unless it is refused. The forecast of a pull request lists these. */
+  readonly isAwaited?: boolean;
 }
 
 /** Returns the findings that block an operation. */
 export const errorsOf = (findings: readonly GateFinding[]) => findings.filter(({ severity }) => severity === "error");
 
 /** Puts errors before the other findings, and keeps the order within each. */
-export function errorsFirst(findings: readonly GateFinding[]): readonly GateFinding[] {
-  return [...errorsOf(findings), ...findings.filter(({ severity }) => severity !== "error")];
+export function errorsFirst<Finding extends Pick<GateFinding, "severity">>(
+  findings: readonly Finding[],
+): readonly Finding[] {
+  return findings.toSorted((a, b) => Number(b.severity === "error") - Number(a.severity === "error"));
+}
+
+/** Turns an error into a warning that the operation waits for. */
+export function asWait(finding: GateFinding): GateFinding {
+  return { ...asWarning(finding), isAwaited: true, hint: `The operation waits for this. ${finding.hint ?? ""}`.trim() };
 }
 
 /** Turns an error into a warning. Other findings stay as they are. */

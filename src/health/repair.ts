@@ -69,7 +69,7 @@ export function tolerateForRepair(
     if (etcdOutageCodes.has(code)) return isSoleMemberDown(observation);
     return unhealthyCodes.has(code) && (unhealthy.includes(node) || !changing.includes(node));
   };
-  return findings.map((finding) => (isTolerated(finding) ? asWarning(finding) : finding));
+  return findings.map((finding) => (isTolerated(finding) ? { ...asWarning(finding), isAwaited: undefined } : finding));
 }
 
 /**

@@ -93,6 +93,44 @@ describe.concurrent("the plan comment", () => {
   });
 });
 
+describe.concurrent("the forecast", () => {
+  const upgrade = { branch: "renovate", path, change: (text: string) => text.replaceAll("v1.11.5", "v1.11.6") };
+  const check = `    checks: [{ apiVersion: v1, kind: ConfigMap, namespace: default, name: ceph, expr: "object.data.health == 'OK'" }]\n`;
+
+  it("lists a failing check only if the sync would wait for it, and hides the values that it has read", async () => {
+    const scene = await startChatops({ settings: (text) => text + check });
+    const metadata = { namespace: "default", name: "ceph" };
+    scene.cluster.kubernetes?.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { health: "HEALTH_ERR" } });
+
+    const { forecast, own } = await plan(scene, openPull(scene, upgrade));
+    expect(forecast).toMatch(/⏳.*ceph doesn't pass/);
+    expect(own).not.toContain("HEALTH");
+    expect((await plan(scene)).forecast).toMatch(/no reboot.*Nothing blocks it/);
+  });
+
+  it("says that a merge waits for an unhealthy node, and asks for no consent", async () => {
+    const scene = await startChatops({ settings: (text) => `${text}    onMerge: sync\n` });
+    scene.cluster.kubernetes?.setNeverReady("talos-m02");
+
+    const { forecast } = await plan(scene, openPull(scene, upgrade));
+    expect(forecast).toMatch(/^\*\*Merging starts.*⏳.*talos-m02 is not ready/);
+    expect(forecast).not.toMatch(/⛔|--allow/);
+  });
+
+  it("says that a merge requires approval for an unknown document", async () => {
+    const newer = { version: "v1.11.99", edits: [[":v1.11.5", ":v1.11.99"]] } as const;
+    const scene = await startChatops({
+      drift: { "talos-m01": newer, "talos-m02": newer, "talos-m03": newer },
+      template: (text) => text.replace(":v1.11.5", ":v1.11.99"),
+      settings: (text) => `${text}    onMerge: sync\n`,
+    });
+    const change = (text: string) => `${text}\n---\napiVersion: v1alpha1\nkind: FutureConfig\nname: a\n`;
+
+    const { forecast } = await plan(scene, openPull(scene, { ...upgrade, change }));
+    expect(forecast).toMatch(/^\*\*Merging requests approval.*doesn't know/);
+  });
+});
+
 describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => {
   const unsupported = /1\.35\D+1\.11\.5\D+1\.29\D+1\.34/;
   it.each([

@@ -3,12 +3,19 @@
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { compareStates } from "../../operations/on-merge/compare-states.ts";
-import { describeConflicts } from "../../operations/on-merge/merge-notice.ts";
-import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
+import { whyPlanAsks } from "../../operations/on-merge/decide-sync.ts";
+import {
+  type OperationPlan,
+  type OperationSpec,
+  type PreparePorts,
+  prepareOperation,
+} from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { obstacleOf } from "../../operations/rules/obstacles.ts";
 import { suspendedSince } from "../../operations/rules/suspension.ts";
 import type { MergeState } from "../../operations/state/merge-schema.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
@@ -71,7 +78,7 @@ export async function forecastSync(
     isReviewed: true,
     diff: canReuseDiff ? diff : undefined,
   };
-  const planned = await planSync(spec, job);
+  const planned = await planSync(spec, job, { isUnattended: onMerge === "sync" });
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
 
   if (onMerge === "sync" && planned.asksBecause) onMerge = "ask";
@@ -85,18 +92,26 @@ function describeApprover({ approvals, environment = "the environment" }: Cluste
   return approvers[approvals.change];
 }
 
-async function planSync(spec: OperationSpec, { connector, repository }: Job): Promise<Partial<SyncForecast>> {
+/** Plans the sync as it would start. For example, a merge waits for an unhealthy node that refuses a command. */
+async function planSync(
+  spec: OperationSpec,
+  { connector, repository }: Job,
+  { isUnattended }: Pick<PreparePorts, "isUnattended">,
+): Promise<Partial<SyncForecast>> {
   const abortable = { signal: AbortSignal.any([repository.signal, AbortSignal.timeout(timeoutMs)]) };
   try {
     return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
-      const plan = await prepareOperation(spec, ports, abortable);
-      const consenting = withConsents(spec.commandText, plan.findings);
-      const command = consenting === spec.commandText ? consenting : withPlanId(consenting, plan);
+      const first = await prepareOperation(spec, { ...ports, isUnattended }, abortable);
       // Without Kubernetes, the lock can't be read. The gates report that.
-      const state = plan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
+      const state = first.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
       const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
-      const asksBecause = stored && whyAsks(plan, stored, state?.abortedAt);
-      return { command, asksBecause, ...describePlan(plan, state) };
+      const asksBecause = stored && whyAsks(first, stored, state?.abortedAt);
+
+      // The plan of a command differs only if there is an obstacle.
+      const needsCommand = asksBecause !== undefined || commandFor(first, spec) !== spec.commandText;
+      const mayDiffer = isUnattended && needsCommand && first.findings.some(obstacleOf);
+      const plan = mayDiffer ? await prepareOperation(spec, ports, abortable) : first;
+      return { command: commandFor(plan, spec), asksBecause, ...describePlan(plan, state) };
     });
   } catch (error) {
     repository.signal.throwIfAborted();
@@ -106,19 +121,28 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
   }
 }
 
+const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlocking(finding);
+
+/** Adds the consents that the sync needs to its command. It needs none for a finding that it waits for. */
+function commandFor(plan: OperationPlan, { commandText }: OperationSpec): string {
+  const consenting = withConsents(
+    commandText,
+    plan.findings.filter((finding) => !isDelay(finding)),
+  );
+  return consenting === commandText ? consenting : withPlanId(consenting, plan);
+}
+
 function whyAsks(plan: OperationPlan, { applied }: MergeState, abortedAt: number | undefined): string | undefined {
   if (suspendedSince(applied, abortedAt) !== undefined) return "No sync starts by itself since the last abort";
-  return describeConflicts(compareStates(plan, applied).conflicts, plan) || undefined;
+  return whyPlanAsks(plan, compareStates(plan, applied).conflicts);
 }
 
 function describePlan(
   { nodes, taskKinds = [], estimate, runCount, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
 ) {
-  const waits = ["outside_window", "budget_blocks_drain", "upgrader_at_work"].flatMap((code) =>
-    findings.filter((finding) => finding.code === code),
-  );
-  const delays: string[] = waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message);
+  // The evidence stays out of the comment, because it has the values that a check has read from the cluster.
+  const delays = findings.filter(isDelay).map(({ message }) => message);
   if (lock?.kind === "operation" && !lock.expired) delays.push(`${lock.holder.name} is running an operation`);
 
   for (const id of writeIds(objects)) redactor.allow(id);

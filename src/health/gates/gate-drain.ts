@@ -27,7 +27,9 @@ export function gateDrain(
   const evicted = pods.filter((pod) => byTalos || !spared.includes(pod));
   const deletable = pods.filter((pod) => !spared.includes(pod) && matchesAny(policy.delete ?? [], pod));
 
-  const findings = [...gateBudgets(observation, observed, policy)];
+  const findings = gateBudgets(observation, observed, policy).map(
+    (finding): GateFinding => ({ ...finding, isAwaited: true }),
+  );
   if (deletable.length > 0) findings.push(deletes(node, deletable));
   if (skip || spared.length > 0) findings.push(skipped(node, spared, { skip, byTalos }));
   return [...findings, ...gateLosses(node, evicted)];

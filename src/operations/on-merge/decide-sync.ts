@@ -179,12 +179,9 @@ async function findApproval(
   const { cluster, open, recent, startedAt } = context;
   if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
   if (applied === undefined) return "No control plane node has given the key that signs an approval";
-  if (conflicts.length > 0) return describeConflicts(conflicts, plan);
 
-  const [install] = describeOtherInstalls(plan);
-  if (install !== undefined) return install;
-
-  if (changesUnknown(plan)) return "The sync changes a document or field that talos-chatops doesn't know";
+  const reason = whyPlanAsks(plan, conflicts);
+  if (reason !== undefined) return reason;
 
   const [push] = recent;
   const common = { push: push?.id, pullRequest: push?.pull?.number, approvalSettings: rulesOf(cluster) };
@@ -197,6 +194,13 @@ async function findApproval(
 
   const approval = { ...common, ...people, kind: "merge", at: open.at } as const;
   return (await whyInvalid({ approval, command: "sync" }, context)) ?? approval;
+}
+
+/** Says why the plan's content requires confirmation, whoever has merged it. */
+export function whyPlanAsks(plan: OperationPlan, conflicts: Comparison["conflicts"]): string | undefined {
+  if (conflicts.length > 0) return describeConflicts(conflicts, plan);
+  const unknown = "The sync changes a document or field that talos-chatops doesn't know";
+  return describeOtherInstalls(plan)[0] ?? (changesUnknown(plan) ? unknown : undefined);
 }
 
 /** An install with an unknown result can't be discarded, so the sync could boot a release that Git no longer wants. */

@@ -2,6 +2,7 @@
 
 import { guardsAll } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
+import type { CheckFailure } from "../../health/gates/run-checks.ts";
 import { type ObstacleName, obstacleOf } from "./obstacles.ts";
 import type { Action, Decision, FailedCheck, ObservedState, Rollout, Wait } from "./rollout.ts";
 import { type ClusterAndActions, idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
@@ -31,14 +32,10 @@ const maxKnown = 200;
  * So a check is worse if another object fails, or if `HEALTH_WARN` has become `HEALTH_ERR`.
  */
 export function hashFailures(failed: readonly FailedCheck[]): readonly string[] {
-  return failed.filter(guardsEveryChange).flatMap(hashesOf).slice(0, maxKnown);
+  return failed.flatMap((one) => (guardsAll(one.check) ? hashesOf(one) : [])).slice(0, maxKnown);
 }
 
-function guardsEveryChange({ check }: FailedCheck): boolean {
-  return guardsAll(check);
-}
-
-function hashesOf({ check, objects }: FailedCheck): readonly string[] {
+function hashesOf({ check, objects }: CheckFailure): readonly string[] {
   const id = idOf(check);
   return objects.map((object) => `${id}${sha256(object).slice(0, 10)}`);
 }
@@ -54,11 +51,13 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
  * sysctl. If Ceph has `HEALTH_ERR` after m01 has got the sysctl, the check is worse, and m02 waits.
  */
 export function findWorseChecks({ journal, state }: RolloutScope): readonly FailedCheck[] {
-  const baseline = journal.carryover.checkBaseline;
-  const isNew = (hash: string) => baseline.kind === "recorded" && !baseline.failures.includes(hash);
-  return (state.checks ?? [])
-    .filter(guardsEveryChange)
-    .filter((failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
+  return (state.checks ?? []).filter((failed) => isWorse(failed, journal.carryover.checkBaseline));
+}
+
+/** Checks whether a failing check holds up even a change that takes no node down. */
+export function isWorse(failed: CheckFailure, baseline: Carryover["checkBaseline"] | undefined): boolean {
+  const isNew = (hash: string) => baseline?.kind === "recorded" && !baseline.failures.includes(hash);
+  return guardsAll(failed.check) && (obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
 }
 
 /** Lists the checks with `onFailure: revert` that passed before the latest change, and no longer do. */

@@ -5,7 +5,7 @@
  */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
-import { asWarning, type GateCode, type GateFinding } from "../../health/gate.ts";
+import { asWait, type GateCode, type GateFinding } from "../../health/gate.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
@@ -213,8 +213,4 @@ export function tolerateTransientErrors(
     return finding.severity === "error" && name !== undefined && (hasStarted || !refuses(obstacles[name]));
   };
   return findings.map((finding) => (isWaitedFor(finding) ? asWait(finding) : finding));
-}
-
-function asWait(finding: GateFinding): GateFinding {
-  return { ...asWarning(finding), hint: `The operation waits for this. ${finding.hint ?? ""}`.trim() };
 }

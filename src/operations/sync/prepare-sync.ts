@@ -188,7 +188,7 @@ function noteClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { cloc
   if (!work.isDisruptive || command.now || clock === undefined) return [];
 
   const closed = gateWindow(cluster, clock.now());
-  return closed ? [{ ...closed, severity: "info", evidence: [] }] : [];
+  return closed ? [{ ...closed, severity: "info", evidence: [], isAwaited: true }] : [];
 }
 
 /** Collects what `runRounds` needs to plan each round again, just before it starts. */

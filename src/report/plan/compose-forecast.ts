@@ -64,7 +64,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
   const obstacles = [
     ...reasonsText("⚠️", asksBecause ? [asksBecause] : []),
     ...reasonsText("⛔ **Blocked now:**", blockers),
-    ...reasonsText("⏳", delays),
+    ...reasonsText("⏳ **It would wait:**", delays),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
   const sentences = [
@@ -146,7 +146,7 @@ function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[
 }
 
 function reasonsText(label: string, reasons: readonly string[]): readonly string[] {
-  return reasons.length === 0 ? [] : [`${label} ${shortList([...new Set(reasons)].map(escapeMarkdown), 2, "; ")}.`];
+  return reasons.length === 0 ? [] : [`${label} ${shortList([...new Set(reasons)].map(escapeMarkdown), 8, "; ")}.`];
 }
 
 /** Names the command that helps now, unless the first sentence has it. */

@@ -96,7 +96,7 @@ function gateOnlyNode(
 
   const message = `The runner is on ${runnerNode}, the only node that can run it, so the operation stops before that node goes down`;
   const hint = "Run the command from a terminal, or on a runner outside the cluster.";
-  return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
+  return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint, isAwaited: true }];
 }
 
 /** Says what the tool that owns the configs finds after the upgrades of this plan. */

@@ -1,18 +1,16 @@
 /** Runs the user's checks for a plan. One that fails never refuses it: the plan says what the operation will do about it. */
-import { type Cluster, guardsAll, type HealthCheck } from "../../../desired/cluster/cluster.ts";
+import { type Cluster, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
-import { findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
+import { type CheckFailure, findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { meaningOf, obstacleOf } from "../../rules/obstacles.ts";
+import { isWorse } from "../../rules/failing-checks.ts";
+import { meaningOf } from "../../rules/obstacles.ts";
 import { type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
 
-interface FailingCheck {
-  readonly finding: GateFinding;
-  /** Undefined if no check could run. */
-  readonly check?: HealthCheck;
-}
+/** There is only a finding if no check could run. */
+type FailingCheck = CheckFailure | { readonly finding: GateFinding; readonly check?: undefined };
 
 /** Runs the checks that guard the plan's work once, if the operation changes a node in a rollout. */
 export async function findFailingChecks(
@@ -36,15 +34,24 @@ export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFind
   const { consents } = plan.intent;
   if (meaningOf("check_false", consents) === "accepted") return requireConsent("failing-checks", finding, consents);
 
-  const effect = `${describeEffect(failing, plan)} To go on without the checks, run \`<command> --allow failing-checks\`.`;
-  return { ...asWarning(finding), hint: finding.hint ? `${finding.hint} ${effect}` : effect };
+  const exempt = listExempt(failing, plan);
+  const isAwaited =
+    !failing.check || isWorse(failing, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
+  const effect = `${describeEffect(failing, exempt, isAwaited)} To go on without the checks, run \`<command> --allow failing-checks\`.`;
+  return { ...asWarning(finding), isAwaited, hint: finding.hint ? `${finding.hint} ${effect}` : effect };
 }
 
-function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan): string {
-  const { intent, nodesToRevert = [], replacedNodes = [], carryover } = plan;
+/** Lists the nodes whose change starts although the check fails. */
+function listExempt(
+  { check }: FailingCheck,
+  { intent, nodesToRevert = [], replacedNodes = [] }: ExecutablePlan,
+): readonly string[] {
   const rebooting = intent.nodes.flatMap(({ node, disrupts }) => (disrupts ? node.name : []));
   const unhindered = nodesToRevert.filter((name) => !rebooting.includes(name) || check?.onFailure === "revert");
-  const exempt = [...new Set([...(intent.repairs ?? []), ...replacedNodes, ...unhindered])];
+  return [...new Set([...(intent.repairs ?? []), ...replacedNodes, ...unhindered])];
+}
+
+function describeEffect({ check }: FailingCheck, exempt: readonly string[], isAwaited: boolean): string {
   if (check !== undefined && !guardsAll(check)) {
     const exception = exempt.length === 0 ? "" : ` The change of ${exempt.join(", ")} starts anyway.`;
     return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if that takes too long.${exception}`;
@@ -52,10 +59,6 @@ function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan):
   if (exempt.length > 0)
     return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
 
-  if (hasDisruptiveWork(plan) || obstacleOf(finding) === "check_unreadable") {
-    return "The operation waits for the check before each node, and pauses if that takes too long.";
-  }
-  if (carryover?.checkBaseline.kind === "recorded")
-    return "The operation waits for the check if the unfinished operation has broken it.";
+  if (isAwaited) return "The operation waits for the check before each node, and pauses if that takes too long.";
   return "These changes need no reboot, so the operation waits for the check only if it gets worse.";
 }

@@ -55,12 +55,12 @@ async function gateApps(
   const { observation } = plan.prepared;
   const overdue = carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missing = listMissing(await readAppStatuses(overdue, { ...source, observation }));
-  return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint: describeEffect(plan) }];
+  const isAwaited = plan.carryover?.evictedApps.some(({ isOverdue }) => isOverdue);
+  const hint = isAwaited ? describeWait(plan) : "The operation goes on without these apps.";
+  return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint, isAwaited }];
 }
 
-function describeEffect({ carryover, nodesToRevert = [] }: ExecutablePlan): string {
-  const waits = carryover?.evictedApps.some(({ isOverdue }) => isOverdue);
-  if (!waits) return "The operation goes on without these apps.";
+function describeWait({ nodesToRevert = [] }: ExecutablePlan): string {
   if (nodesToRevert.length > 0) return "The operation waits for these apps after the revert.";
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
 }

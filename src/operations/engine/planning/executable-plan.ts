@@ -158,8 +158,8 @@ function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFindi
 }
 
 /** Checks whether the plan has work for which every check has to pass: a node goes down, or Kubernetes is upgraded. */
-export function hasDisruptiveWork({ rollouts = [] }: ExecutablePlan): boolean {
-  return rollouts.some(({ tasks, isKubernetes }) =>
-    tasks.some(({ intent, unchanged }) => !unchanged && (isKubernetes || intent.disrupts)),
-  );
+export function hasDisruptiveWork({ rollouts = [] }: ExecutablePlan, exceptNodes: readonly string[] = []): boolean {
+  return rollouts
+    .flatMap(({ tasks, isKubernetes }) => tasks.filter(({ intent }) => isKubernetes || intent.disrupts))
+    .some(({ intent, unchanged }) => !unchanged && !exceptNodes.includes(intent.node.name));
 }
