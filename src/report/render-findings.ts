@@ -2,7 +2,7 @@
 
 import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
-import type { GateFinding } from "../health/gate.ts";
+import { errorsFirst, type GateFinding } from "../health/gate.ts";
 import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
 import { logText, shortLines } from "../shared/plain-text.ts";
 import { isAlert } from "./render-alerts.ts";
@@ -35,11 +35,11 @@ export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" |
 
 /** Writes one alert or plain paragraph for each finding. Of many with the same code, the later ones are folded. */
 export function composeFindings(findings: Findings): readonly Piece[] {
-  const byCode = Map.groupBy(errorsFirst(findings), ({ code, severity }) => `${severity} ${code}`);
+  const byCode = Map.groupBy(listShown(findings), ({ code, severity }) => `${severity} ${code}`);
   const crowds = [...byCode.values()].filter(isLarge);
   const folded = new Set(crowds.flatMap((crowd) => crowd.slice(1)));
 
-  const open = errorsFirst(findings).filter((finding) => !folded.has(finding));
+  const open = listShown(findings).filter((finding) => !folded.has(finding));
   return groupAlike(open).flatMap(({ finding, others }) => {
     const crowd = crowds.find(([first]) => first === finding) ?? [];
     return [composeFinding(finding, others), ...foldFindings(finding, crowd.slice(1))];
@@ -110,7 +110,7 @@ export function terminalFindings(
   options: TerminalOptions,
   { errorLabel = "refused:", maxEvidence = 8 } = {},
 ): readonly string[] {
-  return groupAlike(errorsFirst(findings)).map(({ finding, others }) => {
+  return groupAlike(listShown(findings)).map(({ finding, others }) => {
     const { code, message, evidence, hint } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
@@ -124,9 +124,5 @@ export function terminalFindings(
   });
 }
 
-/** Alerts have a section of their own. */
-function errorsFirst(findings: Findings): Findings {
-  return findings
-    .filter((finding) => !isAlert(finding))
-    .toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
-}
+/** Puts errors first, and leaves out the alerts, which have a section of their own. */
+const listShown = (findings: Findings): Findings => errorsFirst(findings).filter((finding) => !isAlert(finding));

@@ -71,14 +71,14 @@ function gatePerson({ prepared: { command, observation } }: ExecutablePlan, name
   };
 }
 
+const runsWithoutLock = { severity: "warning", message: "This operation runs without the cluster lock" } as const;
+
 function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFinding[] {
   const { command } = plan.prepared;
   const finding = { code: "lock_unavailable", evidence: [cause] } as const;
   if (plan.intent.traits.lock === "late") return [];
 
-  if (command.withoutLock) {
-    return [{ ...finding, severity: "warning", message: "This operation runs without the cluster lock" }];
-  }
+  if (command.withoutLock) return [{ ...finding, ...runsWithoutLock }];
   if (repairsApi(plan)) {
     const message = "No Kubernetes API server runs, so the repair starts without the cluster lock";
     const hint = "The repair waits a minute for the API first, and acquires the lock as soon as the API is back.";
@@ -92,9 +92,7 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
 /** Nobody can acquire the lock, so an unfinished operation keeps its journal, and doesn't block the repair. */
 function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan): readonly GateFinding[] {
   const finding = { code: "lock_unavailable", evidence: ["etcd has raised the NOSPACE alarm"] } as const;
-  if (command.withoutLock) {
-    return [{ ...finding, severity: "warning", message: "This operation runs without the cluster lock" }];
-  }
+  if (command.withoutLock) return [{ ...finding, ...runsWithoutLock }];
 
   const message = "The cluster lock can't be acquired, because etcd is out of space";
   return [{ ...finding, severity: "error", message, hint: defragmentHint(observation.nodes) }];
