@@ -9,6 +9,7 @@ import { extendDigest } from "../diff/digest-plan.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
 import { asWarning } from "../health/gate.ts";
 import type { Abortable } from "../health/probes.ts";
+import { summarizeBoot } from "../health/summarize-boot.ts";
 import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { UserError } from "../shared/errors.ts";
@@ -31,7 +32,7 @@ import { awaitSettled } from "./engine/resume.ts";
 import { releaseUnused } from "./execution/journal.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
 import type { Reason } from "./state/operation.ts";
-import { baselineOf, isDone, isFinished, type NodeRecord, type OperationRecord } from "./state/operation-record.ts";
+import { baselineOf, bootSecondsLeft, isDone, isFinished, type NodeRecord, type OperationRecord } from "./state/operation-record.ts";
 import { isStopped, stateOf } from "./state/operation-status.ts";
 
 export interface ContinueRequest {
@@ -80,7 +81,12 @@ export async function prepareResume(
   const findings = plan.prepared.findings
     .filter((finding) => !isOwnCordon(finding, plan.prepared))
     .map((finding) => (blocking.includes(finding) ? finding : asWarning(finding)));
-  const { prepared } = replaceFindings(plan, findings);
+  const limits = request.cluster.operations;
+  const isBooting = ({ phase, attempt }: NodeRecord) =>
+    phase.kind === "changing" && bootSecondsLeft(attempt?.disruption, limits, ports.clock.now()) > 0;
+  const booting = record.nodes.filter(isBooting).map(({ name }) => name);
+  const shown = summarizeBoot(findings, plan.prepared.observation, { booting, absent: plan.intent.absent });
+  const { prepared } = replaceFindings(plan, shown);
 
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };

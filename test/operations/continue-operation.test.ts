@@ -5,6 +5,8 @@ import type { ClusterLock } from "../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { nextImage, operateScene, portsOf } from "../support/world/operate-scene.ts";
+import { syncing } from "../support/world/sync-configs.ts";
+import type { World } from "../support/world/world.ts";
 
 const upgrade = `upgrade all --image ${nextImage}`;
 
@@ -152,6 +154,41 @@ describe("continueOperation() writes nothing", () => {
 
     await expect(resuming).rejects.toMatchObject({ code: "nothing_to_continue" });
     expect(world.log).toEqual(["acquire", "release"]);
+  });
+});
+
+describe("the plan of `continue` after a kill during a reboot", () => {
+  async function findingsAfterKill(change: (world: World) => unknown = () => undefined) {
+    const scene = await operateScene({
+      ...syncing({}, { talos: "v1.13.9" }),
+      faults: { m2: "kubelet-down" },
+    });
+    const { world } = scene;
+    const process = world.process("first");
+    process.afterWrite = (what) => {
+      process.dead = what === "reboot m2";
+    };
+    await scene.operate("sync", { process });
+    await change(world);
+    assert(world.record);
+
+    const { cluster, files } = scene.request("sync");
+    const request = { cluster, openFiles: async () => files, requester: "octocat" };
+    const ports = portsOf(world, world.process("second"), {});
+    return (await world.time.pass(prepareResume(world.record, request, ports, new AbortController())))?.findings;
+  }
+
+  it("says once that it waits for the node", async () => {
+    expect(await findingsAfterKill()).toMatchObject([
+      { severity: "info", message: expect.stringContaining("waits for m2") },
+    ]);
+  });
+
+  it.each<[string, (world: World) => unknown]>([
+    ["another node is unhealthy too", (world) => Object.assign(world.at("w1"), { kubeletReady: false })],
+    ["the node is overdue", (world) => world.time.elapse(3_600_000)],
+  ])("keeps the warnings if %s", async (_, change) => {
+    expect(await findingsAfterKill(change)).toContainEqual(expect.objectContaining({ code: "node_damaged" }));
   });
 });
 

@@ -55,6 +55,9 @@ export const nodeCodes = {
     severity: "error",
     when: "Talos or Kubernetes reports that a node isn't ready",
     fix: "Wait for it, or repair it first.",
+    otherCases: [
+      { severity: "info", when: "`continue` waits for a node that the operation has just rebooted", fix: "Nothing." },
+    ],
   },
   node_pressure: {
     areas: ["nodes"],
