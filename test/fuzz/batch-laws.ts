@@ -63,7 +63,7 @@ export class BatchLaws {
       afterWrite?.(what);
     };
 
-    const watchProgress = (progress: OperationProgress) => {
+    const watchProgress: RunOptions["onOperation"] = (progress) => {
       if (progress.state === "running") this.#executing.add(process);
       else this.#executing.delete(process);
       const started = startedAtFailure(progress);

@@ -282,9 +282,10 @@ describe("a check that guards only reboots", () => {
     ["a reboot", upgrade, "sync workers"],
     ["a Kubernetes upgrade", syncing({}, { kubernetes: "v1.34.2" }), "upgrade-k8s --accept-downtime"],
   ])("holds back %s, as the plan says", async (_, change, command) => {
-    const { world, operate } = await sceneOf(change, 2, backup);
+    const { world, operate, prepare } = await sceneOf(change, 2, backup);
     world.resources = () => withStatus({ ok: false });
-    const { state, findings } = (await operate(command))?.progress ?? {};
+    const { findings } = await prepare(command);
+    const { state } = (await operate(command))?.progress ?? {};
     expect([state, world.log.filter((line) => /^(apply|reboot)/.test(line))]).toEqual(["paused", []]);
     expect(findings?.find(({ code }) => code === "check_false")?.hint).toContain("only before it takes a node down");
   });

@@ -16,7 +16,7 @@ import type { OperationPlan } from "./planning/operation-spec.ts";
  */
 export function listShownAtStart(plan: OperationPlan): readonly GateFinding[] {
   const isWaitedFor = (finding: GateFinding) =>
-    finding.code === "outside_window" || (finding.severity !== "error" && obstacleOf(finding) !== undefined);
+    finding.severity !== "error" && (finding.isAwaited || obstacleOf(finding) !== undefined);
   return plan.findings.filter((finding) => !isWaitedFor(finding) && !isOwnCordon(finding, plan));
 }
 
@@ -30,12 +30,22 @@ export function listResolved(
   latest: ClusterObservation | undefined,
   { state }: ExecutionResult,
 ): readonly GateFinding[] {
-  if (latest === undefined && state !== "succeeded") return [];
+  const isConclusive = latest ? latest.kubernetes.kind === "read" : state === "succeeded";
+  if (!isConclusive) return [];
 
-  const keyOf = ({ code, node }: GateFinding) => `${code} ${node}`;
-  const before = new Set(gateCluster(observation).map(keyOf));
-  const now = new Set(latest && gateCluster(latest).map(keyOf));
-  return findings.filter((finding) => before.has(keyOf(finding)) && !now.has(keyOf(finding)));
+  const before = listProblems(observation);
+  const now = latest && listProblems(latest);
+  return findings.filter((finding) => before.has(keyOf(finding)) && !now?.has(keyOf(finding)));
+}
+
+const keyOf = ({ code, node }: Pick<GateFinding, "code" | "node">) => `${code} ${node}`;
+
+/** Returns the keys of the findings that an observation alone can confirm. */
+function listProblems(observation: ClusterObservation): ReadonlySet<string> {
+  const cordons = observation.nodes
+    .filter((observed) => findKubernetesNode(observed, observation.kubernetes)?.unschedulable)
+    .map(({ node }) => ({ code: "cordoned_by_other", node: node.name }) as const);
+  return new Set([...gateCluster(observation), ...cordons].map(keyOf));
 }
 
 /** Checks whether a finding is about a cordon that we have set, on a node that this plan returns to service. */

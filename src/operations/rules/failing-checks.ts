@@ -3,6 +3,7 @@
 import { guardsAll } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { CheckFailure } from "../../health/gates/run-checks.ts";
+import type { Carryover } from "../state/operation-record.ts";
 import { type ObstacleName, obstacleOf } from "./obstacles.ts";
 import type { Action, Decision, FailedCheck, ObservedState, Rollout, Wait } from "./rollout.ts";
 import { type ClusterAndActions, idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";

@@ -28,13 +28,15 @@ async function fleet(zones: string, operations: string, { settings = "", ...opti
   return { ...(await operateScene(all)), options: all };
 }
 
-/** Collects the nodes that start at the same time, as `w2 w3`. Nodes that end without a change don't count. */
+/** Collects the nodes that start at the same time, as `w2 w3`. Reverts, and nodes that end without a change, don't count. */
 function watchBatches({ world }: Scene) {
   const batches: { readonly at: number; readonly names: Set<string> }[] = [];
   let running = new Set<string>();
+  const done = new Set<string>();
   const onOperation: RunOptions["onOperation"] = ({ nodes }) => {
+    for (const { name, state } of nodes) if (state === "done") done.add(name);
     const now = new Set(nodes.filter(({ state }) => state === "running").map(({ name }) => name));
-    for (const name of [...now].filter((name) => !running.has(name))) {
+    for (const name of [...now].filter((name) => !running.has(name) && !done.has(name))) {
       const isTogether = now.size > 1 && world.time.now() - (batches.at(-1)?.at ?? 0) < 2000;
       if (!isTogether) batches.push({ at: world.time.now(), names: new Set() });
       batches.at(-1)?.names.add(name);

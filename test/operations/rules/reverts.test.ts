@@ -26,7 +26,7 @@ import { emptyJournal } from "../../support/journals.ts";
 import { type ClusterChanges, intent, node, observedCluster, silent } from "../../support/observed-cluster.ts";
 
 const names = ["c-m1", "c-m2", "c-m3"];
-const applying = (fields: readonly string[]) => [{ ...begin, fields }, write("apply")];
+const applying = (changedFields: readonly string[]) => [{ ...begin, changedFields }, write("apply")];
 const passing = [completeRevertible, checksPassed];
 const changing = applying(["flag", "sysctl"]);
 const done = [...changing, ...passing];

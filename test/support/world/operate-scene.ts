@@ -17,7 +17,6 @@ import {
   prepareOperation,
   type RunnerPlace,
 } from "../../../src/operations/operate.ts";
-import type { OperationProgress } from "../../../src/operations/state/operation.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
@@ -54,7 +53,7 @@ export interface RunOptions {
   readonly stop?: AbortSignal;
   readonly signal?: AbortSignal;
   readonly handOver?: (id: string) => Promise<void>;
-  readonly onOperation?: (progress: OperationProgress) => void;
+  readonly onOperation?: OperatePorts["onOperation"];
   readonly workflow?: { isPublic(): Promise<boolean> };
   readonly isPublished?: boolean;
   readonly revision?: string;

@@ -1,0 +1,75 @@
+import { describe, expect, it } from "vitest";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { describeEnding } from "../../src/report/notice/describe-ending.ts";
+import { readAftermath } from "../../src/report/notice/read-aftermath.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
+import { checkReports } from "../fuzz/report-laws.ts";
+import { operateScene, portsOf } from "../support/world/operate-scene.ts";
+import { syncing } from "../support/world/sync-configs.ts";
+
+const { signal } = new AbortController();
+const codesOf = (report: { readonly findings: readonly { readonly code: string }[] } | undefined) =>
+  report?.findings.map(({ code }) => code);
+
+describe("the final report", () => {
+  it("omits a check that has recovered", async () => {
+    const { world, prepare, operate } = await operateScene({
+      settings: "    checks: [{ apiVersion: v1, kind: CephCluster, expr: status.ok }]\n",
+    });
+    const recoversAt = world.time.now() + 60_000;
+    world.resources = () => [{ status: { ok: world.time.now() > recoversAt } }];
+
+    expect(codesOf(await prepare("reboot w1"))).toEqual(["check_false"]);
+    expect((await operate("reboot w1"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
+  });
+
+  it.each([
+    { later: undefined, codes: [] },
+    { later: "other", codes: ["cordoned_by_other"] },
+  ] as const)("shows $codes if a manual cordon ends as $later", async ({ later, codes }) => {
+    const { world, operate } = await operateScene();
+    world.at("w1").cordon = "other";
+    world.time.after(20_000, () => Object.assign(world.at("w1"), { cordon: later }));
+
+    expect(codesOf((await operate("reboot w1"))?.progress)).toEqual(codes);
+  });
+
+  it("treats an abort during an image pull as a normal ending", async () => {
+    const { world, operate, request } = await operateScene(syncing({}, { talos: "v1.13.9" }));
+    const { lock } = portsOf(world, world.process("other"), {}).write;
+    world.pullMs = 200_000;
+    const onOperation = ({ nodes }: OperationProgress) => {
+      if (nodes[0]?.steps.at(-1)?.name === "pull") void lock.requestAbort("alice", { signal });
+    };
+    const { progress } = (await operate("upgrade all", { onOperation })) ?? expect.unreachable();
+
+    checkReports(progress, world, request("sync").cluster);
+    expect([progress.state, describeEnding(progress, { reader: inComment })]).toEqual(["cancelled", undefined]);
+    expect(renderProgress(progress, { now: 0, docsUrl: "https://example.com" })).not.toContain("troubleshooting");
+  });
+
+  it("says so if a node has become reachable before the notification", async () => {
+    const { world, operate, request } = await operateScene({ faults: { w1: "never-returns" } });
+    const result = (await operate("reboot w1")) ?? expect.unreachable();
+    world.reboot(Object.assign(world.at("w1"), { fault: undefined }));
+    await world.time.elapse(600_000);
+
+    const ports = portsOf(world, world.process("other"), {});
+    const context = { ...ports, cluster: request("sync").cluster, reader: inComment, signal };
+    const aftermath = await world.time.pass(readAftermath(result, context));
+    expect(describeEnding(result.progress, context, aftermath)?.text).toContain("Reachable again since then: w1.");
+  });
+});
+
+it("shows a node as done only after its last round", async () => {
+  const { operate } = await operateScene(syncing({}, { talos: "v1.13.9", kubernetes: "v1.34.2" }));
+  const states: string[] = [];
+  await operate("sync", {
+    onOperation: ({ nodes: [worker] }) => {
+      if (worker && worker.state !== states.at(-1)) states.push(worker.state);
+    },
+  });
+
+  expect(states).toEqual(["waiting", "running", "partly-done", "running", "done"]);
+});
