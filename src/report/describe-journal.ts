@@ -12,7 +12,7 @@ import {
   nextRunMs,
   type OperationRecord,
 } from "../operations/state/operation-record.ts";
-import { pauseReasonOf, pauseTimeOf, stateOf } from "../operations/state/operation-status.ts";
+import { pauseReasonOf } from "../operations/state/operation-status.ts";
 import { shortList } from "../shared/plain-text.ts";
 
 export interface JournalContext {
@@ -39,19 +39,25 @@ const waitsFor: Readonly<Record<string, string>> = {
 export function describeJournal(record: OperationRecord, context: JournalContext): JournalSummary {
   if (context.isRunning) return { kind: "running", text: `running${onNodes(record, "changing", "reverting")}` };
 
-  if (record.status.kind === "discarded") return { kind: "stopped", text: `given up by ${record.status.by}` };
-
+  const { status } = record;
   const openNodes = onNodes(record, "changing", "failed", "reverting");
-  if (stateOf(record) === "failed") return { kind: "stopped", text: `failed${openNodes}` };
-  if (record.status.kind === "interrupted") return { kind: "stopped", text: `interrupted${openNodes}` };
-  if (stateOf(record) === "cancelled") return { kind: "stopped", text: `stopped${openNodes}` };
-  if (stateOf(record) === "running") return describeLoss(`interrupted${openNodes}`, record, context);
-  if (stateOf(record) === "handed-over") {
-    const isExpected = record.approval !== undefined && context.now - pauseTimeOf(record) < nextRunMs;
-    return { kind: isExpected ? "waiting" : "stopped", text: "waits for another runner" };
+  switch (status.kind) {
+    case "discarded":
+      return { kind: "stopped", text: `given up by ${status.by}` };
+    case "cancelled":
+      return { kind: "stopped", text: `stopped${openNodes}` };
+    case "running":
+    case "recovering":
+      return describeLoss(`interrupted${openNodes}`, record, context);
+    case "handed-over": {
+      const isExpected = record.approval !== undefined && context.now - status.at < nextRunMs;
+      return { kind: isExpected ? "waiting" : "stopped", text: "waits for another runner" };
+    }
+    case "paused":
+      return describePause(record, context);
+    default:
+      return { kind: "stopped", text: `${status.kind}${openNodes}` };
   }
-  if (awaitsNextRun(record, context.now)) return { kind: "waiting", text: "approved, continues in the next run" };
-  return describePause(record, context);
 }
 
 function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind"][]): string {
@@ -73,6 +79,8 @@ function resumesByItself(record: OperationRecord, cluster: JournalContext["clust
 }
 
 function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
+  if (awaitsNextRun(record, now)) return { kind: "waiting", text: "approved, continues in the next run" };
+
   const pausedFor = pauseReasonOf(record) ?? "";
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
   if (!resumesByItself(record, cluster, window?.opensAt ?? now)) {

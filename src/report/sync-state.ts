@@ -1,10 +1,10 @@
 /** What is on its way from Git to the nodes, and what is stuck. The dashboard and the drift check both read this. */
 
 import type { LockState } from "../operations/ports/cluster-lock.ts";
+import { listUnsettled } from "../operations/state/derive-progress.ts";
 import type { LastApplied, Trial } from "../operations/state/merge-schema.ts";
-import { isUnsettled } from "../operations/state/node-attempt.ts";
 import { isWaiting, type OperationRecord } from "../operations/state/operation-record.ts";
-import { stateOf } from "../operations/state/operation-status.ts";
+import { type OperationStatus, stateOf } from "../operations/state/operation-status.ts";
 import { describeJournal, type JournalContext } from "./describe-journal.ts";
 
 export interface SyncState {
@@ -68,14 +68,19 @@ export const journalOf = (lock: LockState) => (lock.kind === "person" ? lock.sus
 
 /** Checks whether an operation has failed, was interrupted, has waited too long, or was stopped in the middle of a node. */
 export function isStuck(record: OperationRecord): boolean {
-  const { kind } = record.status;
-  if (kind === "cancelled") return listUnsettled(record).length > 0;
-  return kind === "failed" || kind === "interrupted" || isWaiting(record);
-}
-
-/** Names the nodes that an operation has begun to change, and hasn't finished. */
-export function listUnsettled(record: OperationRecord): readonly string[] {
-  return record.nodes.filter((entry) => entry.fault === "failed" || isUnsettled(entry)).map(({ name }) => name);
+  const byStatus: Record<OperationStatus["kind"], boolean> = {
+    failed: true,
+    interrupted: true,
+    cancelled: listUnsettled(record).length > 0,
+    paused: isWaiting(record),
+    "handed-over": false,
+    running: false,
+    recovering: false,
+    succeeded: false,
+    refused: false,
+    discarded: false,
+  };
+  return byStatus[record.status.kind];
 }
 
 /** Groups the nodes that differ for the same reason. */

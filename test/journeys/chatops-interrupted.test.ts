@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { approvalBy, isProgress, operationId, statesIn } from "../support/comment-facts.ts";
+import { dashboardRequiresAction } from "../support/dashboard-verdict.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
@@ -37,6 +38,7 @@ describe.concurrent("an interrupted operation", () => {
       ],
     });
     expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 1/2"]);
+    expect(dashboardRequiresAction(scene.repository)).toBe(true);
     expect(answer.jobs.at(-1)?.step?.post).toMatchObject({ log: "" });
     expect(bootsOf(scene).map((boot, index) => boot !== before[index])).toEqual([false, true, false]);
   });
@@ -54,6 +56,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(Object(lease?.["spec"]).holderIdentity).toBeFalsy();
     expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 0/1"]);
     expect(answer.comments.at(-1)).toContain("`interrupted`");
+    expect(dashboardRequiresAction(scene.repository)).toBe(true);
     expect(answer.comments.at(-1)).toContain("/talos continue");
     const after = await scene.answer(scene.say(copyCommand(answer.comments.join(), "continue")));
     expect(statesIn(after.comments[1])).toEqual(["done"]);
@@ -109,6 +112,7 @@ describe.concurrent("an interrupted operation", () => {
     await node.setFault(undefined);
 
     const stopped = await running;
+    expect(states(stopped)).toEqual(["plan done", "operate done"]);
     expect(statesIn(stopped.comments)).toEqual(["stopped 1/3"]);
     expect(JSON.parse(outputs(stopped)["result"] ?? "").reason).toMatchObject({ code: "cancelled", by: "alice" });
     expect((await scene.answer(abort)).comments).toEqual([expect.stringMatching(operationId)]);

@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Notice } from "../../src/operations/ports/notifier.ts";
 import { isUnderWay } from "../../src/report/operation/command-status.ts";
+import { dashboardRequiresAction } from "../support/dashboard-verdict.ts";
 import {
   type NoticeOptions,
   type NoticeScene,
@@ -86,6 +87,7 @@ describe.concurrent("an operation", () => {
     const message = { event, code, cluster: "main" };
     expect(scene.messages()).toMatchObject(event === undefined ? [] : [message]);
     expect(scene.pull.issue.comments.filter(({ body }) => isUnderWay(body, { cluster: "main" }))).toEqual([]);
+    expect(dashboardRequiresAction(scene.repository)).toBe(event !== undefined);
 
     scene.expireLock();
     const { operations } = JSON.parse((await scene.cli("history", "--json")).stdout);

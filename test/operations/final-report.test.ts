@@ -1,27 +1,68 @@
 import { describe, expect, it } from "vitest";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
-import { inComment } from "../../src/report/complete-hint.ts";
+import { inComment, inTerminal } from "../../src/report/complete-hint.ts";
 import { describeEnding } from "../../src/report/notice/describe-ending.ts";
 import { readAftermath } from "../../src/report/notice/read-aftermath.ts";
 import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { checkReports } from "../fuzz/report-laws.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
-import { syncing } from "../support/world/sync-configs.ts";
+import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 
 const { signal } = new AbortController();
+const cephCheck = "    checks: [{ apiVersion: v1, kind: CephCluster, expr: status.ok }]\n";
 const codesOf = (report: { readonly findings: readonly { readonly code: string }[] } | undefined) =>
   report?.findings.map(({ code }) => code);
 
 describe("the final report", () => {
   it("omits a check that has recovered", async () => {
-    const { world, prepare, operate } = await operateScene({
-      settings: "    checks: [{ apiVersion: v1, kind: CephCluster, expr: status.ok }]\n",
-    });
+    const { world, prepare, operate } = await operateScene({ settings: cephCheck });
     const recoversAt = world.time.now() + 60_000;
     world.resources = () => [{ status: { ok: world.time.now() > recoversAt } }];
 
     expect(codesOf(await prepare("reboot w1"))).toEqual(["check_false"]);
     expect((await operate("reboot w1"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
+  });
+
+  it.each([
+    { recoversMs: 20_000, codes: [] },
+    { recoversMs: 86_400_000, codes: ["check_false"] },
+  ])("shows $codes for an accepted check that fails for $recoversMs ms", async ({ recoversMs, codes }) => {
+    const { world, operate } = await operateScene({ settings: cephCheck });
+    const recoversAt = world.time.now() + recoversMs;
+    world.resources = () => [{ status: { ok: world.time.now() > recoversAt } }];
+
+    expect(codesOf((await operate("reboot w1 --allow failing-checks"))?.progress)).toEqual(codes);
+  });
+
+  it("keeps a check that broke before an abort", async () => {
+    const { world, operate } = await operateScene({ settings: cephCheck });
+    const { lock } = portsOf(world, world.process("other"), {}).write;
+    world.resources = () => [{ status: { ok: !world.log.includes("reboot w1") } }];
+    world.time.after(400_000, () => void lock.requestAbort("alice", { signal }));
+
+    const { reason } = (await operate("reboot all"))?.progress ?? {};
+    expect(reason).toMatchObject({ by: "alice", message: expect.stringContaining("CephCluster") });
+  });
+
+  it("omits a staged config that the reboot has activated", async () => {
+    const { prepare, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+    await operate("apply w1 --mode staged");
+
+    expect(codesOf(await prepare("reboot w1"))).toEqual(["staged_config"]);
+    expect(codesOf((await operate("reboot w1"))?.progress)).toEqual([]);
+  });
+
+  it("requires action if a stop leaves an inherited change unverified", async () => {
+    const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+    const process = world.process("killed");
+    process.afterWrite = (what) => {
+      process.dead ||= what.startsWith("apply");
+    };
+    await operate("sync", { process });
+    await world.time.elapse(120_000);
+
+    const { progress } = (await operate("reboot m2", { stop: AbortSignal.abort() })) ?? expect.unreachable();
+    expect(describeEnding(progress, { reader: inTerminal })?.title).toContain("on w1");
   });
 
   it.each([

@@ -42,9 +42,10 @@ export async function showEndingOnDashboard(ending: Ending, cluster: Cluster, jo
   if (!cluster.dashboard || ending.state === "refused" || canWait) return;
 
   const sections = onlyClean(composeEnding(ending, sectionContext(cluster, job)), job);
-  await publisher.postProgress((github, abortable) =>
-    updateDashboard(github, dashboardOf(cluster, sections, publisher), abortable),
-  );
+  await publisher.postProgress(async (github, abortable) => {
+    if (!runsOn(await readDefaultBranch(github, abortable), job)) return;
+    await updateDashboard(github, dashboardOf(cluster, sections, publisher), abortable);
+  });
 }
 
 async function update(
@@ -53,11 +54,10 @@ async function update(
   read: (cluster: Cluster, branch: Branch) => Promise<Sections>,
 ) {
   const { publisher, repository } = job;
-  const { github, run, signal } = repository;
+  const { github, signal } = repository;
   try {
     const { name, sha } = await readDefaultBranch(github, { signal });
-    // A branch's copy of the workflow may have the credentials of another cluster.
-    if (run.ref !== `refs/heads/${name}`) return;
+    if (!runsOn({ name, sha }, job)) return;
 
     const { clusters } = await repository.settingsAt(sha);
     for (const cluster of clusters.filter((one) => one.dashboard && names.includes(one.name))) {
@@ -72,6 +72,9 @@ async function update(
     publisher.log[level](`The dashboard isn't up to date. ${message}`);
   }
 }
+
+/** Checks the run's branch. Another branch's copy of the workflow may have the credentials of another cluster. */
+const runsOn = ({ name }: Branch, { repository }: Job) => repository.run.ref === `refs/heads/${name}`;
 
 function onlyClean(sections: Sections, { publisher }: Job): Sections {
   const entries = Object.entries(sections).filter(([, text]) => text !== undefined);

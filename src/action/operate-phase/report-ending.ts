@@ -30,7 +30,8 @@ export interface EndingContext {
 /**
  * Updates the operation's comment, sends the notifications, and updates the dashboard.
  *
- * `statusOf` in describe-ending.ts decides whether an ending requires action, for all three.
+ * `statusOf` in describe-ending.ts decides whether an ending requires action. When the dashboard is refreshed later,
+ * `isStuck` decides that from the stored journal. test/fuzz/report-laws.ts checks that the two agree.
  * @param writeComment writes the final comment, if the operation has one. Its result is returned.
  */
 export async function reportEnding<Written extends { readonly commentUrl?: string }>(

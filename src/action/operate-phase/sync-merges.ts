@@ -54,16 +54,21 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
 
   const operation = toOperation(sync, planned, branch, repository);
   const onEarlierAbort = (abortedAt: number) => refuseRecordedAbort(abortedAt, operation.context);
+  const refuseIfAborted = async () => {
+    if (isReviewed) await refuseCommentedAbort(cluster, operation.context);
+  };
   const verified = {
     ...operation,
     ports: { ...syncPorts(sync, branch), ...(isReviewed && { onEarlierAbort }) },
     runAgain: () => runAgain(repository),
     // Only a reviewed sync queues for the lock.
-    verifyAgain: async () => void (await verifyAt((await readBranch(repository)).sha)),
+    verifyAgain: async () => verifyAt((await readBranch(repository)).sha).then(refuseIfAborted),
   };
   cancel.enableGracePeriod();
 
-  const outcome = await executeCommand(verified, job, cancel).catch(toRefusal);
+  const outcome = await refuseIfAborted()
+    .then(() => executeCommand(verified, job, cancel))
+    .catch(toRefusal);
   const { state, progress, error } = outcome;
   const end = progress ?? { state, nodes: [], reason: error };
   // A hiccup or another run can come between the decision and the start. A new decision deals with both.
@@ -102,7 +107,6 @@ async function verifyReview(
   const subject = { command: recordedCommand({ command: "sync" }), risk: "change", cluster, digest } as const;
   const context = openCommand({ author: push.by, lines: [] }, repository);
   const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
-  await refuseCommentedAbort(cluster, context);
 
   const people = { pullRequest: push.pull?.number, requester: push.by, approvedBy };
   return {

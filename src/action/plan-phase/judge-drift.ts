@@ -11,16 +11,11 @@ import { recordedCommand } from "../../operations/continue-operation.ts";
 import { type Comparison, compareStates } from "../../operations/on-merge/compare-states.ts";
 import { findDeliveries } from "../../operations/rules/interrupted-change.ts";
 import type { Conflict } from "../../operations/rules/last-applied.ts";
+import { listUnsettled } from "../../operations/state/derive-progress.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { definitionOf } from "../../operations/table.ts";
 import type { JournalContext } from "../../report/describe-journal.ts";
-import {
-  type Difference,
-  listUnsettled,
-  type PendingOperation,
-  pendingOperation,
-  type SyncState,
-} from "../../report/sync-state.ts";
+import { type Difference, type PendingOperation, pendingOperation, type SyncState } from "../../report/sync-state.ts";
 
 export interface Explanations extends Pick<SyncState, "push" | "isAborted">, Pick<Comparison, "conflicts" | "changes"> {
   readonly operation?: PendingOperation;

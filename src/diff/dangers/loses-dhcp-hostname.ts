@@ -21,7 +21,9 @@ export function losesDhcpHostname({ live, desired, address }: ConfigPair): boole
     return usedDefault && (after.hasStaticMainLink || (!after.hasDefault && !after.requestsByV4));
   }
 
-  if (before.clients.every((client) => after.clients.includes(client))) return false;
+  // With default DHCP, a link without an explicit client may supply the hostname.
+  const keepsClients = before.clients.every((client) => after.clients.includes(client));
+  if (keepsClients && !before.hasDefault) return false;
 
   const stillRequests = before.requestsByV4 ? after.requestsByV4 || after.hasDefaultOnAllLinks : after.requestsByV6;
   return !stillRequests || (after.hasStaticMainLink && !before.hasStaticMainLink);

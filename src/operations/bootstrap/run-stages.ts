@@ -26,7 +26,8 @@ const hint = "Run `<command>` to resume.";
 export async function runStages(stages: readonly SelectedStage[], execution: Execution): Promise<ExecutionResult> {
   try {
     for (const selected of stages) {
-      if (checkStop(execution)) return cancelled(`Stopped before the stage ${selected.name}`);
+      const stop = checkStop(execution)?.reason;
+      if (stop) return cancelled(`Stopped before the stage ${selected.name}`, stop.by);
       const done = selected.done ?? (await runUnlessDone(selected, execution));
       if (done !== undefined) execution.progress.skip(undefined, selected.name, done);
     }
@@ -40,8 +41,8 @@ export async function runStages(stages: readonly SelectedStage[], execution: Exe
   }
 }
 
-function cancelled(message: string): ExecutionResult {
-  return { state: "cancelled", reason: { code: "cancelled", message, hint } };
+function cancelled(message: string, by?: string): ExecutionResult {
+  return { state: "cancelled", reason: { code: "cancelled", message, hint, by } };
 }
 
 /**

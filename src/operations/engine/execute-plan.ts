@@ -35,7 +35,7 @@ import { pauseReasonOf, type StatusEvent, transitionStatus } from "../state/oper
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
-import { listResolved, listShownAtStart } from "./current-findings.ts";
+import { listShownAtEnd, listShownAtStart } from "./current-findings.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./planning/operation-spec.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
@@ -113,7 +113,8 @@ function headerOf({ id, spec, startedAt, previous }: Omit<OperationContext, "pro
 export function refuse(context: OperationContext, reason: Reason): OperationResult {
   const { prepared } = context.plan;
   const event = { kind: "end", state: "refused", at: context.ports.clock.now() } as const;
-  const progress = context.progress.end(transitionStatus(journalBeforeStart(context), event), reason);
+  const journal = { ...journalBeforeStart(context), nodes: context.previous?.nodes ?? [] };
+  const progress = context.progress.end(transitionStatus(journal, event), reason, listShownAtStart(prepared));
   return { progress: createProgressRedactor(prepared)(progress), prepared };
 }
 
@@ -273,10 +274,9 @@ interface LockedContext extends OperationContext {
 async function executeAndClose(context: LockedContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
+  const findings = await listShownAtEnd(plan.prepared, result, execution);
   const ended = await close(result, execution.journal, context);
-  const lastObservation = execution.observer.latest();
-  const resolved = listResolved(plan.prepared, lastObservation, ended);
-  const last = progress.end(execution.journal.current(), ended.reason, resolved);
+  const last = progress.end(execution.journal.current(), ended.reason, findings);
   if (ended.bug !== undefined) throw ended.bug;
 
   const { prepared } = plan;
@@ -285,7 +285,7 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
   return {
     progress: createProgressRedactor(prepared)(last),
     prepared,
-    lastObservation,
+    lastObservation: execution.observer.latest(),
     snapshot,
     suggestedChange: suggested && prepared.redactor.data(suggested),
   };

@@ -5,6 +5,7 @@ import type { Clock } from "../ports/clock.ts";
 import { type DisplayedJournal, deriveProgress } from "../state/derive-progress.ts";
 import type { ExpectedBatch } from "../state/estimate-time.ts";
 import type { NodeProgress, OperationProgress, Reason, StepName, StepProgress } from "../state/operation.ts";
+import { isLateWarning } from "../state/operation.ts";
 import { trackTimeLeft } from "./track-time-left.ts";
 
 /** Sets the progress text of the current step. */
@@ -30,8 +31,8 @@ export interface ProgressLog {
 export interface ProgressRecorder extends ProgressLog {
   /** Derives the display from a newer journal. */
   follow(journal: DisplayedJournal): void;
-  /** Publishes the final progress without the findings that are resolved, and returns it. */
-  end(journal: DisplayedJournal, reason: Reason | undefined, resolved?: readonly GateFinding[]): OperationProgress;
+  /** Publishes the final progress and returns it. `planFindings` replaces the findings that the progress started with. */
+  end(journal: DisplayedJournal, reason: Reason | undefined, planFindings: readonly GateFinding[]): OperationProgress;
 }
 
 export interface OpenStep {
@@ -129,9 +130,9 @@ export function recordProgress(
       const { notes = [] } = progress;
       if (!notes.includes(text)) change({ ...progress, notes: [...notes, text] });
     },
-    end: (last, reason, resolved = []) => {
+    end: (last, reason, planFindings) => {
       journal = last;
-      const findings = progress.findings.filter((finding) => !resolved.includes(finding));
+      const findings = [...planFindings, ...progress.findings.filter(isLateWarning)];
       change({ ...progress, ...(reason && { reason }), findings, endedAt: clock.now() });
       return progress;
     },

@@ -5,10 +5,9 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
-import { listMissing } from "../../health/apps/read-app-statuses.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { awaitApps, settleApps } from "./await-apps.ts";
-import { awaitSilent, blameRestart, findDegraded, findRestarted, firstBroken } from "./changed-nodes.ts";
+import { awaitSilent, blameRestart, describeLate, findDegraded, findRestarted, firstBroken } from "./changed-nodes.ts";
 import {
   awaitChecks,
   findBrokenChecks,
@@ -103,9 +102,14 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
   if (stop === undefined) return undefined;
   if (running.size > 0) return waitForActions;
 
-  const problems = [...findDegraded(scope), ...findWorseChecks(scope), ...listMissing(scope.state.apps)];
-  const isOver = head === undefined && problems.length === 0;
-  return isOver ? undefined : { kind: "cancel", reason: stop };
+  const problems = [
+    ...[...findDegraded(scope)].map(([{ name }, [symptom]]) => describeLate(name, symptom?.text)),
+    ...[...findWorseChecks(scope).map(toWait), ...awaitApps(scope.state.apps)].map(({ message }) => message),
+  ];
+  if (head === undefined && problems.length === 0) return undefined;
+
+  // The operation's own change may have caused these problems, so the report must not hide them.
+  return { kind: "cancel", reason: { ...stop, message: [stop.message, ...problems.slice(0, 3)].join(". ") } };
 }
 
 /** Every changed node has to be healthy before the next one changes, because a change can fail late. */

@@ -33,7 +33,13 @@ export function deriveProgress(log: OperationProgress, journal: DisplayedJournal
     const state = nodeStateOf(entries.get(node.name) ?? newEntry(node.name, "command"), journal, node.steps);
     return state === node.state ? node : { ...node, state };
   });
-  return { ...log, state: stateOf(journal), nodes };
+  const state = stateOf(journal);
+  return { ...log, state, nodes, unsettledNodes: state === "cancelled" ? listUnsettled(journal) : undefined };
+}
+
+/** Lists the nodes that an operation has failed on, or has left in the middle of a change. */
+export function listUnsettled({ nodes }: DisplayedJournal): readonly string[] {
+  return nodes.filter((entry) => entry.fault === "failed" || isUnsettled(entry)).map(({ name }) => name);
 }
 
 /**

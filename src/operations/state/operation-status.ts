@@ -1,4 +1,10 @@
-/** The state machine of a whole operation. `node-lifecycle.ts` has the state machine of each node. */
+/**
+ * The state machine of a whole operation. `node-lifecycle.ts` has the state machine of each node.
+ *
+ * To add an ending, add its kind to `statusSchema` and its event here. The compiler then asks for its public state in
+ * `stateOf`, and whether it requires action in `isStuck`. The public states are a fixed part of the result JSON, so
+ * `statusOf` tells the new ending apart by the code of its reason.
+ */
 import type { OperationState } from "./operation.ts";
 import type { OperationRecord } from "./operation-record.ts";
 

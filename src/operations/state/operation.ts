@@ -144,6 +144,8 @@ export interface OperationProgress {
   readonly steps: readonly StepProgress[];
   /** In execution order. */
   readonly nodes: readonly NodeProgress[];
+  /** After a cancellation: the nodes that are in the middle of a change, including inherited ones outside `nodes`. */
+  readonly unsettledNodes?: readonly string[];
   readonly findings: readonly GateFinding[];
   /** Sentences for the report that need nobody to act, such as what couldn't be checked. */
   readonly notes?: readonly string[];

@@ -46,7 +46,7 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
 /** Writes the sections about the nodes and the history after an operation has ended, without a reading of the cluster. */
 export function composeEnding(ending: Ending, context: SectionContext): Sections {
   const status = statusOf(ending, inComment);
-  const line = `${codeSpan(ending.command)} ${statuses[status].phrase || "has stopped"}.`;
+  const line = `The last operation ${statuses[status].phrase || "has stopped"}.`;
   const advice = advise("Comment `status` to see the nodes.", context);
   return {
     nodes: packSection([paragraph(statusLine(status, `${line} ${advice}`), "the operation")], "Reported", context),

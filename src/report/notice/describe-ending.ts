@@ -105,7 +105,7 @@ export function statusOf(ending: Ending, reader: Reader): Status {
       // It has a reason if no run could take over.
       return reason ? "stuck" : "waits";
     case "cancelled": {
-      const isBetweenNodes = !nodesOf(ending).some((node) => node.state === "failed");
+      const isBetweenNodes = unsettledNodesOf(ending).length === 0;
       const wasAskedFor = isInTerminal || reason?.by !== undefined;
       return wasAskedFor && isBetweenNodes ? "ended" : "interrupted";
     }
@@ -130,7 +130,7 @@ function titleOf(ending: Ending, status: Status, { waitsFor }: Aftermath): strin
 function findStoppedNode(ending: Ending): string | undefined {
   const nodes = nodesOf(ending);
   const halfway = nodes.find(({ state, reason }) => state === "running" || reason !== undefined);
-  return (nodes.find(({ state }) => state === "failed") ?? halfway)?.name;
+  return (nodes.find(({ state }) => state === "failed") ?? halfway)?.name ?? unsettledNodesOf(ending)[0];
 }
 
 /** Without an observation, an operation that has stopped may have left the cluster in any state. */
@@ -149,6 +149,10 @@ function describeChange(ending: Ending, { changes = new Map() }: Aftermath): str
 
   const isForAll = new Set(changes.values()).size === 1;
   return `The plan${isForAll ? "" : ` for ${node}`}: ${shorten(change, 100)}.`;
+}
+
+function unsettledNodesOf(ending: Ending): readonly string[] {
+  return ("nodes" in ending && ending.unsettledNodes) || [];
 }
 
 function nodesOf(ending: Ending) {

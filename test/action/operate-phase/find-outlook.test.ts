@@ -4,7 +4,7 @@ import { describeOutlook } from "../../../src/report/operation/describe-outlook.
 
 const given = { at: Date.parse("2026-11-01T08:30:00Z"), requester: { login: "alice", id: 1 }, approvedBy: ["bob"] };
 const unscheduled = { ...given, kind: "command", approvalSettings: "" } as const;
-const approval = { ...unscheduled, desired: "" };
+const approval = { ...unscheduled, desiredStateHash: "" };
 
 const scheduled = "The next scheduled run tries again. To try now, comment `/talos continue`.";
 const byCommand = "This operation doesn't resume by itself. When the cause is gone, comment `/talos continue`.";

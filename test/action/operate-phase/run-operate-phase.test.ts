@@ -122,12 +122,13 @@ it.each(["comment", "cluster"])("syncMerges() obeys an abort during the review t
 
   if (source === "comment") {
     world.comment(repository.issues.get(1) ?? expect.unreachable(), { author: "alice", body: "/talos abort" });
-    await expect(syncMerges(job, cancel)).rejects.toMatchObject({ code: "cancelled" });
   } else {
     vi.spyOn(lock, "read").mockResolvedValue({ kind: "free", abortedAt: Date.now() - 30_000 });
-    await syncMerges(job, cancel);
-    expect(job.publisher.failures).toEqual([expect.stringContaining("an abort reached the cluster")]);
   }
+
+  await syncMerges(job, cancel);
+  expect([...repository.checkRuns.values()].map(({ conclusion }) => conclusion)).toContain("cancelled");
+  expect(job.publisher.failures).toEqual([]);
 });
 
 describe("after queueing for the lock,", () => {

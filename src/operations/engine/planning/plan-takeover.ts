@@ -37,7 +37,7 @@ import { failedChangeOf, findReverts } from "./plan-revert.ts";
 
 interface TakeoverContext {
   readonly cluster: Pick<Cluster, "checks">;
-  /** The values that the unfinished operation changed, if it failed and the new plan may be compared with them. */
+  /** The hashes of `Inheritance.failedChange`, unless a pull request could use a comparison with them to guess a secret. */
   readonly failedValues: ChangedValues | undefined;
   /** The new operation is an automatic sync. */
   readonly isUnattended: boolean | undefined;
@@ -78,6 +78,7 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
       evictedApps: inheritApps(found, nodesToRevert.length > 0, context),
       formerPodHosts,
       inconclusiveAttempts,
+      // `withJobs` drops these Jobs with a warning if the new operation is unable to run them.
       afterJobsDue: found.carryover.afterJobsDue,
       runningHook: found.carryover.runningHook,
     },
@@ -87,8 +88,8 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
 /**
  * Returns the evicted apps that the new operation waits for before it drains another node.
  *
- * If a user stopped the old operation before this command, don't wait for the overdue apps again. An automatic sync still
- * waits. A revert marks all apps as overdue, so that it only waits for them after it has finished.
+ * If the old operation was aborted or interrupted before this command, don't wait for the overdue apps again. An
+ * automatic sync still waits. A revert marks all apps as overdue, so that it only waits for them after it has finished.
  */
 function inheritApps(found: OperationRecord, isRevert: boolean, { isUnattended }: TakeoverContext) {
   const skipsOverdue = !isUnattended && (found.status.kind === "discarded" || stateOf(found) === "cancelled");
@@ -122,7 +123,7 @@ function findReplacedNodes({ intent, prepared }: ExecutablePlan, reverts: readon
   const onlyAppliesConfigs = intent.traits.appliesConfig && !prepared.taskKinds?.includes("kubernetes");
   const changing = new Set(prepared.nodes.flatMap(({ node, unchanged }) => (unchanged ? [] : node.name)));
 
-  const isFix = ({ node: { name }, disrupts }: NodeIntent) => {
+  const getsAnotherChange = ({ node: { name }, disrupts }: NodeIntent) => {
     if (reverts.includes(name)) return true;
 
     // The unfinished operation may have been the fix itself.
@@ -132,7 +133,7 @@ function findReplacedNodes({ intent, prepared }: ExecutablePlan, reverts: readon
     return onlyAppliesConfigs && !disrupts && changing.has(name) && isOtherConfig;
   };
   return intent.nodes
-    .filter((planned) => unverified.has(planned.node.name) && isFix(planned))
+    .filter((planned) => unverified.has(planned.node.name) && getsAnotherChange(planned))
     .map(({ node }) => node.name);
 }
 
@@ -151,7 +152,7 @@ function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly No
     const before = unverifiedBaseline(entry);
     if (before === undefined || accepted.includes(name) || !verifiable.has(name)) return [];
 
-    const event = inheritNode(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan);
+    const event = toInheritEvent(name, { ...before, ...inheritProbes(entry, before, plan, found) }, plan);
     return transition(newEntry(name, workOf(plan.rounds)), event);
   });
 }
@@ -161,10 +162,11 @@ function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly No
  *
  * For example, m02 has lost its pod network, and gets it back only when m01 has its previous MTU too.
  */
-function inheritNode(name: string, before: Baseline, plan: ExecutablePlan): NodeEvent {
+function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): NodeEvent {
   const { nodesToRevert = [], rounds = [] } = plan;
-  const steps = rounds.filter((round) => round.isRevert);
-  const isOnlyStep = nodesToRevert.every((one) => one === name) && steps.length <= 1 && steps[0]?.kind !== "kubernetes";
+  const revertRounds = rounds.filter((round) => round.isRevert);
+  const isOnlyStep =
+    nodesToRevert.every((one) => one === name) && revertRounds.length <= 1 && revertRounds[0]?.kind !== "kubernetes";
   if (nodesToRevert.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
 
   const meanwhile = { ...before, probeTargets: undefined, mustLead: undefined };

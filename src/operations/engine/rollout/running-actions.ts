@@ -4,6 +4,10 @@
  * The result of an action isn't applied when the action ends, but when the loop calls `collect` before its next
  * observation. For example, w2 may finish while the loop is reading the cluster. If the journal said at once that w2
  * was verified, `decide` would compare that with a reading from during the reboot, and conclude that w2 has failed.
+ *
+ * So `running` and `failures` are the loop's view, and change between observations. Two sets in `Execution` change at
+ * once, because safety can't wait: `underWay` for the gates of the other running nodes, and `failing` to hold back new
+ * nodes. `createStepContext` adds a node to `failing` as soon as one of its steps fails.
  */
 
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -30,7 +34,7 @@ export class RunningActions {
   readonly #tasks: ReadonlyMap<string, NodeTask>;
   readonly #execution: Execution;
   /** The results that wait for `collect`, by node. */
-  readonly #ended = new Map<string, JournalUpdate>();
+  readonly #ended = new Map<string, () => void>();
   /** See `NodeChange.prepared`. */
   readonly #prepared = new Set<string>();
   /** Each kind of action on a node reconnects only once, because the action itself may be what cuts the connection. */
