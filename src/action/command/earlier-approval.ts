@@ -82,7 +82,7 @@ async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject
     cluster,
     now: Date.now(),
     abortedAt: state.abortedAt,
-    hasPushEnded: handled?.off?.length === 0,
+    hasPushEnded: handled?.status.kind === "ended",
     isPermitted: async () => authorizeCommand(command, cluster, await rights()).kind === "allowed",
   });
   return invalidReason && describeInvalidReason(invalidReason, approval);

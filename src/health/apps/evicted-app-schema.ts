@@ -10,9 +10,9 @@ export const evictedAppSchema = storedObject({
   namespace: z.string(),
   name: z.string(),
   /** How many of its pods were ready, on all nodes. */
-  ready: z.int(),
+  readyPods: z.int(),
   /** How many of its pods had no working node already. */
-  homeless: z.optional(z.int()),
+  podsWithoutNode: z.optional(z.int()),
   /** The `revisionOf` its pods. There are several during a rolling update. */
   revisions: z.array(z.string()),
   /** The drained nodes. */

@@ -29,8 +29,9 @@ export function listReadyApps(
     return {
       ...appOf(own),
       apiVersion: own.ownerApiVersion,
-      ready: ready.length,
-      homeless: all.filter((pod) => !ready.includes(pod) && lacksUsableNode(pod, kubernetes)).length || undefined,
+      readyPods: ready.length,
+      podsWithoutNode:
+        all.filter((pod) => !ready.includes(pod) && lacksUsableNode(pod, kubernetes)).length || undefined,
       revisions: [...new Set(all.map(revisionOf))],
       nodes: [node.name],
     };
@@ -51,7 +52,7 @@ export function withEvicted(earlier: readonly EvictedApp[], added: readonly Evic
   const apps = new Map(earlier.map((app) => [keyOfApp(app), app]));
   for (const app of added) {
     const known = apps.get(keyOfApp(app)) ?? app;
-    const fuller = known.ready > app.ready ? known : app;
+    const fuller = known.readyPods > app.readyPods ? known : app;
     apps.set(keyOfApp(app), { ...known, ...fuller, nodes: [...new Set([...known.nodes, ...app.nodes])] });
   }
   return [...apps.values()];

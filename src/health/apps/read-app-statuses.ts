@@ -64,12 +64,12 @@ async function readStatus(
 ): Promise<Omit<AppStatus, "app">> {
   const current = pods.filter(isApp);
   const ready = current.filter((pod) => isSteady(pod, source.steadySince ?? Number.POSITIVE_INFINITY));
-  if (ready.length >= app.ready) return { state: "ready" };
+  if (ready.length >= app.readyPods) return { state: "ready" };
   if (current.some((pod) => !app.revisions.includes(revisionOf(pod)))) return { state: "tolerated" };
 
   const stranded = pods.filter((pod) => !ready.includes(pod) && isStranded(pod, app, source.observation));
   const accounted = ready.length + stranded.length;
-  if (accounted >= app.ready + (app.homeless ?? 0)) return { state: "tolerated" };
+  if (accounted >= app.readyPods + (app.podsWithoutNode ?? 0)) return { state: "tolerated" };
 
   const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
   if (pod !== undefined) return { state: "missing", pod };

@@ -28,7 +28,7 @@ export function toBaseline(
   );
   return {
     names: expected.names,
-    known: [...new Set([...expected.tolerated, ...known])].slice(0, maxKnown),
+    knownCauses: [...new Set([...expected.tolerated, ...known])].slice(0, maxKnown),
     brokeBoot: breaksBoot(mismatches) || undefined,
   };
 }
@@ -58,10 +58,10 @@ export function findBlockingMismatches(
 
 function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   const { controller = "", causes, state } = mismatch;
-  const { known } = baseline;
+  const { knownCauses } = baseline;
   if (stopsAny(baseline.names, mismatch)) return true;
-  if (known.includes(controller)) return false;
-  return state.kind === "backing-off" || !causes.every((cause) => known.includes(hashOf(cause)));
+  if (knownCauses.includes(controller)) return false;
+  return state.kind === "backing-off" || !causes.every((cause) => knownCauses.includes(hashOf(cause)));
 }
 
 /** Checks for a controller that the fields with these effects depend on. */

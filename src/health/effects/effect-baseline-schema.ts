@@ -6,7 +6,7 @@ import type { EffectName } from "../../talos/changes/effect-table.ts";
 export const effectBaselineSchema = storedObject({
   names: z.array(growingName<EffectName>()),
   /** Hashes of the causes that the node had before, and names of controllers that may fail for any cause. */
-  known: z.array(z.string()),
+  knownCauses: z.array(z.string()),
   /** Talos refused the previous config in a way that would fail the next boot. */
   brokeBoot: z.optional(z.boolean()),
 });

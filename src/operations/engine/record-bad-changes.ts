@@ -39,7 +39,7 @@ async function forgetSynced(lock: ClusterLock, plan: OperationPlan, execution: E
   const { badChanges = [] } = await lock.read(execution);
   // Such a node matches Git, so the sync has neither accepted its change nor ended it.
   const awaitReboot = badChanges.flatMap(({ nodes }) =>
-    nodes.flatMap(({ name, untilReboot }) => (untilReboot ? name : [])),
+    nodes.flatMap(({ name, keptUntilReboot }) => (keptUntilReboot ? name : [])),
   );
   const synced = execution.journal
     .nodes()
@@ -79,7 +79,11 @@ function readAffectedNodes(
       const live = reading.kind === "read" ? reading.live : undefined;
       const kept = baselineOf(journal.entry(node.name))?.keptUntilReboot;
       const isReverted = live === undefined || sha256(live.config) === kept?.config;
-      return { name: node.name, state: live && hashState(live), untilReboot: isReverted ? kept : undefined };
+      return {
+        name: node.name,
+        nodeStateHash: live && hashState(live),
+        keptUntilReboot: isReverted ? kept : undefined,
+      };
     },
     { concurrency },
   );

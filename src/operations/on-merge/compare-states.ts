@@ -53,7 +53,7 @@ export async function recordComparison(plan: OperationPlan, context: SyncContext
   const comparison = compareStates(plan, stored);
   if (comparison.applied === undefined || cluster.onMerge !== "sync") return comparison;
 
-  const applied = { ...comparison.applied, matched: comparison.isEqual ? sha : undefined };
+  const applied = { ...comparison.applied, syncedCommit: comparison.isEqual ? sha : undefined };
   if (JSON.stringify(applied) !== JSON.stringify(stored)) await lock.saveMerges({ applied }, context);
   return comparison;
 }

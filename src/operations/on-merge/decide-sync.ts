@@ -85,7 +85,7 @@ const nothingWaits = "No push or merge is waiting";
 /** A plan reads every secret and node, so the reasons to wait come first. */
 async function decideNew(context: SyncContext, known?: OperationPlan): Promise<SyncDecision> {
   const { cluster, open, sha, stored } = context;
-  if (!open && (cluster.onMerge !== "sync" || stored?.applied?.matched === sha)) return idle(nothingWaits);
+  if (!open && (cluster.onMerge !== "sync" || stored?.applied?.syncedCommit === sha)) return idle(nothingWaits);
 
   if (!open && context.suspendedAt !== undefined) return idle("No sync starts by itself since an abort");
 
@@ -115,7 +115,7 @@ const maxRepairAgeMs = 3_600_000;
  */
 async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
   const { open, ports } = context;
-  if (open?.before === undefined || ports.clock.now() - open.at > maxRepairAgeMs) throw unreachable;
+  if (open?.previousSha === undefined || ports.clock.now() - open.at > maxRepairAgeMs) throw unreachable;
 
   const hold = await findHold(context);
   if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
@@ -124,7 +124,7 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
   const isRepair = plan.findings.some(({ code, severity }) => code === "lock_unavailable" && severity === "warning");
   if (!isRepair) throw unreachable;
 
-  const before = await tryPlanSync({ ...context, sha: open.before });
+  const before = await tryPlanSync({ ...context, sha: open.previousSha });
   return decidePlan(plan, compareStates(plan, before && compareStates(before, undefined).applied), context);
 }
 

@@ -26,7 +26,7 @@ export async function findApprover(merge: Push & { readonly pull: MergedPull }, 
   const [requester] = permitted;
   if (requester === undefined) return `${by.login} has no permission to run sync`;
 
-  const consenting = pull.isAutomatic ? reviewers : [by, ...reviewers];
+  const consenting = pull.isAutoMerge ? reviewers : [by, ...reviewers];
   const approver = await findReviewer(pull, { consenting, permitted }, branch);
   return typeof approver === "string" ? approver : { requester, approvedBy: [approver.login] };
 }

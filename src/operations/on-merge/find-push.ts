@@ -28,7 +28,7 @@ async function listSince(known: Push | undefined, { history, sha }: Branch): Pro
 
 /** Checks that one of the recent pushes has no outcome yet, or waits for workers that are off. */
 export const isOpen = ({ id }: Push, { handled }: MergeState): boolean =>
-  id !== handled?.push.id || handled.off?.length !== 0;
+  id !== handled?.push.id || handled.status.kind !== "ended";
 
 /**
  * Returns the time of the latest push that hasn't reached the nodes by itself, or 0 if there is none.

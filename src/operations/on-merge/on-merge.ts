@@ -224,9 +224,11 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
   if (outcome === undefined) return history.notify(push, notice, plan);
 
   // A worker that has got the push doesn't wait for it again.
-  const off = listOff(notice, branch).filter((name) => before?.off?.includes(name) ?? true);
+  const awaited = before?.status.kind === "waiting-for-workers" ? before.status.workers : [];
+  const isFirstOutcome = before === undefined || before.status.kind === "open";
+  const off = listOff(notice, branch).filter((name) => isFirstOutcome || awaited.includes(name));
   await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: off.length > 0 } : notice, plan);
-  if (off.length > 0 && off.length === before?.off?.length) return;
+  if (off.length > 0 && off.length === awaited.length) return;
 
   await history.showOutcome(push, off.length > 0 ? "waiting" : outcome);
   if (before === undefined) return;
@@ -234,8 +236,10 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
   const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : before.refusedAt;
   const suspendedAt = outcome === "suspended" ? push.at : before.suspendedAt;
   // A push that has changed the nodes starts the soak again, even if a later one reverts it.
-  const endsSoak = before.off === undefined && plan?.nodes.every(isUnchanged) !== true;
-  await lock.saveMerges({ handled: { push, off, refusedAt, suspendedAt }, soak: endsSoak ? null : undefined }, branch);
+  const endsSoak = isFirstOutcome && plan?.nodes.every(isUnchanged) !== true;
+  const status = off.length > 0 ? { kind: "waiting-for-workers" as const, workers: off } : { kind: "ended" as const };
+  const handled = { push, status, refusedAt, suspendedAt };
+  await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
 }
 
 const isUnchanged = ({ unchanged }: OperationPlan["nodes"][number]) => unchanged;
@@ -264,7 +268,7 @@ async function takeUp(push: Push, branch: StoredBranch): Promise<MergeState["han
   }
 
   const refusedAt = lastRefusal(recent.slice(position + 1), stored);
-  const handled = { push, refusedAt, suspendedAt: stored.handled?.suspendedAt };
+  const handled = { push, status: { kind: "open" }, refusedAt, suspendedAt: stored.handled?.suspendedAt } as const;
   await branch.lock.saveMerges({ handled }, branch);
   return handled;
 }

@@ -85,7 +85,7 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
   // An operation that has recorded its failure knows better what has failed.
   const isKnown = nodes.some(({ fields }) => fields.filter(isChange).some(hasFailed));
   const failures = withFailed(applied.failures, isKnown ? [] : nodes, { wasInGit: !isTrial });
-  await lock.saveMerges({ applied: { ...applied, failures, failedAt: at, matched: undefined } }, context);
+  await lock.saveMerges({ applied: { ...applied, failures, failedAt: at, syncedCommit: undefined } }, context);
 }
 
 /**
@@ -96,7 +96,7 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
  */
 async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
   const { history, lock, open, ports, recent } = context;
-  const earlier = open ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
+  const earlier = open ? recent.flatMap(({ at, previousSha }) => (at > since && previousSha ? previousSha : [])) : [];
   // This run may be older than both the aborted push and the abort.
   const isHead = (await history.readHead()) === context.sha;
 

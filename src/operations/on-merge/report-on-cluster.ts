@@ -41,7 +41,7 @@ async function findSoakStatus(context: OnMergeContext, soakMs: number): Promise<
   }
 
   const { handled, soak } = stored;
-  if (push && (push.id !== handled?.push.id || handled.off === undefined))
+  if (push && (push.id !== handled?.push.id || handled.status.kind === "open"))
     return held(`hasn't finished the sync of ${nameOf(push)}`);
 
   // Commits that change none of the cluster's files leave its soak alone.
@@ -51,7 +51,11 @@ async function findSoakStatus(context: OnMergeContext, soakMs: number): Promise<
   const hold = await findHold(context);
   if (hold !== undefined) return held(`is waiting too: ${hold}`);
 
-  const result = await examine(push, handled?.off ?? [], context);
+  const result = await examine(
+    push,
+    handled?.status.kind === "waiting-for-workers" ? handled.status.workers : [],
+    context,
+  );
   if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, push, result, context) };
   if (result.kind === "broken" && soak) await lock.saveMerges({ soak: null }, context);
   return held(result.reason);
@@ -142,12 +146,12 @@ async function keepSoak(
   { desired: state }: { readonly desired: string },
   context: OnMergeContext,
 ): Promise<number> {
-  const goesOn = soak?.state === state && !(await hadOutage(soak, latest, context));
+  const goesOn = soak?.desiredStateHash === state && !(await hadOutage(soak, latest, context));
   if (goesOn && soak.push?.id === latest?.id) return soak.since;
 
   const since = goesOn ? soak.since : context.ports.clock.now();
   const push = latest && { id: latest.id, checkedSha: checkedSha(latest) };
-  await context.lock.saveMerges({ soak: { state, since, push } }, context);
+  await context.lock.saveMerges({ soak: { desiredStateHash: state, since, push } }, context);
   return since;
 }
 

@@ -32,8 +32,8 @@ export interface Conflict {
 
 /** Returns the stored record, or an empty one if there is none for the cluster's present key. */
 export function recordFor(stored: LastApplied | undefined, hash: KeyedHash): LastApplied {
-  const key = hash("key").slice(0, 16);
-  return stored?.key === key ? stored : { key, nodes: {}, failures: [], trials: [] };
+  const hashKeyId = hash("key").slice(0, 16);
+  return stored?.hashKeyId === hashKeyId ? stored : { hashKeyId, nodes: {}, failures: [], trials: [] };
 }
 
 /**
@@ -44,9 +44,9 @@ export function recordFor(stored: LastApplied | undefined, hash: KeyedHash): Las
  * Git has the same reference as before. So the token isn't due, and the sync asks.
  */
 export function withGit(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
-  const noted = updateFields(applied, nodes, (field, { git, left, isDue }) => {
-    if (!isChange(field)) return { git: field.written, left: [field.wanted] };
-    return { git: field.written, left, isDue: isDue || git !== field.written };
+  const noted = updateFields(applied, nodes, (field, { gitValue, lastAppliedValues, isDue }) => {
+    if (!isChange(field)) return { gitValue: field.written, lastAppliedValues: [field.wanted] };
+    return { gitValue: field.written, lastAppliedValues, isDue: isDue || gitValue !== field.written };
   });
   return { ...noted, failures: followGit(applied.failures, nodes), trials: withoutMerged(applied.trials, nodes) };
 }
@@ -79,11 +79,11 @@ export function findConflicts(
 
 function findConflictCause(
   { wanted, live }: ComparedField,
-  { left, isDue }: FieldRecord,
+  { lastAppliedValues, isDue }: FieldRecord,
   trial: Trial | undefined,
 ): Conflict["cause"] | undefined {
-  if (left.length === 0) return trial ? "trial" : "no_record";
-  if (live.some((value) => value !== wanted && !left.includes(value))) return "by_hand";
+  if (lastAppliedValues.length === 0) return trial ? "trial" : "no_record";
+  if (live.some((value) => value !== wanted && !lastAppliedValues.includes(value))) return "by_hand";
   if (isDue) return undefined;
   return trial ? "trial" : "not_from_git";
 }
@@ -96,14 +96,16 @@ export function withDeliveries(
 ): LastApplied {
   const begun = nodes.filter(({ node }) => deliveries?.has(node.name) && node.address in applied.nodes);
   return updateFields(applied, begun, (field, known, node) => {
-    const sent = known.left.slice(1).at(-1);
+    const sent = known.lastAppliedValues.slice(1).at(-1);
     if (sent === undefined || field.live.includes(sent)) return known;
 
     const delivery = deliveryOf(field, node, deliveries);
-    if (delivery === "arrived") return { ...known, left: [sent] };
+    if (delivery === "arrived") return { ...known, lastAppliedValues: [sent] };
 
     const isOnTheWay = delivery === "own" || field.part !== "config";
-    return isOnTheWay ? { ...known, left: endWith([...known.left, ...field.live], sent) } : known;
+    return isOnTheWay
+      ? { ...known, lastAppliedValues: endWith([...known.lastAppliedValues, ...field.live], sent) }
+      : known;
   });
 }
 
@@ -113,7 +115,7 @@ export function withArrivals(applied: LastApplied, addresses: readonly string[])
     .filter(([address]) => addresses.includes(address))
     .map(([address, fields]) => {
       const settled = Object.entries(fields).map(
-        ([id, known]) => [id, { ...known, left: known.left.slice(-1) }] as const,
+        ([id, known]) => [id, { ...known, lastAppliedValues: known.lastAppliedValues.slice(-1) }] as const,
       );
       return [address, Object.fromEntries(settled)] as const;
     });
@@ -127,7 +129,10 @@ function deliveryOf(field: ComparedField, node: string, deliveries: Deliveries |
 /** Stands in for the record of a resumed operation's nodes that have none, so that its journal alone can show a revert. */
 export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
   const unknown = nodes.filter(({ node }) => !(node.address in applied.nodes));
-  return updateFields(applied, unknown, ({ live, wanted }, known) => ({ ...known, left: endWith(live, wanted) }));
+  return updateFields(applied, unknown, ({ live, wanted }, known) => ({
+    ...known,
+    lastAppliedValues: endWith(live, wanted),
+  }));
 }
 
 const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
@@ -142,8 +147,8 @@ export function withSent(
     if (!parts.includes(part)) return known;
 
     // Without a record, a person has commanded the change of whatever the node has.
-    const earlier = known.left.length > 0 ? known.left : live;
-    return { ...known, left: endWith(earlier, wanted) };
+    const earlier = known.lastAppliedValues.length > 0 ? known.lastAppliedValues : live;
+    return { ...known, lastAppliedValues: endWith(earlier, wanted) };
   });
 }
 
@@ -160,10 +165,11 @@ export function withLeft(
   isOurs: (node: string, field: ComparedField, value: string) => boolean,
 ): LastApplied {
   return updateFields(applied, nodes, (field, known, node) => {
-    if (!isChange(field)) return { ...known, left: [field.wanted], isDue: known.isDue && known.git !== field.written };
+    if (!isChange(field))
+      return { ...known, lastAppliedValues: [field.wanted], isDue: known.isDue && known.gitValue !== field.written };
 
-    const ours = field.live.filter((value) => known.left.includes(value) || isOurs(node, field, value));
-    return { ...known, left: ours.length > 0 ? ours : known.left.slice(0, 1) };
+    const ours = field.live.filter((value) => known.lastAppliedValues.includes(value) || isOurs(node, field, value));
+    return { ...known, lastAppliedValues: ours.length > 0 ? ours : known.lastAppliedValues.slice(0, 1) };
   });
 }
 
@@ -180,15 +186,15 @@ function updateFields(applied: LastApplied, nodes: readonly NodeFields[], update
     );
     return [address, Object.fromEntries(entries.filter(([, record]) => !isUnset(record)))] as const;
   });
-  return { ...applied, matched: undefined, nodes: { ...applied.nodes, ...Object.fromEntries(updated) } };
+  return { ...applied, syncedCommit: undefined, nodes: { ...applied.nodes, ...Object.fromEntries(updated) } };
 }
 
 const unsetField = { name: "", part: "config", wanted: unset, written: unset, live: [unset] } as const;
 
-const isUnset = ({ git, left, isDue }: FieldRecord) =>
-  git === unset && !isDue && left.length === 1 && left[0] === unset;
+const isUnset = ({ gitValue, lastAppliedValues, isDue }: FieldRecord) =>
+  gitValue === unset && !isDue && lastAppliedValues.length === 1 && lastAppliedValues[0] === unset;
 
 function recordOf({ id, written }: ComparedField, node: LastApplied["nodes"][string] | undefined): FieldRecord {
-  if (node === undefined) return { git: written, left: [], isDue: true };
-  return node[id] ?? { git: unset, left: [unset] };
+  if (node === undefined) return { gitValue: written, lastAppliedValues: [], isDue: true };
+  return node[id] ?? { gitValue: unset, lastAppliedValues: [unset] };
 }

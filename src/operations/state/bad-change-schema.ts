@@ -7,9 +7,9 @@ import { baselineSchema } from "./journal-schema.ts";
 export const affectedNodeSchema = storedObject({
   name: z.string(),
   /** The node's `hashState` with the change. Undefined if it couldn't be read. */
-  state: z.optional(z.string()),
+  nodeStateHash: z.optional(z.string()),
   /** Set if it has its previous config again, and keeps the change only until it reboots. */
-  untilReboot: baselineSchema.shape.keptUntilReboot,
+  keptUntilReboot: baselineSchema.shape.keptUntilReboot,
 });
 
 export const badChangeSchema = storedObject({

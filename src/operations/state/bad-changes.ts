@@ -41,17 +41,18 @@ export function describeBadChanges(
   nodes: ReadonlyMap<string, LiveNode | undefined>,
   observation: ClusterObservation,
 ): readonly GateFinding[] {
-  const stillHas = ({ name, state }: AffectedNode) => {
+  const stillHas = ({ name, nodeStateHash }: AffectedNode) => {
     const live = nodes.get(name);
-    return nodes.has(name) && (live === undefined || state === undefined || hashState(live) === state);
+    return nodes.has(name) && (live === undefined || nodeStateHash === undefined || hashState(live) === nodeStateHash);
   };
 
   return changes.flatMap(({ operation, failedOn, nodes: affectedNodes }) =>
-    affectedNodes.filter(stillHas).flatMap(({ name, untilReboot }): readonly GateFinding[] => {
+    affectedNodes.filter(stillHas).flatMap(({ name, keptUntilReboot }): readonly GateFinding[] => {
       const finding = { severity: "error", node: name, evidence: [`operation ${operation}`] } as const;
-      if (!untilReboot) return [{ ...finding, code: "node_keeps_bad_change", ...describeAffectedNode(name, failedOn) }];
+      if (!keptUntilReboot)
+        return [{ ...finding, code: "node_keeps_bad_change", ...describeAffectedNode(name, failedOn) }];
 
-      const pending = pendingReboot({ keptUntilReboot: untilReboot }, factsIn(observation, name));
+      const pending = pendingReboot({ keptUntilReboot }, factsIn(observation, name));
       return pending ? [{ ...finding, code: "revert_needs_reboot", ...describePendingReboot(name, pending) }] : [];
     }),
   );

@@ -5,9 +5,9 @@ import { type Stored, storedObject } from "../../shared/stored-schema.ts";
 /** Ids and values are the keyed hashes of a `ComparedField`. */
 const fieldSchema = storedObject({
   /** What the default branch said when we last compared. */
-  git: z.string(),
-  /** What we last left on the node or found equal to Git, and last what we are sending. Empty if we don't know. */
-  left: z.array(z.string()),
+  gitValue: z.string(),
+  /** The values known to be ours: last applied, or found equal to Git. A value that is being sent comes last. */
+  lastAppliedValues: z.array(z.string()),
   /** Git has changed the field since the node last matched it. */
   isDue: z.optional(z.boolean()),
 });
@@ -27,8 +27,7 @@ const failureSchema = storedObject({
 });
 
 export const lastAppliedSchema = storedObject({
-  /** Identifies the key of the hashes. */
-  key: z.string(),
+  hashKeyId: z.string(),
   /** By address, because a renamed file renames its node. Then by the field's id. */
   nodes: z.record(z.string(), z.record(z.string(), fieldSchema)),
   failures: z.array(failureSchema),
@@ -40,7 +39,7 @@ export const lastAppliedSchema = storedObject({
   cancelledAt: z.optional(z.number()),
   resumedAt: z.optional(z.number()),
   /** The commit of the last comparison, if all nodes matched it. */
-  matched: z.optional(z.string()),
+  syncedCommit: z.optional(z.string()),
 });
 
 const pullSchema = storedObject({
@@ -49,7 +48,7 @@ const pullSchema = storedObject({
   headSha: z.string(),
   headRef: z.string(),
   /** The person has only turned on auto-merge, and may never have seen the last commit. */
-  isAutomatic: z.optional(z.boolean()),
+  isAutoMerge: z.optional(z.boolean()),
 });
 
 /** One move of the default branch. A merge is a push with a pull request. */
@@ -59,7 +58,7 @@ const pushSchema = storedObject({
   /** The head of the branch after it. */
   sha: z.string(),
   /** Undefined if it has created the branch. */
-  before: z.optional(z.string()),
+  previousSha: z.optional(z.string()),
   by: storedObject({ login: z.string(), id: z.int() }),
   at: z.number(),
   pull: z.optional(pullSchema),
@@ -68,8 +67,12 @@ const pushSchema = storedObject({
 export const handledSchema = storedObject({
   /** The latest push of the cluster's files that a run has seen. */
   push: pushSchema,
-  /** Set once it has its outcome: the workers that were off, for which it still waits. */
-  off: z.optional(z.array(z.string())),
+  status: z.discriminatedUnion("kind", [
+    // A push is `open` until its sync has an outcome.
+    storedObject({ kind: z.enum(["open", "ended"]) }),
+    // The other nodes are synced. These workers were off, and are synced when they return.
+    storedObject({ kind: z.literal("waiting-for-workers"), workers: z.array(z.string()) }),
+  ]),
   /** The time of the latest push that had to ask, has failed, or was aborted or superseded. */
   refusedAt: z.optional(z.number()),
   /** The time of the latest push that had to wait because of an abort. */
@@ -78,8 +81,7 @@ export const handledSchema = storedObject({
 
 /** How long a cluster has run its desired state. */
 export const soakSchema = storedObject({
-  /** A keyed hash of that state. */
-  state: z.string(),
+  desiredStateHash: z.string(),
   since: z.number(),
   /** The cluster's latest push when it was last examined. */
   push: z.optional(storedObject({ id: z.int(), checkedSha: z.string() })),

@@ -48,7 +48,7 @@ async function paused() {
       const command = recordedCommand(record);
       const cluster = { ...(await context.clusterOf({ name: "continue" })), after };
       const push = { id: issue.number, sha: record.revision, by: comment.user, at: given.at };
-      const lock = { readMerges: async () => ({ handled: { push, off: hasEnded ? [] : undefined } }) };
+      const lock = { readMerges: async () => ({ handled: { push, status: { kind: hasEnded ? "ended" : "open" } } }) };
       return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
     },
   };

@@ -219,11 +219,11 @@ interface People {
   readonly pusher: string;
   readonly reviewer?: string;
   readonly merger: string;
-  readonly isAutomatic?: boolean;
+  readonly isAutoMerge?: boolean;
 }
 
 /** alice, bob and carol have permission for `sync`. Only bob is a reviewer of the environment. */
-async function mergeWith({ change, preventsSelfReview = false, pusher, reviewer, merger, isAutomatic }: People) {
+async function mergeWith({ change, preventsSelfReview = false, pusher, reviewer, merger, isAutoMerge }: People) {
   const scene = await mergeScene(oneNode);
   scene.cluster = { ...scene.cluster, environment: "main", approvals: { ...scene.cluster.approvals, change } };
   Object.assign(scene.reviewers, { logins: ["bob"], preventsSelfReview });
@@ -231,7 +231,7 @@ async function mergeWith({ change, preventsSelfReview = false, pusher, reviewer,
 
   const pull = Object.assign(await scene.open({ sysctl: 2 }), { pusher });
   for (const login of reviewer ? [reviewer] : []) scene.review(pull, login);
-  return { scene, pull: scene.merge(pull, merger, { isAutomatic }) };
+  return { scene, pull: scene.merge(pull, merger, { isAutoMerge }) };
 }
 
 describe("the people behind a merge", () => {
@@ -261,7 +261,7 @@ describe("the people behind a merge", () => {
   it.each<People & { readonly reason: string }>([
     { change: "environment", pusher: "github-actions", merger: "carol", reason: "No reviewer of main" },
     { change: "environment", pusher: "carol", reviewer: "alice", merger: "carol", reason: "No reviewer of main" },
-    { change: "environment", pusher: "carol", merger: "bob", isAutomatic: true, reason: "No reviewer of main" },
+    { change: "environment", pusher: "carol", merger: "bob", isAutoMerge: true, reason: "No reviewer of main" },
     { change: "environment", preventsSelfReview: true, pusher: "bob", merger: "bob", reason: "bob may have pushed" },
     { change: "comment", pusher: "carol", merger: "carol", reason: "carol may have pushed" },
     { change: "comment", pusher: "carol", reviewer: "carol", merger: "carol", reason: "carol may have pushed" },

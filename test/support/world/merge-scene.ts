@@ -172,9 +172,9 @@ export class MergeScene {
   }
 
   #move(values: Values, login: string): Push {
-    const before = this.head;
+    const previousSha = this.head;
     const id = this.#commits.push(values);
-    return { id, before, sha: this.head, by: personOf(login), at: this.world.time.now() };
+    return { id, previousSha, sha: this.head, by: personOf(login), at: this.world.time.now() };
   }
 
   /** Opens a pull request and posts its plan. */
@@ -225,10 +225,10 @@ export class MergeScene {
     pull.reviews = [...(pull.reviews ?? []), { by: personOf(login), at: this.world.time.now() }];
   }
 
-  merge(pull: Pull, login = "alice", { isAutomatic = false } = {}): Pull {
+  merge(pull: Pull, login = "alice", { isAutoMerge = false } = {}): Pull {
     const { number } = pull;
     const push = this.#move({ ...this.#commits.at(-1), ...pull.change }, login);
-    pull.merge = { ...push, pull: { number, headSha: String(number), headRef: "change", isAutomatic } };
+    pull.merge = { ...push, pull: { number, headSha: String(number), headRef: "change", isAutoMerge } };
     return pull;
   }
 

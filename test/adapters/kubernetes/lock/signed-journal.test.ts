@@ -55,7 +55,7 @@ describe("the journal", () => {
   test("keeps the fields that a newer version has added, at every depth", async () => {
     const { leave, read } = scene();
     const added = { fieldOfLaterVersion: 1 };
-    const effects = { names: [], known: [], ...added };
+    const effects = { names: [], knownCauses: [], ...added };
     const probeTargets = { keys: [], at: 1, ...added };
     const before = { system: "v1.13.8", symptoms: [], passedChecks: true, effects, probeTargets, ...added };
     const requester = { login: "alice", id: 1, ...added };
@@ -253,9 +253,17 @@ test("a forged lock expires within ten minutes", async () => {
 });
 
 describe("the state of merges", () => {
-  const handled = { push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: 5 }, off: ["gpu"] };
-  const applied = { key: "k", nodes: { "10.0.0.1": { field: { git: "a", left: ["b"] } } }, failures: [], trials: [] };
-  const soak = { state: "abc", since: 1_000 };
+  const handled = {
+    push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: 5 },
+    status: { kind: "waiting-for-workers", workers: ["gpu"] },
+  } as const;
+  const applied = {
+    hashKeyId: "k",
+    nodes: { "10.0.0.1": { field: { gitValue: "a", lastAppliedValues: ["b"] } } },
+    failures: [],
+    trials: [],
+  };
+  const soak = { desiredStateHash: "abc", since: 1_000 };
   const empty = {};
 
   test("is changed field by field, and read by another admin", async () => {
@@ -269,7 +277,7 @@ describe("the state of merges", () => {
   });
 
   test("isn't stored if it couldn't be read again", async () => {
-    const huge = { ...applied, key: "k".repeat(17 * 1024 * 1024) };
+    const huge = { ...applied, hashKeyId: "k".repeat(17 * 1024 * 1024) };
     await expect(scene().lock().saveMerges({ applied: huge }, abortable)).rejects.toThrow("too many fields");
   });
 
@@ -291,7 +299,7 @@ describe("the state of merges", () => {
 });
 
 describe("the bad changes", () => {
-  const changes = [{ operation: "one", failedOn: "m3", nodes: [{ name: "m1", state: "abc" }, { name: "m2" }] }];
+  const changes = [{ operation: "one", failedOn: "m3", nodes: [{ name: "m1", nodeStateHash: "abc" }, { name: "m2" }] }];
 
   test("outlive an operation, show under a person's lock, and can be removed", async () => {
     const { lock } = scene();
