@@ -1,8 +1,9 @@
 /**
- * Tells the clusters that come after this one whether it runs the default branch, is healthy, and since when.
- * The answer comes from its nodes, so it doesn't matter whether a push, a command or the CLI has synced them.
+ * Reports whether a cluster runs the default branch and is healthy, for the clusters that list it under `after`.
  *
- * The cluster holds the start of its soak, and an interruption removes it. So a lost record can only cause a delay.
+ * The *soak* is how long both have been true. For example, staging is first found synced and healthy at 10:00, and
+ * production requires two hours. Staging reports `soaking` until 12:00. It is then examined again, and reports
+ * `confirmed` or `held`. The cluster stores the start of its soak, so losing that record only causes a delay.
  */
 
 import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";
@@ -11,6 +12,7 @@ import { errorsOf } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { runChecks } from "../../health/gates/run-checks.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import type { LockState } from "../ports/cluster-lock.ts";
 import type { Push, Soak } from "../state/merge-schema.ts";
 import { baselineOf, isScheduled, type OperationRecord } from "../state/operation-record.ts";
 import { isStopped, stateOf } from "../state/operation-status.ts";
@@ -20,142 +22,132 @@ import { checkedSha, type FleetReport, type OnMergeContext, type SoakStatus } fr
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
 
-/**
- * Reports on the cluster, and starts or ends its soak. It changes no node.
- *
- * @param soakMs Until a soak is this old, no node is asked and no secret is read.
- */
+/** A `broken` cluster loses its soak. A `busy` cluster keeps it. The reason follows the cluster's name in a sentence. */
+type Obstacle = { readonly kind: "busy" | "broken"; readonly reason: string };
+type Examination = Obstacle | { readonly kind: "healthy"; readonly desiredStateHash: string };
+
+const busy = (reason: string): Obstacle => ({ kind: "busy", reason });
+const broken = (reason: string): Obstacle => ({ kind: "broken", reason });
+const held = (reason: string): SoakStatus => ({ kind: "held", reason });
+const failedSync = broken("has failed to sync this commit");
+
+/** Reports on the cluster, and starts or ends its soak. Until a soak is `soakMs` old, no node or secret is read. */
 export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<FleetReport> {
-  const { cluster, sha, ports } = context;
-  const soakStatus = await findSoakStatus(context, soakMs);
-  return { ...soakStatus, cluster: cluster.name, sha, at: ports.clock.now() };
+  const soakStatus = await updateSoakStatus(context, soakMs);
+  return { ...soakStatus, cluster: context.cluster.name, sha: context.sha, at: context.ports.clock.now() };
 }
 
-async function findSoakStatus(context: OnMergeContext, soakMs: number): Promise<SoakStatus> {
+async function updateSoakStatus(context: OnMergeContext, soakMs: number): Promise<SoakStatus> {
   const { history, lock, ports } = context;
   const { stored, recent } = await readPushes(context);
   const [push] = recent;
   if (stored === undefined) {
+    // The soak can't be removed without the Kubernetes API, so leave a check run for `hadOutage`.
     if (push && soakMs > 0) await history.showOutcome(push, "outage");
     return held("has no working Kubernetes API");
   }
 
   const { handled, soak } = stored;
-  if (push && (push.id !== handled?.push.id || handled.status.kind === "open"))
-    return held(`hasn't finished the sync of ${nameOf(push)}`);
+  const isSyncPending = push && (push.id !== handled?.push.id || handled.status.kind === "open");
+  if (isSyncPending) return held(`hasn't finished the sync of ${nameOf(push)}`);
 
-  // Commits that change none of the cluster's files leave its soak alone.
+  // Only pushes that change the cluster's files are listed, so other commits don't affect the soak.
   const isSoaking = soak && soak.push?.id === push?.id && ports.clock.now() < soak.since + soakMs;
   if (isSoaking) return { kind: "soaking", since: soak.since };
 
   const hold = await findHold(context);
   if (hold !== undefined) return held(`is waiting too: ${hold}`);
 
-  const result = await examine(
-    push,
-    handled?.status.kind === "waiting-for-workers" ? handled.status.workers : [],
-    context,
-  );
-  if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, push, result, context) };
+  const offDuringSync = handled?.status.kind === "waiting-for-workers" ? handled.status.workers : [];
+  const result = await examine(push, offDuringSync, context);
   if (result.kind === "broken" && soak) await lock.saveMerges({ soak: null }, context);
-  return held(result.reason);
+  if (result.kind !== "healthy") return held(result.reason);
+  return { kind: "confirmed", since: await saveSoak(soak, push, result.desiredStateHash, context) };
 }
 
-function held(reason: string): SoakStatus {
-  return { kind: "held", reason };
-}
-
-/** Only `broken` interrupts a soak. */
-type Examination =
-  | { readonly kind: "busy"; readonly reason: string }
-  | { readonly kind: "broken"; readonly reason: string }
-  | { readonly kind: "healthy"; readonly desired: string };
-
-const failed = { kind: "broken", reason: "has failed to sync this commit" } as const;
-
-/** Reads the lock first, because that needs no secret. */
-async function examine(push: Push | undefined, off: readonly string[], context: OnMergeContext): Promise<Examination> {
-  const lock = await context.lock.read(context);
-  if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
-
-  // It may have said that the sync has failed.
-  if (lock.hasInvalidJournal)
-    return {
-      kind: "broken",
-      reason: "can't be checked, because the stored progress of its last operation was changed or deleted",
-    };
-
-  const { record } = lock;
-  const isRunning = lock.kind === "operation" && !lock.expired;
-  if (isRunning || (record && !isStopped(record))) return { kind: "busy", reason: "has an unfinished operation" };
-
-  const failure = record && stateOf(record) === "failed" && isScheduled(record) ? record.approval : undefined;
-  if (push && isFor(failure, push)) return failed;
-  if (record && stateOf(record) === "failed" && [context.sha, push?.sha].includes(record.revision)) return failed;
-
-  // Only an operation runs the check Jobs, so its journal has their last word.
-  const isUnchecked = checkJobsOf(context.cluster).some(guardsAll) && record?.nodes.some(baselineOf);
-  if (isUnchecked) return { kind: "broken", reason: "has a change that its check Jobs haven't passed" };
-  if (record?.carryover.evictedApps.length && record.status.kind !== "discarded")
-    return { kind: "broken", reason: "has apps that aren't ready again since a drain" };
-  if (record?.carryover.afterJobsDue) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
-
-  const plan = await planSync(context);
-  return examineNodes(plan, { failure, tolerated: findTolerated(plan, off) }, context);
-}
-
-/** Names the absent workers that don't count. One that went off after it got the commit may have failed with it. */
-function findTolerated({ findings }: OperationPlan, off: readonly string[]): readonly string[] {
-  return findings
-    .filter(isAbsence)
-    .flatMap(({ code, node = "" }) => (code === "node_off" && !off.includes(node) ? [] : [node]));
-}
-
-async function examineNodes(
-  plan: OperationPlan,
-  { failure, tolerated }: { readonly failure: OperationRecord["approval"]; readonly tolerated: readonly string[] },
+/** Examines the lock and the journal, which need no secrets, and then the nodes. Returns the first obstacle. */
+async function examine(
+  push: Push | undefined,
+  offDuringSync: readonly string[],
   context: OnMergeContext,
 ): Promise<Examination> {
-  const checks = await runChecks(context.cluster.checks.filter(guardsAll), context.ports.access.kubernetes, context);
-  const health = gateCluster(plan.observation).filter(({ node = "" }) => !tolerated.includes(node));
-  const errors = errorsOf([...health, ...checks]);
-  if (errors.length > 0) {
-    // Messages can quote a node. Codes are safe to publish.
-    const codes = new Set(errors.map(({ code }) => code));
-    return { kind: "broken", reason: `is unhealthy (${[...codes].join(", ")})` };
-  }
+  const lock = await context.lock.read(context);
+  const record = lock.kind === "person" ? undefined : lock.record;
+  const obstacle = checkLock(lock) ?? (record && checkLastOperation(record, push, context));
+  if (obstacle) return obstacle;
 
-  // No control plane node can show what a commit does to a worker.
-  const workers = plan.observation.nodes.filter(({ node }) => node.role === "worker");
-  const lacksWorkers = workers.length > 0 && workers.every(({ node }) => tolerated.includes(node.name));
-  if (lacksWorkers) return { kind: "broken", reason: "has left out all its workers" };
-
-  const signer = openSigner(plan.configs);
-  const isCompared = plan.configs.every(({ name, desired, live }) => (desired && live) || tolerated.includes(name));
-  const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
-  if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
-
-  // The last node can fail after it has got its config.
-  return failure?.desiredStateHash === signer.desired ? failed : { kind: "healthy", desired: signer.desired };
+  const plan = await planSync(context);
+  const ignored = listIgnoredWorkers(plan, offDuringSync);
+  return (await checkHealth(plan, ignored, context)) ?? compareWithGit(plan, ignored, record);
 }
 
-/** Records the soak of a healthy cluster, and returns its start. It goes on while the desired state is the same. */
-async function keepSoak(
-  soak: Soak | undefined,
-  latest: Push | undefined,
-  { desired: state }: { readonly desired: string },
-  context: OnMergeContext,
-): Promise<number> {
-  const goesOn = soak?.desiredStateHash === state && !(await hadOutage(soak, latest, context));
-  if (goesOn && soak.push?.id === latest?.id) return soak.since;
+function checkLock(lock: LockState): Obstacle | undefined {
+  if (lock.kind === "person") return busy("is locked");
+  // The original journal may have recorded a failed sync.
+  if (lock.hasInvalidJournal)
+    return broken("can't be checked, because the stored progress of its last operation was changed or deleted");
 
-  const since = goesOn ? soak.since : context.ports.clock.now();
+  const isRunning = lock.kind === "operation" && !lock.expired;
+  return isRunning || (lock.record && !isStopped(lock.record)) ? busy("has an unfinished operation") : undefined;
+}
+
+/** Finds what only the journal shows. For example, check Jobs run only during an operation. */
+function checkLastOperation(record: OperationRecord, push: Push | undefined, { cluster, sha }: OnMergeContext) {
+  if (push && isFor(approvalOfFailedSync(record), push)) return failedSync;
+  if (stateOf(record) === "failed" && [sha, push?.sha].includes(record.revision)) return failedSync;
+
+  const awaitsCheckJobs = checkJobsOf(cluster).some(guardsAll) && record.nodes.some(baselineOf);
+  if (awaitsCheckJobs) return broken("has a change that its check Jobs haven't passed");
+  const awaitsApps = record.carryover.evictedApps.length > 0 && record.status.kind !== "discarded";
+  if (awaitsApps) return broken("has apps that aren't ready again since a drain");
+  return record.carryover.afterJobsDue ? broken("has yet to run its Jobs after an operation") : undefined;
+}
+
+const approvalOfFailedSync = (record: OperationRecord | undefined) =>
+  record && stateOf(record) === "failed" && isScheduled(record) ? record.approval : undefined;
+
+/** Lists the absent workers, except those that went off after their sync: the commit may have broken them. */
+function listIgnoredWorkers({ findings }: OperationPlan, offDuringSync: readonly string[]): readonly string[] {
+  const absences = findings.filter(isAbsence);
+  return absences.flatMap(({ code, node = "" }) => (code !== "node_off" || offDuringSync.includes(node) ? node : []));
+}
+
+async function checkHealth({ observation }: OperationPlan, ignored: readonly string[], context: OnMergeContext) {
+  const checks = await runChecks(context.cluster.checks.filter(guardsAll), context.ports.access.kubernetes, context);
+  const health = gateCluster(observation).filter(({ node = "" }) => !ignored.includes(node));
+  // Messages can quote a node, so only the codes are safe to publish.
+  const codes = new Set(errorsOf([...health, ...checks]).map(({ code }) => code));
+  if (codes.size > 0) return broken(`is unhealthy (${[...codes].join(", ")})`);
+
+  // Healthy control plane nodes don't prove that the commit is safe for workers.
+  const workers = observation.nodes.filter(({ node }) => node.role === "worker");
+  const lacksWorkers = workers.length > 0 && workers.every(({ node }) => ignored.includes(node.name));
+  return lacksWorkers ? broken("has left out all its workers") : undefined;
+}
+
+function compareWithGit(plan: OperationPlan, ignored: readonly string[], record?: OperationRecord): Examination {
+  const desiredStateHash = openSigner(plan.configs)?.desired;
+  const isCompared = plan.configs.every(({ name, desired, live }) => (desired && live) || ignored.includes(name));
+  const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
+  if (!isSynced || desiredStateHash === undefined) return broken("doesn't match the default branch");
+
+  // All nodes also match Git if the last node failed after its config was applied.
+  const hasFailed = approvalOfFailedSync(record)?.desiredStateHash === desiredStateHash;
+  return hasFailed ? failedSync : { kind: "healthy", desiredStateHash };
+}
+
+/** Stores the soak of a healthy cluster, and returns its start. A new desired state or an outage restarts the soak. */
+async function saveSoak(soak: Soak | undefined, latest: Push | undefined, hash: string, context: OnMergeContext) {
+  const continues = soak?.desiredStateHash === hash && !(await hadOutage(soak, latest, context));
+  if (continues && soak.push?.id === latest?.id) return soak.since;
+
+  const since = continues ? soak.since : context.ports.clock.now();
   const push = latest && { id: latest.id, checkedSha: checkedSha(latest) };
-  await context.lock.saveMerges({ soak: { desiredStateHash: state, since, push } }, context);
+  await context.lock.saveMerges({ soak: { desiredStateHash: hash, since, push } }, context);
   return since;
 }
 
-/** Without its Kubernetes API, a cluster can't remove its soak. The run that saw the outage has left a check run. */
+/** Checks whether a run recorded a Kubernetes API outage during the soak. Check runs have times in whole seconds. */
 async function hadOutage({ push, since }: Soak, latest: Push | undefined, { history }: OnMergeContext) {
   const commits = new Set([push?.checkedSha, latest && checkedSha(latest)].filter((sha) => sha !== undefined));
   const outcomes = await Promise.all([...commits].map((sha) => history.listOutcomes(sha)));
