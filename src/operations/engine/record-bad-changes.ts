@@ -79,11 +79,8 @@ function readAffectedNodes(
       const live = reading.kind === "read" ? reading.live : undefined;
       const kept = baselineOf(journal.entry(node.name))?.keptUntilReboot;
       const isReverted = live === undefined || sha256(live.config) === kept?.config;
-      return {
-        name: node.name,
-        nodeStateHash: live && hashState(live),
-        keptUntilReboot: isReverted ? kept : undefined,
-      };
+      const keptUntilReboot = isReverted ? kept : undefined;
+      return { name: node.name, nodeStateHash: live && hashState(live), keptUntilReboot };
     },
     { concurrency },
   );

@@ -100,12 +100,10 @@ export function withDeliveries(
     if (sent === undefined || field.live.includes(sent)) return known;
 
     const delivery = deliveryOf(field, node, deliveries);
-    if (delivery === "arrived") return { ...known, lastAppliedValues: [sent] };
+    if (delivery === "arrived") return withValues(known, [sent]);
 
     const isOnTheWay = delivery === "own" || field.part !== "config";
-    return isOnTheWay
-      ? { ...known, lastAppliedValues: endWith([...known.lastAppliedValues, ...field.live], sent) }
-      : known;
+    return isOnTheWay ? withValues(known, endWith([...known.lastAppliedValues, ...field.live], sent)) : known;
   });
 }
 
@@ -115,7 +113,7 @@ export function withArrivals(applied: LastApplied, addresses: readonly string[])
     .filter(([address]) => addresses.includes(address))
     .map(([address, fields]) => {
       const settled = Object.entries(fields).map(
-        ([id, known]) => [id, { ...known, lastAppliedValues: known.lastAppliedValues.slice(-1) }] as const,
+        ([id, known]) => [id, withValues(known, known.lastAppliedValues.slice(-1))] as const,
       );
       return [address, Object.fromEntries(settled)] as const;
     });
@@ -129,12 +127,10 @@ function deliveryOf(field: ComparedField, node: string, deliveries: Deliveries |
 /** Stands in for the record of a resumed operation's nodes that have none, so that its journal alone can show a revert. */
 export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
   const unknown = nodes.filter(({ node }) => !(node.address in applied.nodes));
-  return updateFields(applied, unknown, ({ live, wanted }, known) => ({
-    ...known,
-    lastAppliedValues: endWith(live, wanted),
-  }));
+  return updateFields(applied, unknown, ({ live, wanted }, known) => withValues(known, endWith(live, wanted)));
 }
 
+const withValues = (known: FieldRecord, lastAppliedValues: readonly string[]) => ({ ...known, lastAppliedValues });
 const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
 
 /** Notes the values that an operation is about to send. If its runner is lost, they still count as ours. */
@@ -148,7 +144,7 @@ export function withSent(
 
     // Without a record, a person has commanded the change of whatever the node has.
     const earlier = known.lastAppliedValues.length > 0 ? known.lastAppliedValues : live;
-    return { ...known, lastAppliedValues: endWith(earlier, wanted) };
+    return withValues(known, endWith(earlier, wanted));
   });
 }
 
@@ -169,7 +165,7 @@ export function withLeft(
       return { ...known, lastAppliedValues: [field.wanted], isDue: known.isDue && known.gitValue !== field.written };
 
     const ours = field.live.filter((value) => known.lastAppliedValues.includes(value) || isOurs(node, field, value));
-    return { ...known, lastAppliedValues: ours.length > 0 ? ours : known.lastAppliedValues.slice(0, 1) };
+    return withValues(known, ours.length > 0 ? ours : known.lastAppliedValues.slice(0, 1));
   });
 }
 
