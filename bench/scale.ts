@@ -119,7 +119,7 @@ async function runJobs(scene: Scene, line: string, between?: () => void) {
 
 /** Packs and signs each saved journal, as for the Lease. `readBack` leaves the next job only what it can read from there. */
 function encodeJournals(world: World) {
-  const position = { version: "current", replaces: "previous", permit: "permit" };
+  const position = { writeId: "current", previousWriteId: "previous", permit: "permit" };
   const encode = (record: OperationRecord) => {
     const signed = signJournal(record, position, signer);
     journal.mostBytes = Math.max(journal.mostBytes, Buffer.byteLength(signed.record + signed.signature));

@@ -68,6 +68,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   flag_conflict: ["The flags can't be used in this combination.", "Follow the hint, or see [Commands](commands.md)."],
   flag_repeated: ["A flag is given twice.", "Remove one."],
   flag_unknown: ["The command doesn't have this flag.", "Look up its flags in [Commands](commands.md)."],
+  format_newer: [
+    "A newer release of talos-chatops has stored a record that this release can't read.",
+    "Upgrade the action and the CLI. See [Update](../guides/action.md#update).",
+  ],
   fork_refused: [
     "The pull request comes from a fork.",
     "Review the change, and push it to a branch of this repository.",

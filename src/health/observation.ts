@@ -75,6 +75,8 @@ export interface NodeFacts extends BootFacts {
   readonly fallbackPending: boolean;
   /** Other tools use all the META keys that could hold the record of an install. */
   readonly isMetaFull?: boolean;
+  /** The format version of the install record, if it is too new to read. */
+  readonly newerInstallFormat?: number;
   /**
    * Whether the node's KubePrism reaches any API server. Undefined on workers, or if it is turned off.
    * Without the API, the kubelet can't authorize Talos, and the status of the static pods freezes.

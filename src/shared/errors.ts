@@ -29,6 +29,7 @@ export type ErrorCode =
   | "file_missing"
   | "file_too_large"
   | "fork_refused"
+  | "format_newer"
   | "gate_refused"
   | "github_failed"
   | "head_moved"

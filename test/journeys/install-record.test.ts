@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
 import { errorsOf } from "../../src/health/gate.ts";
+import { factsIn } from "../../src/health/observe-cluster.ts";
 import { operate, prepareOperation } from "../../src/operations/operate.ts";
+import { records, stored } from "../formats/samples.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startCluster } from "../support/start-cluster.ts";
 import { imageOf, placeOf, signals } from "../support/upgrade-scene.ts";
@@ -21,7 +23,9 @@ async function withMeta(keys: readonly number[], value: string) {
   onTestFinished(close);
   const refusalsOf = async (line: string) =>
     errorsOf((await prepareOperation(request(line), ports, signals)).findings).map(({ code }) => code);
-  return { machine, refusalsOf, run: (line: string) => operate(request(line), ports, undefined, signals) };
+  const readRecord = async () =>
+    factsIn((await prepareOperation(request("reboot w1"), ports, signals)).observation, "w1")?.install;
+  return { machine, readRecord, refusalsOf, run: (line: string) => operate(request(line), ports, undefined, signals) };
 }
 
 test("the plan refuses an install that no META key is free for", async () => {
@@ -36,4 +40,16 @@ test("a damaged record counts as an unknown install, which an upgrade settles", 
 
   expect([(await run(upgrade)).progress.reason, machine.version]).toEqual([undefined, "v1.13.9"]);
   expect([(await run("rollback w1")).progress.reason, machine.version]).toEqual([undefined, "v1.13.8"]);
+});
+
+test("the sample of format version 1 is readable", async () => {
+  const { readRecord } = await withMeta([0x0e], stored.install);
+  expect(await readRecord()).toEqual(records.install);
+});
+
+test("a record in a newer format stops operations on its node only", async () => {
+  const { machine, refusalsOf, run } = await withMeta([0x0e], 'talos-chatops {"formatVersion":2}');
+  await expect(run(upgrade)).rejects.toMatchObject({ code: "format_newer" });
+  expect(machine.version).toBe("v1.13.8");
+  await expect(refusalsOf("reboot m1")).resolves.toBeDefined();
 });

@@ -64,7 +64,7 @@ export async function examineFile(
   abortable: Abortable,
 ): Promise<SnapshotFile> {
   const signatures = neighbors.filter(({ name }) => name === file.name + signatureSuffix);
-  const { signedHash, unreadable } = await checkSignatures(file, signatures, signer, abortable);
+  const { signedHash, newerFormat, unreadable } = await checkSignatures(file, signatures, signer, abortable);
 
   const { name = file.name, takenAt } = parseFileName(file.name) ?? {};
   const { location, bytes } = file;
@@ -76,5 +76,5 @@ export async function examineFile(
     encrypted: file.name.endsWith(".age"),
     signed: signedHash !== undefined,
   };
-  return { snapshot, file, signatures, signedHash, unreadable };
+  return { snapshot, file, signatures, signedHash, newerFormat, unreadable };
 }

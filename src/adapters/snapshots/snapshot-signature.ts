@@ -5,11 +5,13 @@ import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
 import type { StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { UnreadableFileError } from "../../shared/errors.ts";
+import { formatVersions } from "../../shared/stored-format.ts";
 import { parseFileName } from "./parse-file-name.ts";
 
 export const signatureSuffix = ".sig";
 /** Enough for an RSA certificate. */
 const maxSignatureBytes = 16_384;
+const currentVersion = formatVersions["snapshot signature"];
 
 export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {
   /** SHA-256 of the file as it is stored. */
@@ -18,12 +20,14 @@ export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {
 
 /** Returns the text of the signature file. It has the hash and the size, so it can be verified without the snapshot. */
 export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
-  return `${file.hash} ${signer.sign(statementOf(file))} ${file.bytes}\n`;
+  return `${file.hash} ${signer.sign(statementOf(file, currentVersion))} ${file.bytes} ${currentVersion}\n`;
 }
 
 export interface SignatureCheck {
   /** The hash that the file must have, if this cluster has signed it. */
   readonly signedHash?: string;
+  /** Set instead of the hash if the signature is authentic, but has a newer format version. */
+  readonly newerFormat?: number;
   /** Set if there is no valid signature, and the store refused one. */
   readonly unreadable?: UnreadableFileError;
 }
@@ -42,8 +46,9 @@ export async function checkSignatures(
   let unreadable: UnreadableFileError | undefined;
   for (const stored of signatures) {
     try {
-      const [hash = "", signature = ""] = (await readSignature(stored, abortable)).split(" ");
-      if (signer.verify(statementOf({ ...file, hash }), signature)) return { signedHash: hash };
+      const [hash = "", signature = "", , version] = (await readSignature(stored, abortable)).split(" ");
+      if (!signer.verify(statementOf({ ...file, hash }, Number(version)), signature)) continue;
+      return Number(version) > currentVersion ? { newerFormat: Number(version) } : { signedHash: hash };
     } catch (error) {
       if (!(error instanceof UnreadableFileError)) throw error;
       unreadable = error;
@@ -57,7 +62,7 @@ export async function isOwnSignature(stored: StoredFile, signer: ClusterSigner, 
   try {
     const [hash = "", signature = "", bytes] = (await readSignature(stored, abortable)).split(" ");
     const name = basename(stored.name, signatureSuffix);
-    return signer.verify(statementOf({ name, bytes: Number(bytes), hash }), signature);
+    return signer.verify(statementOf({ name, bytes: Number(bytes), hash }, currentVersion), signature);
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
     return false;
@@ -80,6 +85,10 @@ async function readSignature(file: StoredFile, abortable: Abortable): Promise<st
   return text.trim();
 }
 
-function statementOf({ name, bytes, hash }: FileFacts): Statement {
-  return { purpose: "snapshot", at: Date.parse(parseFileName(name)?.takenAt ?? ""), fields: [name, bytes, hash] };
+function statementOf({ name, bytes, hash }: FileFacts, formatVersion: number): Statement {
+  return {
+    purpose: "snapshot",
+    at: Date.parse(parseFileName(name)?.takenAt ?? ""),
+    fields: [formatVersion, name, bytes, hash],
+  };
 }

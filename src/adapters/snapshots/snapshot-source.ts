@@ -6,6 +6,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { SnapshotSource, StoredSnapshot, VerifiedSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
+import { requireKnownFormat } from "../../shared/stored-format.ts";
 import { decryptAge, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
 import { gunzipIfCompressed } from "./gzip.ts";
@@ -39,7 +40,13 @@ export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSo
 async function find(name: string, options: SnapshotSourceOptions, abortable: Abortable): Promise<SnapshotFile> {
   if (name === "latest") return findLatest(options, abortable);
   // A local file must work while the bucket is down.
-  return (await findLocal(name, options, abortable)) ?? findNamed(name, options, abortable);
+  const found = (await findLocal(name, options, abortable)) ?? (await findNamed(name, options, abortable));
+  requireKnownSignature(found);
+  return found;
+}
+
+function requireKnownSignature({ snapshot, newerFormat }: SnapshotFile): void {
+  requireKnownFormat("snapshot signature", newerFormat, `of ${snapshot.name}`);
 }
 
 async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<SnapshotFile> {
@@ -47,6 +54,7 @@ async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<S
   for await (const found of listSnapshots(place, abortable)) {
     // A second `restore latest` must choose the same snapshot as the first.
     if (isBeforeRestore(found.snapshot.name)) continue;
+    requireKnownSignature(found);
     if (found.snapshot.signed) return { ...found, snapshot: { ...found.snapshot, newerUnsigned: skipped.length } };
     skipped.push(found);
   }
@@ -85,7 +93,7 @@ async function findNamed(name: string, { destination, signer }: SnapshotPlace, a
   const named = files.filter((file) => file.name === name || parseFileName(file.name)?.name === name);
   const candidates = await Promise.all(named.map((file) => examineFile(file, files, signer, abortable)));
 
-  const found = candidates.find(({ snapshot }) => snapshot.signed) ?? candidates[0];
+  const found = candidates.find(({ snapshot, newerFormat }) => snapshot.signed || newerFormat) ?? candidates[0];
   if (found !== undefined) return found;
   throw new UserError(`Cannot find the snapshot ${name} in ${destination.location}`, {
     code: "snapshot_unknown",

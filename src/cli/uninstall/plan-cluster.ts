@@ -6,6 +6,7 @@ import type { HeldLock } from "../../operations/ports/cluster-lock.ts";
 import type { OwnNamespace } from "../../operations/ports/leftovers.ts";
 import { stateOf } from "../../operations/state/operation-status.ts";
 import { shortList } from "../../shared/plain-text.ts";
+import { requireKnownFormat } from "../../shared/stored-format.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { holderOf } from "../terminal/with-cluster.ts";
@@ -75,6 +76,7 @@ function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning:
     };
   }
   if (reading.facts.install === undefined) return {};
+  requireKnownFormat("install record", reading.facts.newerInstallFormat, `on ${node.name}`);
 
   // Talos doesn't show a staged upgrade. Without the record, nothing would.
   const pending = pendingInstall(reading.facts);

@@ -223,6 +223,12 @@ export const nodeCodes = {
     when: "the Kubernetes API, which stores the lock, doesn't answer, or etcd is [out of space](../guides/defrag.md#if-etcd-is-out-of-space)",
     fix: "Check the connection. See [Repair](../internals/operations.md#repair-a-bad-change).",
   },
+  records_newer: {
+    areas: [],
+    severity: "warning",
+    when: "a newer release of talos-chatops wrote the cluster's records, so the report can't show unfinished or failed operations",
+    fix: "Upgrade talos-chatops.",
+  },
   journal_invalid: {
     areas: [],
     severity: "warning",

@@ -1,6 +1,7 @@
 import type { OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isNewerFormat } from "../../shared/stored-format.ts";
 import { releaseUnused } from "../execution/journal.ts";
 import { poll } from "../execution/poll.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
@@ -26,7 +27,7 @@ const outageSeconds = 60;
  * Acquires the cluster lock, if the command needs it.
  *
  * Queues behind other operations, but not behind a person's lock.
- * @throws UserError `cancelled`, or as `onDequeued`
+ * @throws UserError `cancelled`, `format_newer`, or as `onDequeued`
  */
 export async function acquireLock(
   spec: OperationSpec,
@@ -92,7 +93,7 @@ async function tryLock({ write, holder }: OperatePorts, signal: AbortSignal): Pr
 }
 
 function toRefusal(error: unknown): Extract<LockResult, { kind: "refused" }> {
-  if (error instanceof UserError) return { kind: "refused", error };
+  if (error instanceof UserError && !isNewerFormat(error)) return { kind: "refused", error };
   throw error;
 }
 

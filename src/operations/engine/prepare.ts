@@ -5,11 +5,12 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { errorsFirst } from "../../health/gate.ts";
-import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import { factsIn, observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { withRedactedReasons } from "../../health/redact-reasons.ts";
 import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isNewerFormat, requireKnownFormat } from "../../shared/stored-format.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
@@ -112,6 +113,11 @@ async function readInputs(
   const absences = findAbsent(spec, absenceInputs);
   const absent = absences.map(({ name }) => name);
   const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
+  if (traits.lock !== "none") {
+    if (lock.kind === "unreadable" && isNewerFormat(lock.error)) throw lock.error;
+    for (const { name } of present)
+      requireKnownFormat("install record", factsIn(observation, name)?.newerInstallFormat, `on ${name}`);
+  }
 
   const place = findRunnerNode(runner, observation);
   const repairable = findRepairable(spec, { traits, observation, bound, unfinished, isUnattended: ports.isUnattended });

@@ -1,6 +1,7 @@
 /** A Lease looks the same whether its holder is alive or was just killed. Only the next heartbeat shows which. */
 
 import { UserError } from "../../shared/errors.ts";
+import { ignoreNewerFormat } from "../../shared/stored-format.ts";
 import type { Timing } from "../execution/poll.ts";
 import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
 import { suspensionText } from "../state/approval.ts";
@@ -56,9 +57,11 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
 
 async function stopOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
   const { signal } = options;
-  const before = await lock.read({ signal });
+  const before = await lock.read({ signal }).catch(ignoreNewerFormat);
   // Also if the Lease shows nothing: a journal may have been taken out, to be put back later.
   const isRequested = await lock.requestAbort(requester, { signal });
+  if (before === undefined)
+    return "The abort was requested. Upgrade talos-chatops to see the result, because a newer release wrote the cluster's records";
   if (before.kind !== "operation" || before.expired) return abortIdle(before, { lock, requester }, options);
 
   const after = await watchLock(lock, options);

@@ -4,6 +4,7 @@ import type { JobSetting } from "../../desired/cluster/cluster.ts";
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import { digestPlan, type NodeConfigs, secretValues } from "../../diff/digest-plan.ts";
 import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
+import { formatVersions } from "../../shared/stored-format.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
 
 export interface Signer {
@@ -92,13 +93,14 @@ export function shownIds({ node, field }: Readonly<Record<"node" | "field", stri
   return [sign("shown node", node).slice(0, 12), sign("shown field", field).slice(0, 12)];
 }
 
-const receiptLine = /<!-- talos-chatops receipt (\d+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
+const receiptName = `v${formatVersions["plan receipt"]} receipt`;
+const receiptLine = new RegExp(`<!-- talos-chatops ${receiptName} (\\d+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\\s*$`);
 
 /** Writes a receipt for the signer's desired state, as a hidden line of Markdown. */
 export function formatReceipt(given: Receipt, subject: PlanSubject, signer: Signer): string {
   const receipt = { ...given, at: Math.floor(given.at / 1000) * 1000 };
   const fields = [receipt.at, signatureOf(receipt, subject, signer), receipt.ids.join()];
-  return `<!-- talos-chatops receipt ${fields.join(" ").trim()} -->`;
+  return `<!-- talos-chatops ${receiptName} ${fields.join(" ").trim()} -->`;
 }
 
 /** Reads the receipt that a text ends with. It `matches` if it is authentic, and for the signer's desired state. */
@@ -113,7 +115,7 @@ export function readReceipt(text: string, subject: PlanSubject, signer: Signer) 
 
 /** It depends on the commit, so that two pushes can't compare a guessed secret. */
 function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
-  return sign("receipt", subject.cluster, subject.pullRequest, subject.headSha, desired, at, ids);
+  return sign(receiptName, subject.cluster, subject.pullRequest, subject.headSha, desired, at, ids);
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */

@@ -59,6 +59,7 @@ export interface HeldLock {
   release(options: { readonly keep?: OperationRecord }): Promise<void>;
 }
 
+/** Except for `unlock` and `requestAbort`, each method throws `format_newer` if it finds a record in a newer format. */
 export interface ClusterLock {
   /** @throws UserError `kubernetes_unreachable` */
   read(abortable: Abortable): Promise<LockState>;

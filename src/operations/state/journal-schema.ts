@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import { evictedAppSchema } from "../../health/apps/evicted-app-schema.ts";
 import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
+import { formatVersions } from "../../shared/stored-format.ts";
 import { growingName, storedObject } from "../../shared/stored-schema.ts";
 import type { ImageField } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
@@ -213,7 +214,7 @@ export const carryoverSchema = storedObject({
 });
 
 export const journalSchema = storedObject({
-  version: z.literal(1),
+  version: z.literal(formatVersions.journal),
   id: z.string(),
   /** In canonical form. `continue` parses it again. */
   command: z.string(),

@@ -114,6 +114,7 @@ export async function inspectCluster(
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...kept,
+      ...findNewerRecords(stored),
       ...findUnverified(stored),
       ...(await findMissingApps(stored, { kubernetes: access.kubernetes, observation, signal })),
       ...findDueJobs(stored),
@@ -149,20 +150,26 @@ function findAbsent(
   });
 }
 
-type LockReading = LockState | { readonly kind: "unknown" };
+type LockReading = LockState | { readonly kind: "unknown"; readonly error: UserError };
 
 async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReading> {
   try {
     return await lock.read({ signal });
   } catch (error) {
     signal.throwIfAborted();
-    if (error instanceof UserError) return { kind: "unknown" };
+    if (error instanceof UserError) return { kind: "unknown", error };
     throw error;
   }
 }
 
+function findNewerRecords(stored: LockReading | undefined): readonly GateFinding[] {
+  if (stored?.kind !== "unknown" || stored.error.code !== "format_newer") return [];
+  const { message, hint } = stored.error;
+  return [{ code: "records_newer", severity: "warning", message, hint, evidence: [] }];
+}
+
 function describeLock(state: LockReading, cluster: Cluster, now: number): LockReport {
-  if (state.kind === "unknown") return state;
+  if (state.kind === "unknown") return { kind: "unknown" };
 
   const command = "record" in state ? state.record?.command : undefined;
   if (state.kind === "free") {

@@ -9,6 +9,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { HistoryEntry, HistoryReport, PastOperation } from "../../operations/state/history.ts";
+import { ignoreNewerFormat } from "../../shared/stored-format.ts";
 import { isCommit } from "../text/markdown.ts";
 import type { InspectAccess, InspectPorts, InspectRequest } from "./inspect-cluster.ts";
 
@@ -35,7 +36,7 @@ export async function readHistory(
   const access = await openAccess(identified.filter((node): node is Node => !("error" in node)));
   try {
     // An operation ends its entry after it has released the lock, so the lock is read first.
-    const lock = await access.lock.read({ signal });
+    const lock = await access.lock.read({ signal }).catch(ignoreNewerFormat);
     const entries = await access.audit.readHistory({ signal });
     // A commit's hash looks like a secret.
     for (const { revision } of entries) if (isCommit(revision)) redactor.allow(revision);
@@ -49,11 +50,11 @@ export async function readHistory(
 }
 
 /** Says what has become of an entry that its process has never ended. */
-function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock: LockState): PastOperation {
+function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock?: LockState): PastOperation {
   if (entry.state !== "running") return entry;
   if (newer.some(({ id }) => id === entry.id)) return { ...entry, state: "interrupted" };
 
-  const hasJournal = lock.kind !== "person" && lock.record?.id === entry.id;
+  const hasJournal = lock !== undefined && lock.kind !== "person" && lock.record?.id === entry.id;
   if (!hasJournal) return { ...entry, state: "unknown" };
   return lock.kind === "operation" && !lock.expired ? entry : { ...entry, state: "interrupted" };
 }

@@ -48,7 +48,9 @@ async function paused() {
       const command = recordedCommand(record);
       const cluster = { ...(await context.clusterOf({ name: "continue" })), after };
       const push = { id: issue.number, sha: record.revision, by: comment.user, at: given.at };
-      const lock = { readMerges: async () => ({ handled: { push, status: { kind: hasEnded ? "ended" : "open" } } }) };
+      const lock = {
+        readMerges: async () => ({ handled: { push, status: { kind: hasEnded ? "ended" : "open" } as const } }),
+      };
       return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
     },
   };

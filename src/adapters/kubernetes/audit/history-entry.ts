@@ -2,6 +2,7 @@
 import type { HistoryEntry } from "../../../operations/state/history.ts";
 import { historyEntrySchema, maxTextLength } from "../../../operations/state/history-schema.ts";
 import { shorten } from "../../../shared/plain-text.ts";
+import { findNewerVersion, toVersionedJson } from "../../../shared/stored-format.ts";
 import { readAnnotation } from "../lock/lease.ts";
 
 /** An eighth of the history, so that one entry can't push out the others. */
@@ -14,14 +15,19 @@ export function keyOf({ startedAt, id }: HistoryEntry): string {
 
 /** Writes an entry as JSON. If that is too large, it leaves out the nodes. */
 export function formatEntry(entry: HistoryEntry): string {
-  const whole = JSON.stringify(entry);
+  const whole = toVersionedJson("history entry", entry);
   if (Buffer.byteLength(whole) <= maxEntryBytes) return whole;
-  return JSON.stringify({ ...entry, command: shorten(entry.command, maxTextLength), changes: [] });
+  return toVersionedJson("history entry", { ...entry, command: shorten(entry.command, maxTextLength), changes: [] });
 }
 
-/** Returns undefined if the value is too large, isn't an entry, or belongs to another key. */
+/** Checks whether a value is an entry in a newer format. Such an entry is kept, but isn't shown. */
+export function isNewerEntry(value: string): boolean {
+  return Buffer.byteLength(value) <= maxEntryBytes && findNewerVersion("history entry", value) !== undefined;
+}
+
+/** Returns undefined if the value is too large or too new, isn't an entry, or belongs to another key. */
 export function parseEntry(key: string, value: string): HistoryEntry | undefined {
-  if (Buffer.byteLength(value) > maxEntryBytes) return undefined;
+  if (Buffer.byteLength(value) > maxEntryBytes || isNewerEntry(value)) return undefined;
 
   const entry = readAnnotation(value, historyEntrySchema);
   return entry && keyOf(entry) === key ? entry : undefined;

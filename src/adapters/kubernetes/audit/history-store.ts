@@ -11,7 +11,7 @@ import { fieldManager, mergePatch, readJson, requestJson } from "../connection/r
 import type { ApiRequest } from "../connection/send-request.ts";
 import { hasOurLabel } from "../leftovers/list-others.ts";
 import { createInNamespace } from "../lock/create-in-namespace.ts";
-import { formatEntry, keyOf, parseEntry } from "./history-entry.ts";
+import { formatEntry, isNewerEntry, keyOf, parseEntry } from "./history-entry.ts";
 
 type HistoryStore = Pick<AuditTrail, "readHistory" | "saveEntry" | "removeEntry">;
 
@@ -76,7 +76,7 @@ function findSurplus(data: Readonly<Record<string, string>>): readonly string[] 
   let count = 0;
   let bytes = 0;
   return newestFirst(data).flatMap(([key, text]) => {
-    if (parseEntry(key, text) === undefined) return [key];
+    if (parseEntry(key, text) === undefined && !isNewerEntry(text)) return [key];
 
     count += 1;
     bytes += Buffer.byteLength(text);

@@ -4,6 +4,7 @@ import type { CordonMark } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { KubernetesControl } from "../../../operations/ports/kubernetes-control.ts";
 import type { TestPodControl } from "../../../operations/ports/test-pod-control.ts";
+import { toVersionedJson } from "../../../shared/stored-format.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { listAll, mergePatch, requestJson } from "../connection/rest.ts";
@@ -57,7 +58,7 @@ export async function cordon(
       throw refused("Kubernetes has no node of that name", "Compare the names: kubectl get nodes.");
 
     if (node.spec?.unschedulable && !hasOurMark(node)) return { result: "cordoned-by-other" };
-    return { result: "cordoned", change: { mark: JSON.stringify(mark), unschedulable: true } };
+    return { result: "cordoned", change: { mark: toVersionedJson("cordon mark", mark), unschedulable: true } };
   });
 }
 

@@ -9,9 +9,9 @@ import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { mergePatch, readJson, requestJson } from "../connection/rest.ts";
 import { createInNamespace } from "./create-in-namespace.ts";
 
-const keys = {
-  /** A random id. */
-  version: "talos-chatops/journal-version",
+export const checkpointKeys = {
+  /** The random ID of the journal's latest write. */
+  writeId: "talos-chatops/journal-write-id",
   /** The id of the operation, while its journal says that it has failed. Deleting the journal must not hide that. */
   failed: "talos-chatops/failed-operation",
   /** ISO 8601. */
@@ -23,7 +23,7 @@ const keys = {
   badChanges: "talos-chatops/bad-changes",
 } as const;
 
-type Field = keyof typeof keys;
+type Field = keyof typeof checkpointKeys;
 
 export type Checkpoint = Readonly<Partial<Record<Field, string>>>;
 
@@ -46,16 +46,18 @@ export function createCheckpointStore(call: CallApi, namespace: string): Checkpo
     async read(options) {
       const found = await requestJson<V1Namespace>(call, { path }, options).catch(ignoreNotFound);
       const notes = found?.metadata?.annotations ?? {};
-      return Object.fromEntries(Object.entries(keys).map(([field, key]) => [field, notes[key]]));
+      return Object.fromEntries(Object.entries(checkpointKeys).map(([field, key]) => [field, notes[key]]));
     },
     async update(fields, options) {
       const values = new Map(Object.entries(fields));
-      const annotations = Object.fromEntries(Object.entries(keys).map(([field, key]) => [key, values.get(field)]));
+      const annotations = Object.fromEntries(
+        Object.entries(checkpointKeys).map(([field, key]) => [key, values.get(field)]),
+      );
       const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
       readJson(await createInNamespace(call, namespace, request, options), request);
     },
     async clear(options) {
-      const annotations = Object.fromEntries(Object.values(keys).map((key) => [key, null]));
+      const annotations = Object.fromEntries(Object.values(checkpointKeys).map((key) => [key, null]));
       const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
       await requestJson(call, request, options).catch(ignoreNotFound);
     },

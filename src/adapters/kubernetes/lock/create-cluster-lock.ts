@@ -18,7 +18,13 @@ import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
 import { createPermitStore, type PermitStore } from "./permit-store.ts";
 import { hasEnded, verifyJournal, withPermit } from "./signed-journal.ts";
-import { signBadChanges, signMergeState, verifyBadChanges, verifyMergeState } from "./signed-state.ts";
+import {
+  requireKnownRecords,
+  signBadChanges,
+  signMergeState,
+  verifyBadChanges,
+  verifyMergeState,
+} from "./signed-state.ts";
 
 export interface LockOptions {
   readonly namespace: string;
@@ -80,11 +86,13 @@ class LeaseLock {
     return verifyMergeState(await this.#checkpoints.read(abortable), this.#signer);
   }
 
-  saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void> {
+  async saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void> {
+    await this.#requireKnownFormats(abortable);
     return this.#checkpoints.update(signMergeState(change, this.#now().getTime(), this.#signer), abortable);
   }
 
-  saveBadChanges(changes: readonly BadChange[], abortable: Abortable): Promise<void> {
+  async saveBadChanges(changes: readonly BadChange[], abortable: Abortable): Promise<void> {
+    await this.#requireKnownFormats(abortable);
     return this.#checkpoints.update(signBadChanges(changes, this.#now().getTime(), this.#signer), abortable);
   }
 
@@ -116,8 +124,9 @@ class LeaseLock {
   }
 
   async lockFor(holder: LockHolder, reason: string | undefined, abortable: Abortable): Promise<void> {
-    await this.#update(abortable, (lease) => {
+    await this.#update(abortable, async (lease) => {
       this.#refuseWhenHeld(lease, holder, "person");
+      await this.#readRecords(lease, abortable);
       return { change: heldByPerson(lease, { holder, reason, at: this.#clock.stamp() }) };
     });
   }
@@ -167,9 +176,20 @@ class LeaseLock {
     return lease;
   }
 
-  async #findJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable): Promise<FoundJournal> {
+  /** Reads the checkpoint, and verifies the journal. Throws `format_newer` if either has a newer format. */
+  async #readRecords(lease: Lease | undefined, abortable: Abortable) {
     const checkpoint = await this.#checkpoints.read(abortable);
-    const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
+    requireKnownRecords(checkpoint, this.#signer);
+    return { checkpoint, journal: verifyJournal(lease?.journal, checkpoint, this.#signer) };
+  }
+
+  /** Guards a write that needs no lock, in case its caller has ignored the error of an earlier read. */
+  async #requireKnownFormats(abortable: Abortable): Promise<void> {
+    await this.#readRecords(await this.#readLease(abortable), abortable);
+  }
+
+  async #findJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable): Promise<FoundJournal> {
+    const { journal } = await this.#readRecords(lease, abortable);
 
     // A holder that returns after an outage finishes its node first. It receives an abort when it saves.
     const isReturning = journal !== undefined && !hasEnded(journal.record) && lease?.holder?.identity === identity;
@@ -181,9 +201,8 @@ class LeaseLock {
 
   async #readState(abortable: Abortable): Promise<LockState> {
     const lease = await this.#readLease(abortable);
-    const checkpoint = await this.#checkpoints.read(abortable);
+    const { checkpoint, journal } = await this.#readRecords(lease, abortable);
 
-    const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
     const record = journal && withPermit(journal, await this.#permits.read(abortable));
     const hasInvalidJournal = (lease?.journal || checkpoint.failed) && record === undefined ? true : undefined;
     const badChanges = verifyBadChanges(checkpoint, this.#signer);

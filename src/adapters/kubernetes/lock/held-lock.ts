@@ -170,13 +170,17 @@ class Heartbeat {
     if (isRevoked) this.#abort.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
     else if (record && record.id !== this.#permitted) await this.#replacePermit(record.id, options);
 
-    const position = { version: randomUUID(), replaces: checkpoint.version ?? randomUUID(), permit: this.#permit };
-    if (checkpoint.version === undefined) await checkpoints.update({ version: position.replaces }, options);
+    const position = {
+      writeId: randomUUID(),
+      previousWriteId: checkpoint.writeId ?? randomUUID(),
+      permit: this.#permit,
+    };
+    if (checkpoint.writeId === undefined) await checkpoints.update({ writeId: position.previousWriteId }, options);
     await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
 
     this.#requireHeld();
     const failed = record && stateOf(record) === "failed" ? record.id : null;
-    await checkpoints.update({ version: position.version, failed }, options);
+    await checkpoints.update({ writeId: position.writeId, failed }, options);
   }
 
   /** Gives a new operation its own permit, so that the journal that it replaces can't come back. */

@@ -2,6 +2,7 @@
 
 import type { V1LeaseSpec } from "@kubernetes/client-node";
 import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
+import { toVersionedJson } from "../../../shared/stored-format.ts";
 import { annotations, type Lease, leaseSeconds, type SignedJournal } from "./lease.ts";
 
 export interface LeaseChange {
@@ -18,7 +19,7 @@ export function acquired(
   { holder, acquisition, at }: { readonly holder: LockHolder; readonly acquisition: string; readonly at: Date },
 ): LeaseChange {
   const notes: Record<string, string | null> = {
-    [annotations.holder]: JSON.stringify(holder),
+    [annotations.holder]: toVersionedJson("lock annotation", holder),
     [annotations.acquisition]: acquisition,
     [annotations.person]: null,
   };
@@ -55,9 +56,9 @@ export function heldByPerson(
 ): LeaseChange {
   return {
     notes: {
-      [annotations.holder]: JSON.stringify(holder),
+      [annotations.holder]: toVersionedJson("lock annotation", holder),
       [annotations.acquisition]: null,
-      [annotations.person]: JSON.stringify({ reason }),
+      [annotations.person]: toVersionedJson("lock annotation", { reason }),
       [annotations.abort]: null,
     },
     spec: {
@@ -85,7 +86,7 @@ export function released(unlockedAt?: Date): LeaseChange {
 
 /** Returns the change that asks the holder to stop. */
 export function abortRequested(by: string, at: Date): LeaseChange {
-  return { notes: { [annotations.abort]: JSON.stringify({ by, at: at.toISOString() }) }, spec: {} };
+  return { notes: { [annotations.abort]: toVersionedJson("lock annotation", { by, at: at.toISOString() }) }, spec: {} };
 }
 
 /** Formats a time for the Lease. The API server requires exactly six fractional digits. */

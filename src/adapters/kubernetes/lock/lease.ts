@@ -50,8 +50,8 @@ export const leaseSeconds = 60;
 /** One write to the Lease must not block repairs for good. */
 const maxLeaseSeconds = 600;
 
-const personSchema = z.object({ reason: z.optional(z.string()) });
-const abortSchema = z.object({ by: z.string() });
+export const personSchema = z.object({ reason: z.optional(z.string()) });
+export const abortSchema = z.object({ by: z.string() });
 
 /** Reads the lock's state from a Kubernetes Lease. Invalid annotations are ignored, and the journal isn't verified. */
 export function readLease({ metadata = {}, spec }: V1Lease): Lease {

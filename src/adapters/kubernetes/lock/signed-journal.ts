@@ -6,13 +6,15 @@ import { journalSchema } from "../../../operations/state/journal-schema.ts";
 import type { OperationRecord } from "../../../operations/state/operation-record.ts";
 import { isStopped, transitionStatus } from "../../../operations/state/operation-status.ts";
 import { maxPlainBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
+import { formatVersions, requireKnownFormat } from "../../../shared/stored-format.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
 
 interface Position {
-  readonly version: string;
-  /** The checkpoint's version before this write. */
-  readonly replaces: string;
+  /** A random ID for each write of the journal. */
+  readonly writeId: string;
+  /** The checkpoint's write ID before this write. */
+  readonly previousWriteId: string;
   /** The operation may go on while this permit is the current one. */
   readonly permit: string;
 }
@@ -21,48 +23,55 @@ export interface VerifiedJournal extends Position {
   readonly record: OperationRecord;
 }
 
-const signatureSchema = z.object({
-  version: z.string(),
-  replaces: z.string(),
+/** Every format version must keep this envelope, so that an older release can tell a newer journal from a forged one. */
+export const signatureSchema = z.object({
+  formatVersion: z.int(),
+  /** Unix milliseconds. The certificate must be valid at this time. */
+  signedAt: z.number(),
+  writeId: z.string(),
+  previousWriteId: z.string(),
   permit: z.string(),
-  value: z.string(),
+  signature: z.string(),
 });
 
-/** A long journal. The time that it is signed for stays readable, so that it is verified before it is unpacked. */
-const packedSchema = z.object({ at: z.number(), brotli: z.string() });
+type Envelope = Omit<z.infer<typeof signatureSchema>, "signature">;
 
-/** Serializes the record, and signs it together with its version. */
+/** A long journal. */
+export const packedSchema = z.object({ brotli: z.string() });
+
+/** Serializes the record, and signs it together with its position and format version. */
 export function signJournal(record: OperationRecord, position: Position, signer: ClusterSigner): SignedJournal {
   const json = JSON.stringify(record);
-  const at = signedTimeOf(record);
-  const text = json.length <= maxPlainBytes ? json : JSON.stringify({ at, brotli: packJournal(json) });
-  const value = signer.sign(statementOf(text, at, position));
-  return { record: text, signature: JSON.stringify({ ...position, value }) };
+  const text = json.length <= maxPlainBytes ? json : JSON.stringify({ brotli: packJournal(json) });
+  const envelope = { formatVersion: formatVersions.journal, signedAt: signedTimeOf(record), ...position };
+  const signature = signer.sign(statementOf(text, envelope));
+  return { record: text, signature: JSON.stringify({ ...envelope, signature }) };
 }
 
 /**
- * Checks the journal's signature and version, and returns its content.
+ * Checks the journal's signature and position, and returns its content.
  * Returns undefined for a journal that was edited, has been replaced since, or comes from another cluster.
+ *
+ * @throws UserError `format_newer`, only for a journal that is authentic and current
  */
 export function verifyJournal(
   journal: SignedJournal | undefined,
   checkpoint: Checkpoint,
   signer: ClusterSigner,
 ): VerifiedJournal | undefined {
-  const signature = readAnnotation(journal?.signature, signatureSchema);
-  if (journal === undefined || signature === undefined) return undefined;
+  const envelope = readAnnotation(journal?.signature, signatureSchema);
+  if (journal === undefined || envelope === undefined) return undefined;
 
-  const { value, ...position } = signature;
+  const { signature, formatVersion, signedAt, ...position } = envelope;
   // The checkpoint is written after the Lease, and the process can die in between.
-  const isCurrent = checkpoint.version === position.version || checkpoint.version === position.replaces;
-  const isSignedFor = (at: number) => signer.verify(statementOf(journal.record, at, position), value);
+  const isCurrent = checkpoint.writeId === position.writeId || checkpoint.writeId === position.previousWriteId;
+  if (!isCurrent || !signer.verify(statementOf(journal.record, envelope), signature)) return undefined;
+  requireKnownFormat("journal", formatVersion, "in the lock's Lease");
 
   const packed = readAnnotation(journal.record, packedSchema);
-  if (!isCurrent || (packed !== undefined && !isSignedFor(packed.at))) return undefined;
-
   const json = packed === undefined ? journal.record : unpackJournal(packed.brotli);
   const record = readAnnotation(json, journalSchema);
-  return record !== undefined && isSignedFor(signedTimeOf(record)) ? { ...position, record } : undefined;
+  return record !== undefined && signedTimeOf(record) === signedAt ? { ...position, record } : undefined;
 }
 
 /** Returns the record. It is cancelled if its permit was revoked, even if no process noticed that. */
@@ -85,6 +94,6 @@ function signedTimeOf({ startedAt, approval }: OperationRecord): number {
   return Math.max(startedAt, approval?.at ?? 0);
 }
 
-function statementOf(text: string, at: number, { version, replaces, permit }: Position): Statement {
-  return { purpose: "journal", at, fields: [version, replaces, permit, text] };
+function statementOf(text: string, { formatVersion, signedAt, writeId, previousWriteId, permit }: Envelope): Statement {
+  return { purpose: "journal", at: signedAt, fields: [formatVersion, writeId, previousWriteId, permit, text] };
 }

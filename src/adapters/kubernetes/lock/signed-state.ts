@@ -12,11 +12,19 @@ import {
 } from "../../../operations/state/merge-schema.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { maxUnpackedBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
-import type { Checkpoint } from "./checkpoint-store.ts";
+import { formatVersions, requireKnownFormat } from "../../../shared/stored-format.ts";
+import { type Checkpoint, checkpointKeys } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
 const badChangesSchema = z.array(badChangeSchema);
-const signedSchema = z.object({ at: z.number(), text: z.string(), signature: z.string() });
+
+/** Every format version must keep this envelope, so that an older release can tell a newer record from a forged one. */
+export const signedSchema = z.object({
+  formatVersion: z.int(),
+  signedAt: z.number(),
+  text: z.string(),
+  signature: z.string(),
+});
 
 /**
  * Serializes and signs the changed fields.
@@ -44,12 +52,12 @@ function pack(applied: MergeState["applied"]): string {
 }
 
 /** Reads the parts of the state that are authentic. */
-export function verifyMergeState({ applied, handled, soak }: Checkpoint, signer: ClusterSigner): MergeState {
-  const packed = verify(applied, "merges", signer);
+export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner): MergeState {
+  const packed = verify(checkpoint, "applied", signer);
   return {
     applied: readAnnotation(packed && unpackJournal(packed), lastAppliedSchema),
-    handled: readAnnotation(verify(handled, "merges", signer), handledSchema),
-    soak: readAnnotation(verify(soak, "merges", signer), soakSchema),
+    handled: readAnnotation(verify(checkpoint, "handled", signer), handledSchema),
+    soak: readAnnotation(verify(checkpoint, "soak", signer), soakSchema),
   };
 }
 
@@ -59,17 +67,32 @@ export function signBadChanges(changes: readonly BadChange[], at: number, signer
 }
 
 /** Reads the bad changes. Undefined if there are none. */
-export function verifyBadChanges({ badChanges }: Checkpoint, signer: ClusterSigner): readonly BadChange[] | undefined {
-  return readAnnotation(verify(badChanges, "bad-changes", signer), badChangesSchema);
+export function verifyBadChanges(checkpoint: Checkpoint, signer: ClusterSigner): readonly BadChange[] | undefined {
+  return readAnnotation(verify(checkpoint, "badChanges", signer), badChangesSchema);
 }
 
 function sign(value: object | string, purpose: Statement["purpose"], at: number, signer: ClusterSigner): string {
   const text = typeof value === "string" ? value : JSON.stringify(value);
-  return JSON.stringify({ at, text, signature: signer.sign({ purpose, at, fields: [text] }) });
+  const formatVersion = formatVersions["checkpoint record"];
+  const signature = signer.sign({ purpose, at, fields: [formatVersion, text] });
+  return JSON.stringify({ formatVersion, signedAt: at, text, signature });
 }
 
-function verify(annotation: string | undefined, purpose: Statement["purpose"], signer: ClusterSigner) {
-  const signed = readAnnotation(annotation, signedSchema);
+const signedFields = ["applied", "handled", "soak", "badChanges"] as const;
+
+/** Throws `format_newer` if any authentic record of the checkpoint has a newer format. */
+export function requireKnownRecords(checkpoint: Checkpoint, signer: ClusterSigner): void {
+  for (const name of signedFields) verify(checkpoint, name, signer);
+}
+
+function verify(checkpoint: Checkpoint, name: (typeof signedFields)[number], signer: ClusterSigner) {
+  const signed = readAnnotation(checkpoint[name], signedSchema);
   if (signed === undefined) return undefined;
-  return signer.verify({ purpose, at: signed.at, fields: [signed.text] }, signed.signature) ? signed.text : undefined;
+
+  const { formatVersion, signedAt, text, signature } = signed;
+  const purpose = name === "badChanges" ? "bad-changes" : "merges";
+  if (!signer.verify({ purpose, at: signedAt, fields: [formatVersion, text] }, signature)) return undefined;
+
+  requireKnownFormat("checkpoint record", formatVersion, `in the annotation ${checkpointKeys[name]}`);
+  return text;
 }

@@ -195,7 +195,7 @@ function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] 
 }
 
 /** Parses our cordon annotation. An unreadable annotation still marks the cordon as ours. */
-function readCordonMark(text: string | undefined): CordonMark | undefined {
+export function readCordonMark(text: string | undefined): CordonMark | undefined {
   if (text === undefined) return undefined;
   try {
     return cordonMarkSchema.parse(JSON.parse(text));

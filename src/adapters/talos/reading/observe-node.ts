@@ -103,6 +103,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     staticPods,
     reachesApi: kubePrism?.healthy,
     fallbackPending: meta?.hasFallback ?? false,
+    newerInstallFormat: meta?.newerFormat,
     isMetaFull: meta && meta.recordKey === undefined,
     entry,
     ...(configs || { stagedConfig: false }),

@@ -2,12 +2,15 @@
 import * as z from "zod/mini";
 import type { BootFacts, InstallRecord, TalosSystem } from "../../../diff/install-record.ts";
 import { installSchema, unknownVersion } from "../../../diff/install-schema.ts";
-import { parseJson } from "../../../shared/untrusted-json.ts";
+import { findNewerVersion, toVersionedJson } from "../../../shared/stored-format.ts";
+import { fieldsOf, parseJson } from "../../../shared/untrusted-json.ts";
 import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
 
 export interface Meta {
   readonly hasFallback: boolean;
   readonly install: InstallRecord | "damaged" | undefined;
+  /** The record's format version, if it is too new to read. `install` is then `damaged`. */
+  readonly newerFormat: number | undefined;
   /** The key for the next record. Undefined if other tools use all user keys. */
   readonly recordKey: number | undefined;
 }
@@ -31,9 +34,11 @@ export const metaCall: ApiCall<Meta> = {
     };
 
     const usedKey = userKeys.find((key) => valueAt(key).startsWith(recordPrefix));
+    const json = usedKey === undefined ? "" : valueAt(usedKey).slice(recordPrefix.length);
     return {
       hasFallback: valueAt(fallbackKey) !== "",
-      install: usedKey === undefined ? undefined : parseRecord(valueAt(usedKey)),
+      install: usedKey === undefined ? undefined : parseRecord(json),
+      newerFormat: findNewerVersion("install record", json),
       recordKey: usedKey ?? userKeys.find((key) => valueAt(key) === ""),
     };
   },
@@ -44,12 +49,15 @@ const keySchema = z.object({ value: z.coerce.string() });
 
 /** Returns the value for META, which replaces a damaged one. Throws for a record that couldn't be read again. */
 export function formatInstallRecord({ isDamaged: _, ...record }: InstallRecord): string {
-  return recordPrefix + JSON.stringify(installSchema.parse(record));
+  return recordPrefix + toVersionedJson("install record", installSchema.parse(record));
 }
 
 /** Parses the install record. A damaged record must not pass for "nothing is installed". */
-function parseRecord(value: string): InstallRecord | "damaged" {
-  return installSchema.safeParse(parseJson(value.slice(recordPrefix.length))).data ?? "damaged";
+function parseRecord(json: string): InstallRecord | "damaged" {
+  if (findNewerVersion("install record", json) !== undefined) return "damaged";
+
+  const { formatVersion: _, ...record } = fieldsOf(parseJson(json));
+  return installSchema.safeParse(record).data ?? "damaged";
 }
 
 /** Stands in for a damaged record. It assumes the worst: an installer ran in this boot, and may have failed. */

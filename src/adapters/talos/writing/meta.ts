@@ -4,6 +4,7 @@ import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { failedCall, type UserError } from "../../../shared/errors.ts";
+import { requireKnownFormat } from "../../../shared/stored-format.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { fallbackKey, formatInstallRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
@@ -14,13 +15,15 @@ export function createMeta(
 ): Pick<NodeControl, "recordInstall" | "removeInstallRecord" | "setFallback"> {
   return {
     recordInstall: async (node, record, abortable) => {
-      const { recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
+      const { recordKey, newerFormat } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
+      requireKnownFormat("install record", newerFormat, `on ${node.name}`);
       if (recordKey === undefined) throw noFreeKey(node);
 
       await execute(node, writeKey("record the install", recordKey, formatInstallRecord(record)), abortable);
     },
     removeInstallRecord: async (node, abortable) => {
-      const { install, recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
+      const { install, recordKey, newerFormat } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
+      requireKnownFormat("install record", newerFormat, `on ${node.name}`);
       if (install === undefined || recordKey === undefined) return;
 
       await execute(node, deleteKey("delete the install record", recordKey), abortable);

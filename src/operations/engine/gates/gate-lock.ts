@@ -13,7 +13,7 @@ import type { ReadAccess } from "../planning/operation-spec.ts";
 import { repairsApi } from "../planning/plan-repair.ts";
 import { gateUnfinished } from "./gate-unfinished.ts";
 
-export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string };
+export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string; readonly error?: Error };
 
 /** Reads the lock, unless the observation shows that the call would only wait for its timeout. */
 export async function readLock(
@@ -27,7 +27,7 @@ export async function readLock(
     return await lock.read(abortable);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    return { kind: "unreadable", cause: error.message };
+    return { kind: "unreadable", cause: error.message, error };
   }
 }
 

@@ -54,7 +54,7 @@ function describeCordons(openServer: OpenServer): void {
     const { control, node, readNode } = await withNode(openServer);
     expect(await control.cordon(node, mark, abortable)).toBe("cordoned");
     await expect.poll(readNode).toMatchObject({
-      metadata: { annotations: { "talos-chatops/cordon": JSON.stringify(mark) } },
+      metadata: { annotations: { "talos-chatops/cordon": JSON.stringify({ ...mark, formatVersion: 1 }) } },
       spec: { unschedulable: true, taints: [{ key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }] },
     });
 

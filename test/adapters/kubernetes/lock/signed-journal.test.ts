@@ -143,11 +143,17 @@ describe("the journal", () => {
     const { leave, annotate, read } = scene();
     const position = JSON.parse((await leave(long))["talos-chatops/signature"] ?? "");
     const forge = (at: number) => {
-      const approval = { kind: "review", at, requester: { login: "alice", id: 1 }, approvedBy: [], desired: "" };
-      const text = JSON.stringify({ at: 1, brotli: packJournal(JSON.stringify({ ...long, approval })) });
-      const fields = [position.version, position.replaces, position.permit, text];
-      const value = signerFor().sign({ purpose: "journal", at: 1, fields });
-      annotate({ "talos-chatops/record": text, "talos-chatops/signature": JSON.stringify({ ...position, value }) });
+      const approval = {
+        kind: "review",
+        at,
+        requester: { login: "alice", id: 1 },
+        approvedBy: [],
+        approvalSettings: "",
+      };
+      const text = JSON.stringify({ brotli: packJournal(JSON.stringify({ ...long, approval })) });
+      const fields = [1, position.writeId, position.previousWriteId, position.permit, text];
+      const signature = signerFor().sign({ purpose: "journal", at: 1, fields });
+      annotate({ "talos-chatops/record": text, "talos-chatops/signature": JSON.stringify({ ...position, signature }) });
       return read();
     };
 

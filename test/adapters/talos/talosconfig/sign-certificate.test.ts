@@ -60,15 +60,18 @@ describe("what an expired certificate has signed is accepted after the renewal",
       ...{ ...emptyJournal, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "ann" },
       ...{ startedAt: signedAt, status: pausedFor("waiting"), digest: "d", digestParts: {}, nodes: [] },
     };
-    const position = { version: "2", replaces: "1", permit: "p" };
+    const position = { writeId: "2", previousWriteId: "1", permit: "p" };
     const verified = [expired, renewed].map((signer) =>
-      verifyJournal(signJournal(record, position, signer), { version: "2" }, renewed),
+      verifyJournal(signJournal(record, position, signer), { writeId: "2" }, renewed),
     );
     expect(verified).toMatchObject([{ record }, { record }]);
   });
 
   test("the handled merges", () => {
-    const handled = { push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: signedAt } };
+    const handled = {
+      status: { kind: "open" } as const,
+      push: { id: 7, sha: "abc", by: { login: "mona", id: 1 }, at: signedAt },
+    };
     const checkpoint = { handled: signMergeState({ handled }, signedAt, expired).handled };
     expect(verifyMergeState(checkpoint, renewed)).toMatchObject({ handled });
   });
