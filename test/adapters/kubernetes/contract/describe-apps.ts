@@ -17,7 +17,7 @@ export function describeApps(openServer: OpenServer): void {
       await expect.poll(readStatus).toMatchObject({ state: "missing", pod: { node: other, phase: "Pending" } });
 
       await syncPods(scene);
-      expect(await readStatus()).toMatchObject({ state: "ready", app: { kind, name: "web", ready: 1 } });
+      expect(await readStatus()).toMatchObject({ state: "ready", app: { kind, name: "web", readyPods: 1 } });
     });
 
     test("misses it if a quota refuses its pod", async () => {
