@@ -21,9 +21,8 @@ export async function* listEarlier(
   const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
 
   let count = 0;
-  for await (const { previousSha } of listPushes(github, { name, sha, paths, warn: () => undefined }, { signal })) {
-    if (previousSha && (await isAncestor(github, { commit: previousSha, of: sha }, { signal })))
-      yield filesAt(previousSha);
+  for await (const { before } of listPushes(github, { name, sha, paths, warn: () => undefined }, { signal })) {
+    if (before && (await isAncestor(github, { commit: before, of: sha }, { signal }))) yield filesAt(before);
     if (++count === maxPushes) return;
   }
 }

@@ -3,7 +3,6 @@
 import { type CommentCursor, listNewComments, type NewComment } from "../../adapters/github/comments.ts";
 import { isIssueFor } from "../../adapters/github/dashboard-issue.ts";
 import { hasCallsToSpare } from "../../adapters/github/rate-limit.ts";
-import { isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
@@ -18,8 +17,7 @@ import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, openCommand } from "../command/command-context.ts";
 import { commandIn, readRequestTime } from "../command/verify-command.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { JobRepository } from "../job/repository.ts";
-import { findJobStart } from "./next-run.ts";
+import { findJobStart, readPlanJob } from "./job-times.ts";
 
 interface AbortScope {
   readonly cluster: Cluster;
@@ -115,12 +113,6 @@ async function readEarliestApproval({ event, repository }: CommandContext): Prom
   const plannedAt = (await readPlanJob(repository))?.completedAt;
   // GitHub rounds its times down to whole seconds.
   return plannedAt === undefined ? readRequestTime(event, repository) : plannedAt + 1_000;
-}
-
-/** Reads when this run's plan job started and ended, in Unix milliseconds. */
-async function readPlanJob({ github, run, signal }: JobRepository) {
-  const job = (await listJobs(github, Number(run.id), { signal })).find(isPlanJob);
-  return job && { startedAt: Date.parse(job.startedAt), completedAt: Date.parse(job.completedAt ?? job.startedAt) };
 }
 
 function aborted(reason: string): UserError {

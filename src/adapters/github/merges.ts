@@ -36,10 +36,10 @@ export async function* listPushes(
   if (!latest.some(isHead)) return void search.warn("GitHub doesn't list the push of the default branch's head yet");
 
   const pushes = latest.slice(latest.findIndex(isHead));
-  const commits = pushes.flatMap(({ sha, previousSha }) => (previousSha === undefined ? [sha] : [sha, previousSha]));
+  const commits = pushes.flatMap(({ sha, before }) => (before === undefined ? [sha] : [sha, before]));
   const contents = await readContents(github, [...new Set(commits)], search.paths, options);
   for (const { kind, ...push } of pushes) {
-    if (contents.get(push.sha) === contents.get(push.previousSha ?? "")) continue;
+    if (contents.get(push.sha) === contents.get(push.before ?? "")) continue;
 
     const found = isMerge(kind) ? await withPullRequest(github, push, options) : push;
     if (!found) return void search.warn("GitHub lists no pull request for a merge yet. Start this workflow again.");
@@ -65,7 +65,7 @@ async function readActivity(github: GitHub, branch: string, options: GitHubCallO
     .map(({ id, before, after: sha, actor, timestamp, activity_type: type }) => ({
       id,
       sha,
-      previousSha: /^0+$/.test(before) ? undefined : before,
+      before: /^0+$/.test(before) ? undefined : before,
       by: { login: actor?.login ?? "ghost", id: actor?.id ?? 0 },
       at: Date.parse(timestamp),
       kind: type,

@@ -115,7 +115,7 @@ const maxRepairAgeMs = 3_600_000;
  */
 async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
   const { open, ports } = context;
-  if (open?.previousSha === undefined || ports.clock.now() - open.at > maxRepairAgeMs) throw unreachable;
+  if (open?.before === undefined || ports.clock.now() - open.at > maxRepairAgeMs) throw unreachable;
 
   const hold = await findHold(context);
   if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
@@ -124,7 +124,7 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
   const isRepair = plan.findings.some(({ code, severity }) => code === "lock_unavailable" && severity === "warning");
   if (!isRepair) throw unreachable;
 
-  const before = await tryPlanSync({ ...context, sha: open.previousSha });
+  const before = await tryPlanSync({ ...context, sha: open.before });
   return decidePlan(plan, compareStates(plan, before && compareStates(before, undefined).applied), context);
 }
 

@@ -96,7 +96,7 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
  */
 async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
   const { history, lock, open, ports, recent } = context;
-  const earlier = open ? recent.flatMap(({ at, previousSha }) => (at > since && previousSha ? previousSha : [])) : [];
+  const earlier = open ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
   // This run may be older than both the aborted push and the abort.
   const isHead = (await history.readHead()) === context.sha;
 

@@ -182,7 +182,7 @@ export const approvalSchema = storedObject({
 });
 
 /** Only `transitionStatus` in operation-status.ts changes the status. Times are Unix milliseconds. */
-const statusSchema = z.discriminatedUnion("kind", [
+export const statusSchema = z.discriminatedUnion("kind", [
   // A run that dies leaves the status `running`. The next run is `recovering` until its first write to a node.
   storedObject({ kind: z.enum(["running", "recovering"]) }),
   storedObject({ kind: z.literal("paused"), reasonCode: z.string(), at: z.number() }),

@@ -58,7 +58,7 @@ const pushSchema = storedObject({
   /** The head of the branch after it. */
   sha: z.string(),
   /** Undefined if it has created the branch. */
-  previousSha: z.optional(z.string()),
+  before: z.optional(z.string()),
   by: storedObject({ login: z.string(), id: z.int() }),
   at: z.number(),
   pull: z.optional(pullSchema),

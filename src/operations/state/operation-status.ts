@@ -5,10 +5,11 @@
  * `stateOf`, and whether it requires action in `isStuck`. The public states are a fixed part of the result JSON, so
  * `statusOf` tells the new ending apart by the code of its reason.
  */
+import type { Stored } from "../../shared/stored-schema.ts";
+import type { statusSchema } from "./journal-schema.ts";
 import type { OperationState } from "./operation.ts";
-import type { OperationRecord } from "./operation-record.ts";
 
-export type OperationStatus = OperationRecord["status"];
+export type OperationStatus = Stored<typeof statusSchema>;
 export type FinalState = Exclude<OperationState, "running">;
 
 export type StatusEvent =
@@ -25,7 +26,7 @@ export type StatusEvent =
   // A user ran `abort` while no run was executing the operation.
   | { readonly kind: "discard"; readonly by: string };
 
-type HasStatus = Pick<OperationRecord, "status">;
+type HasStatus = { readonly status: OperationStatus };
 
 /** Returns the journal with its status after an event. An event that doesn't apply to the status changes nothing. */
 export function transitionStatus<Journal extends HasStatus>(journal: Journal, event: StatusEvent): Journal {

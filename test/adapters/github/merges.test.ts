@@ -48,7 +48,7 @@ it("listPushes() names the person who has force-pushed, also an older commit of 
   world.forcePush(repository, "main", merged, "mallory");
 
   const [latest, ...earlier] = await list();
-  expect(latest).toMatchObject({ sha: merged, previousSha: dropped, by: { login: "mallory" } });
+  expect(latest).toMatchObject({ sha: merged, before: dropped, by: { login: "mallory" } });
   expect([latest?.pull, earlier.length]).toEqual([undefined, 2]);
 });
 

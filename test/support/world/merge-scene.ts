@@ -172,9 +172,9 @@ export class MergeScene {
   }
 
   #move(values: Values, login: string): Push {
-    const previousSha = this.head;
+    const before = this.head;
     const id = this.#commits.push(values);
-    return { id, previousSha, sha: this.head, by: personOf(login), at: this.world.time.now() };
+    return { id, before, sha: this.head, by: personOf(login), at: this.world.time.now() };
   }
 
   /** Opens a pull request and posts its plan. */

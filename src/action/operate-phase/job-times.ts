@@ -1,0 +1,23 @@
+import { isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { JobRepository } from "../job/repository.ts";
+/** Reads when this run's plan job started and ended, in Unix milliseconds. */
+export async function readPlanJob({ github, run, signal }: JobRepository) {
+  const job = (await listJobs(github, Number(run.id), { signal })).find(isPlanJob);
+  return job && { startedAt: Date.parse(job.startedAt), completedAt: Date.parse(job.completedAt ?? job.startedAt) };
+}
+
+/**
+ * Finds out when the job started, in Unix milliseconds. Earlier steps have used some of its time.
+ *
+ * If the run has several jobs under way, the oldest counts: an early pause does no harm.
+ */
+export async function findJobStart({ github, run, signal }: JobRepository): Promise<number> {
+  const jobs = await listJobs(github, Number(run.id), { signal }).catch((error: unknown) => {
+    if (error instanceof UserError) return [];
+    throw error;
+  });
+
+  const starts = jobs.filter(({ status }) => status === "in_progress").map(({ startedAt }) => Date.parse(startedAt));
+  return Math.min(Date.now() - process.uptime() * 1000, ...starts.filter(Number.isFinite));
+}
