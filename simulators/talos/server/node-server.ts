@@ -130,7 +130,8 @@ export class NodeServer {
     server.on("session", (session) => trackUntilClosed(session, this.#sessions));
     server.on("sessionError", () => undefined);
     // grpc-go measures the bandwidth with a ping when data arrives. So clients write while they read responses.
-    server.on("stream", ({ session }) => session?.ping(() => undefined));
+    // That tests our client, so the connections between simulated nodes do without it.
+    if (!roles.includes("os:impersonator")) server.on("stream", ({ session }) => session?.ping(() => undefined));
     server.on("request", (request, response) => {
       // With a fast clock, the machine can boot again before its old connections have closed.
       if (this.#down) return;

@@ -14,6 +14,7 @@ import { endWithError } from "../server/grpc-wire.ts";
 import type { Machine } from "../state/machine.ts";
 import { callerRolesKey } from "./call-context.ts";
 import { answerHealthCheck, healthCheckPath } from "./cluster-service.ts";
+import { frequentReads } from "./frequent-reads.ts";
 import { createImageService } from "./image-service.ts";
 import { createLifecycleService } from "./lifecycle-service.ts";
 import { createMachineService, type NodeControls } from "./machine-service.ts";
@@ -46,6 +47,13 @@ const newPrefixes = [ImageService, LifecycleService].map(({ typeName }) => `/${t
 const writes = new Set(["Create", "Update", "Destroy"].map((name) => `/cosi.resource.State/${name}`));
 
 export function createNodeServices(machine: Machine, controls: NodeControls): NodeServices {
+  const machineService = createMachineService(machine, controls);
+  const stateService = createStateService(machine);
+  const reads = new Map([
+    ...frequentReads(State, stateService, ["get", "list"]),
+    ...frequentReads(MachineService, machineService, ["version", "hostname", "systemStat", "serviceList"]),
+  ]);
+
   const callers = new WeakMap<object, readonly string[]>();
   const handler = connectNodeAdapter({
     connect: false,
@@ -55,8 +63,8 @@ export function createNodeServices(machine: Machine, controls: NodeControls): No
     writeMaxBytes: maxMessageBytes,
     contextValues: (request) => createContextValues().set(callerRolesKey, callers.get(request) ?? []),
     routes: (router) => {
-      router.service(MachineService, createMachineService(machine, controls));
-      router.service(State, createStateService(machine));
+      router.service(MachineService, machineService);
+      router.service(State, stateService);
       router.service(StorageService, createStorageService(machine));
       router.service(ImageService, createImageService(machine));
       router.service(LifecycleService, createLifecycleService(machine));
@@ -71,6 +79,10 @@ export function createNodeServices(machine: Machine, controls: NodeControls): No
     serve: (request, response, roles) => {
       if (writes.has(request.url)) return endWithError(response, writeRefused());
       if (request.url === healthCheckPath) return answerHealthCheck(machine, response);
+
+      const read = reads.get(request.url);
+      if (read !== undefined) return read(request, response, createContextValues().set(callerRolesKey, roles));
+
       callers.set(request, roles);
       handler(request, response);
     },
