@@ -23,6 +23,7 @@ import {
   type OperationRecord,
   openChangeOf,
 } from "../../../src/operations/state/operation-record.ts";
+import { once } from "../../../src/shared/memoize.ts";
 import { emptyJournal, withCheckBaseline } from "../../support/journals.ts";
 import { begin, entryOf, keepChange, mayLackConfig, note, step } from "./perform.ts";
 import {
@@ -52,7 +53,7 @@ type Move = readonly [title: string, apply: (state: State) => unknown];
 export function explore(model: Model): number {
   const visits = new Map<string, Visit>();
   // By the faults and kills that are left. A state that is reached again with fewer of them leads to nothing new.
-  const queues = Array.from({ length: model.faults + 2 }, (): (readonly [Visit, string])[] => []);
+  const queues = Array.from({ length: model.faults + 2 }, (): (readonly [Visit, State])[] => []);
   const reach = (state: State, origin?: Visit["origin"]): Visit => {
     const key = keyOf(state);
     const visit = visits.get(key) ?? { origin, predecessors: [], faultsLeft: [-1, -1] };
@@ -61,7 +62,7 @@ export function explore(model: Model): number {
     const kills = Number(state.mayBeKilled);
     if (visit.faultsLeft.slice(kills).every((left) => left < state.faultsLeft)) {
       visit.faultsLeft[kills] = state.faultsLeft;
-      queues[state.faultsLeft + kills]?.push([visit, JSON.stringify(state)]);
+      queues[state.faultsLeft + kills]?.push([visit, state]);
     }
     return visit;
   };
@@ -69,15 +70,14 @@ export function explore(model: Model): number {
   const canEnd = new Set<Visit>();
   reach(firstState(model));
   for (const queue of queues.toReversed()) {
-    for (const [visit, json] of queue) {
-      for (const [title, apply] of movesOf(model, JSON.parse(json))) {
-        const state: State = JSON.parse(json);
+    for (const [visit, current] of drain(queue)) {
+      for (const [title, apply] of movesOf(model, current)) {
+        const state = copyState(current);
         if (isOver(() => apply(state), { origin: { visit, title } })) canEnd.add(visit);
         // The way to the end must not depend on a further fault or kill.
         else reach(state, { visit, title }).predecessors.push(...(/^(fault|kill)/.test(title) ? [] : [visit]));
       }
     }
-    queue.length = 0;
   }
 
   for (const visit of canEnd) for (const earlier of visit.predecessors) canEnd.add(earlier);
@@ -91,6 +91,20 @@ interface Visit {
   readonly predecessors: Visit[];
   /** The most with which it was reached: after the kill, and before it. */
   readonly faultsLeft: number[];
+}
+
+/** Yields the items in order, including those added meanwhile, and removes them to free their memory. */
+function* drain<Item>(queue: Item[]): Generator<Item> {
+  while (queue.length > 0) yield* queue.splice(0);
+}
+
+/** Copies the parts that a move changes in place. Moves replace everything else, such as the journals. */
+function copyState(state: State): State {
+  const machines = { ...state.machines };
+  for (const name in machines) machines[name] = { ...machines[name] };
+
+  const { actions, failures } = state.process;
+  return { ...state, machines, process: { ...state.process, actions: { ...actions }, failures: { ...failures } } };
 }
 
 function isOver(move: () => unknown, destination: Pick<Visit, "origin">): boolean {
@@ -123,29 +137,34 @@ function firstState({ names, faults }: Model): State {
 
 /** Leaves out what can no longer matter, so that equal states get the same key. */
 function keyOf({ machines, faults, mayRevert, mayBeKilled, journal, stored, process }: State): string {
-  const describeEntry = (entry: NodeRecord) => {
-    const { phase, verified, attempt, revertible } = entry;
-    const { symptoms, passedChecks } = baselineOf(entry) ?? revertible?.before ?? {};
-    const effects = attempt && [attempt.hasChanged, attempt.cordon, attempt.config, attempt.disruption?.by];
-    const log = phase.kind === "done" ? [] : [effects, openChangeOf(entry)?.changeKind];
-    return [phase.kind, verified !== undefined, revertible !== undefined, symptoms, passedChecks, log];
-  };
-  const describeJournal = ({ nodes, carryover, verifiedCountByKind }: State["journal"]) => [
-    nodes.map(describeEntry),
-    carryover.checkBaseline,
-    verifiedCountByKind,
-  ];
   const describeNode = ([name, { isRebooting, isCordoned, hasChange, wasChanged }]: [string, Machine]) => [
     [isRebooting, isCordoned, hasChange, wasChanged, process.unchanged.includes(name)],
     [process.actions[name]?.kind, process.actions[name]?.steps, process.failures[name]],
   ];
 
-  const journals = [journal, mayBeKilled ? stored : journal].map(describeJournal);
+  const journals = [journal, mayBeKilled ? stored : journal].map(hashJournal);
   return hash(
     "sha1",
     JSON.stringify([Object.entries(machines).map(describeNode), journals, faults, mayRevert, process.isAborted]),
     "base64",
   );
+}
+
+const journalHashes = new WeakMap<State["journal"], string>();
+
+function hashJournal(journal: State["journal"]): string {
+  const { nodes, carryover, verifiedCountByKind } = journal;
+  return once(journalHashes, journal, () =>
+    hash("sha1", JSON.stringify([nodes.map(describeEntry), carryover.checkBaseline, verifiedCountByKind]), "base64"),
+  );
+}
+
+function describeEntry(entry: NodeRecord) {
+  const { phase, verified, attempt, revertible } = entry;
+  const { symptoms, passedChecks } = baselineOf(entry) ?? revertible?.before ?? {};
+  const effects = attempt && [attempt.hasChanged, attempt.cordon, attempt.config, attempt.disruption?.by];
+  const log = phase.kind === "done" ? [] : [effects, openChangeOf(entry)?.changeKind];
+  return [phase.kind, verified !== undefined, revertible !== undefined, symptoms, passedChecks, log];
 }
 
 function movesOf(model: Model, state: State): readonly Move[] {

@@ -63,13 +63,13 @@ export function step(name: string, model: Model, state: State): void {
   const action = state.process.actions[name];
   const machine = state.machines[name];
   assert(action && machine);
-  const [current = ""] = action.steps;
+  const [current = "", ...steps] = action.steps;
 
   const failure = findObstacle(current, action, model, state);
   if (failure === undefined) {
-    action.steps.shift();
+    state.process.actions[name] = { ...action, steps };
     act(current, action, machine, model, state);
-    if (action.steps.length === 0) end(action, state);
+    if (steps.length === 0) end(action, state);
   } else if (!machine.isRebooting) {
     fail(action, failure, model, state);
   }

@@ -34,17 +34,17 @@ export interface Machine {
 
 export interface Process {
   /** By node: the action, and its remaining steps. */
-  actions: Record<string, Action & { steps: string[] }>;
+  actions: Record<string, Action & { readonly steps: readonly string[] }>;
   failures: Record<string, Failure>;
   /** The nodes that had the change already when this process planned. */
-  unchanged: string[];
+  unchanged: readonly string[];
   isAborted?: true;
 }
 
-/** Plain JSON, so that a state can be copied, and is its own key. */
+/** States share their read-only parts. See `copyState` in explore.ts. */
 export interface State {
   machines: Record<string, Machine>;
-  faults: Fault[];
+  faults: readonly Fault[];
   faultsLeft: number;
   mayBeKilled: boolean;
   /** A fault has looked like harm, so a revert is no mistake. */
