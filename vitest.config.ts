@@ -11,10 +11,20 @@ process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
 
 // Those processes end before most optimised code pays off, so only very hot code is optimised. That saves a tenth of
 // their CPU time. Without any optimiser, encrypting a snapshot would take ten times as long.
-process.env["SPAWNED_NODE_FLAGS"] = "--no-maglev --invocation-count-for-turbofan=30000 --liftoff-only";
+const compilerFlags = "--no-maglev --invocation-count-for-turbofan=30000 --liftoff-only";
+// With a larger heap from the start, most of them never need a full garbage collection. No core is free for threads.
+const heapFlags = "--min-semi-space-size=16 --initial-old-space-size=128 --single-threaded --no-memory-reducer";
+process.env["SPAWNED_NODE_FLAGS"] = `${compilerFlags} ${heapFlags}`;
 
 // The simulators make much short-lived garbage, and no core is free to collect it in the background.
-const execArgv = ["--min-semi-space-size=32", "--initial-old-space-size=512", "--single-threaded-gc"];
+// A worker that waits will soon be busy again, so it keeps its heap and its compiled code.
+const execArgv = [
+  "--min-semi-space-size=32",
+  "--initial-old-space-size=512",
+  "--single-threaded-gc",
+  "--no-memory-reducer",
+  "--no-flush-bytecode",
+];
 
 // A time limit only ends a test that hangs. It must leave room for a very busy machine.
 const limitMs = 600_000;

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { Socket } from "node:net";
 import type { Readable } from "node:stream";
-import { clockAheadVariables, loopbackFlag, quickRetriesFlag, spawnNode } from "./spawn-node.ts";
+import { clockAheadVariables, loopbackFlag, quickRetriesFlag, recordingVariables, spawnNode } from "./spawn-node.ts";
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -14,18 +14,30 @@ export interface RunningScript {
   readonly ended: Promise<{ readonly exitCode: number | null; readonly output: string }>;
 }
 
-/** A process that runs `serve-scripts.js`, and how far its date was ahead for the last script. */
+/** A process that runs `serve-scripts.js`. */
 interface IdleProcess {
   readonly child: ChildProcess;
-  readonly aheadMs: number;
+  /** How far its date was ahead for the last script that used each GitHub API. */
+  readonly aheadMsByApi: Map<string, number>;
 }
 
 const idle: IdleProcess[] = [];
 const maxIdle = 4;
 
+/** These use more memory to collect garbage less often, and keep the compiled code for the next script. */
+const heapFlags = [
+  "--min-semi-space-size=32",
+  "--initial-old-space-size=256",
+  "--single-threaded-gc",
+  "--no-memory-reducer",
+  "--no-flush-bytecode",
+];
+
 /** Ends a script's part of each stream. One character can't be split between two chunks. */
 const endMark = "\u0004";
-const clockAheadFlag = clockAheadVariables(0)["NODE_OPTIONS"] ?? "";
+
+/** Every reused process has these preloads, and each script enables them with its own variables. */
+const optionalPreloads = [clockAheadVariables(0), recordingVariables("")].map(({ NODE_OPTIONS = "" }) => NODE_OPTIONS);
 
 /** Runs a script in a process of its own. */
 export function runInNewProcess(script: string, environment: Environment): RunningScript {
@@ -39,13 +51,16 @@ export function runInReusedProcess(script: string, environment: Environment): Ru
   if (Object.entries(environment).some(needsNewProcess)) return runInNewProcess(script, environment);
 
   const aheadMs = Number(environment["CLOCK_AHEAD_MS"] ?? 0);
-  const child = takeIdle(aheadMs) ?? startProcess();
+  const apiUrl = environment["GITHUB_API_URL"] ?? "";
+  const { child, aheadMsByApi } = takeIdle(apiUrl, aheadMs) ?? { child: startProcess(), aheadMsByApi: new Map() };
+  aheadMsByApi.set(apiUrl, aheadMs);
+
   keepAlive(child, "ref");
   const { PATH, QUICK_RETRIES = "" } = process.env;
   child.send({ script, environment: { PATH, QUICK_RETRIES, ...environment }, endMark });
 
   const ended = Promise.all([readExitCode(child), readOutput(child, endMark)]).then(([exitCode, output]) => {
-    release({ child, aheadMs });
+    release({ child, aheadMsByApi });
     return { exitCode, output };
   });
   return { child, ended };
@@ -53,18 +68,20 @@ export function runInReusedProcess(script: string, environment: Environment): Ru
 
 /** Node.js reads its own variables only at the start, and a proxy replaces `fetch` for good. */
 function needsNewProcess([name, value]: readonly [string, string]): boolean {
-  return /^NODE_|_proxy$/i.test(name) && value !== "" && value !== clockAheadFlag;
+  return /^NODE_|_proxy$/i.test(name) && value !== "" && !optionalPreloads.includes(value);
 }
 
-/** The date of a process never goes back, because Octokit's limiter would wait until it has caught up. */
-function takeIdle(aheadMs: number): ChildProcess | undefined {
-  const index = idle.findLastIndex((one) => one.aheadMs <= aheadMs && one.child.connected && !one.child.killed);
-  return index < 0 ? undefined : idle.splice(index, 1)[0]?.child;
+/** For one API, the date of a process never goes back, because Octokit's limiter for that API would wait until it has caught up. */
+function takeIdle(apiUrl: string, aheadMs: number): IdleProcess | undefined {
+  const index = idle.findLastIndex(
+    ({ child, aheadMsByApi }) => (aheadMsByApi.get(apiUrl) ?? aheadMs) <= aheadMs && child.connected && !child.killed,
+  );
+  return index < 0 ? undefined : idle.splice(index, 1)[0];
 }
 
 function startProcess(): ChildProcess {
-  const preloads = [loopbackFlag, clockAheadFlag, quickRetriesFlag];
-  const execArgv = [...preloads, "--min-semi-space-size=16", "--single-threaded-gc"];
+  const preloads = [loopbackFlag, ...optionalPreloads, quickRetriesFlag];
+  const execArgv = [...preloads, ...heapFlags];
   const env = { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] };
   return fork(new URL("serve-scripts.js", import.meta.url), { execArgv, env, silent: true });
 }

@@ -21,6 +21,11 @@ export function clockAheadVariables(aheadMs: number): Readonly<Record<string, st
   return { NODE_OPTIONS: `--import=${new URL("clock-ahead.js", import.meta.url)}`, CLOCK_AHEAD_MS: String(aheadMs) };
 }
 
+/** Returns the variables that make a Node.js program append its HTTP requests to a file. */
+export function recordingVariables(file: string): Readonly<Record<string, string>> {
+  return { NODE_OPTIONS: `--import=${new URL("record-requests.js", import.meta.url)}`, RECORDED_REQUESTS: file };
+}
+
 /**
  * Starts a script that inherits no credentials or settings from this machine's environment.
  * The tests add flags with `SPAWNED_NODE_FLAGS`, because `NODE_OPTIONS` refuses most of V8's.

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
+import { recordingVariables } from "../../simulators/process/spawn-node.ts";
 import { type AnswerOptions, type ChatopsOptions, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -94,14 +95,6 @@ it("a plan names the base of a stacked pull request", async () => {
   expect(await scene.command("apply talos-m02")).toContain("rnain");
 });
 
-/** Records each HTTP request of the action, and answers those that would leave this machine. */
-const recorder = `import { appendFileSync } from "node:fs";
-const send = fetch;
-globalThis.fetch = async (url, init) => {
-  if (!String(url).startsWith(process.env.GITHUB_API_URL)) appendFileSync(process.env.SENT, url + " " + init?.body + "\\n");
-  return new URL(url).hostname === "127.0.0.1" ? send(url, init) : new Response("", { status: 404 });
-};`;
-
 describe("before an approval, nothing of a pull request is sent", () => {
   const proxy = "image: registry.k8s.io/kube-proxy:v1.34.3";
   const live = { edits: [["proxy:\n        disabled: true", `proxy:\n        ${proxy}`]] as const };
@@ -141,15 +134,16 @@ describe("before an approval, nothing of a pull request is sent", () => {
     },
   ])("$name", async ({ edits, shows }) => {
     const scene = await start(edits, withProxy);
-    const folder = await temporaryFolder({ "recorder.mjs": recorder, sent: "" });
-    const environment = { NODE_OPTIONS: `--import=${join(folder, "recorder.mjs")}`, SENT: join(folder, "sent") };
+    // Only a recorded request creates the file, so the test fails if nothing is recorded.
+    const requestsFile = join(await temporaryFolder(), "requests");
+    const environment = recordingVariables(requestsFile);
 
     await scene.plan({ environment });
     expect(await scene.command("sync --allow access,extensions", { environment })).toMatch(shows);
     await scene.command("upgrade-k8s", { environment });
     await scene.command("status", { environment });
 
-    const sent = JSON.stringify([readFileSync(environment.SENT, "utf8"), scene.cluster.kubernetes.log.all]);
+    const sent = JSON.stringify([readFileSync(requestsFile, "utf8"), scene.cluster.kubernetes.log.all]);
     expect(
       ["marker", ...scene.secrets.filter((secret) => !secret.includes("access-key"))].filter((text) =>
         sent.includes(text),

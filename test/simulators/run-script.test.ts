@@ -31,6 +31,16 @@ describe("runInReusedProcess()", () => {
     expect(second.child).toBe(first.child);
   });
 
+  it("reuses a process at an earlier date for another GitHub API", async () => {
+    const script = await write("");
+    const first = runInReusedProcess(script, { ...clockAheadVariables(60_000), GITHUB_API_URL: "http://first" });
+    await first.ended;
+
+    const second = runInReusedProcess(script, { GITHUB_API_URL: "http://second" });
+    await second.ended;
+    expect(second.child).toBe(first.child);
+  });
+
   it("lets no timer of an earlier script end a later one", async () => {
     const leavesTimer = "setInterval(() => process.env.LATER && process.exit(), 1).unref()";
     await runInReusedProcess(await write(leavesTimer), {}).ended;
