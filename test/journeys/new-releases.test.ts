@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { raise } from "../support/cli-scene.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
@@ -20,18 +21,29 @@ async function start(root: string) {
   };
   await writeFile(environment.TALOSCONFIG, cluster.talosconfig);
 
-  /** Runs a command, expects its exit code, and counts the nodes that have rebooted. */
+  /** Runs a command, expects its exit code, and counts the nodes that have rebooted. No node may reboot twice. */
   return async (line: string, code = 0) => {
     const boots = cluster.nodes.map(({ machine }) => machine.bootId);
+    const earlierWrites = cluster.writes().length;
     const result = await runCli(line.split(" "), { directory: root, environment });
     const output = result.stdout + result.stderr;
     expect(result.code, output).toBe(code);
-    return { output, rebooted: cluster.nodes.filter(({ machine }) => !boots.includes(machine.bootId)).length };
+
+    const reboots = cluster
+      .writes()
+      .slice(earlierWrites)
+      .flatMap(({ method, node }) => (method === "Reboot" ? [node] : []));
+    expect(reboots).toEqual([...new Set(reboots)]);
+    return {
+      output,
+      stdout: result.stdout,
+      rebooted: cluster.nodes.filter(({ machine }) => !boots.includes(machine.bootId)).length,
+    };
   };
 }
 
 const upgrade = (text: string) => text.replace("v1.14.1", "v1.15.0").replaceAll("v1.37.0", "v1.38.0");
-const [allReboot, noneReboots] = [{ rebooted: 4 }, { rebooted: 0 }];
+const noneReboots = { rebooted: 0 };
 const member = `apiVersion: v1alpha1
 kind: EtcdMemberConfig
 extraArgs: { listen-metrics-urls: "http://0.0.0.0:2381" }
@@ -44,11 +56,13 @@ test("templates go to Talos 1.15 and Kubernetes 1.38, move etcd, and go on to a 
   await edit((text) => text.replace("v1.13.8", "v1.14.1").replaceAll("v1.36.3", "v1.37.0"));
   const run = await start(root);
 
+  // One sync changes Talos, Kubernetes and the config.
   await edit(upgrade);
-  expect(await run("sync --yes")).toMatchObject({
-    ...allReboot,
-    output: expect.stringContaining("nvidia-container-toolkit"),
-  });
+  await edit(raise);
+  const synced = await run("sync --yes");
+  expect(synced).toMatchObject({ rebooted: 4, output: expect.stringContaining("nvidia-container-toolkit") });
+  expect(synced.stdout).not.toContain("upgrade-k8s");
+  expect(JSON.parse((await run("sync --json")).stdout)).toMatchObject({ changed: false });
 
   const documents = `
 {% if ENV.CONTROLPLANE %}
@@ -83,17 +97,19 @@ test("topf's files go to Talos 1.15 and Kubernetes 1.38, move etcd, and need the
   const root = await temporaryFolder({
     ...readFolder("examples/topf"),
     ".github/talos-chatops.yaml":
-      "clusters: { main: { operations: { stabilization: 0s }, config: { topf: talos/topf.yaml } } }",
+      "clusters: { main: { operations: { stabilization: 0s }, acceptDowntime: true, config: { topf: talos/topf.yaml } } }",
     [patch]: 'cluster: { etcd: { extraArgs: { listen-metrics-urls: "http://0.0.0.0:2381" } } }',
   });
   const edit = (change: (text: string) => string) => editFile(join(root, "talos/topf.yaml"), change);
   await edit((text) => text.replace("v1.36.2", "v1.37.0"));
+  // One node of each role is enough for the generator. The test above moves an etcd with three members.
+  await edit((text) => text.replace(/^ {2}- host: cp-[23]\n( {4}.*\n)+/gm, ""));
   const run = await start(root);
 
   await edit(upgrade);
   expect(await run("sync --yes", 1)).toMatchObject(noneReboots);
   await edit((text) => `versionContract: v1.14\n${text}`);
-  expect(await run("sync --yes")).toMatchObject(allReboot);
+  expect(await run("sync --yes")).toMatchObject({ rebooted: 2 });
 
   await edit((text) => text.replace("versionContract: v1.14\n", ""));
   await writeFile(join(root, patch), member);

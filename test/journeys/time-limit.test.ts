@@ -61,7 +61,7 @@ async function expectRefused(answering: Promise<Answer>, reason: string | RegExp
 }
 
 describe.concurrent("a command that needs several jobs", () => {
-  it("gives a writer nothing who starts the workflow", async () => {
+  it("gives a writer nothing who starts the workflow, and notifies nobody after an abort", async () => {
     const { scene, next } = await startPaused();
     await expectRefused(runAsBot(scene, { ...next.inputs, operation: "another" }), "permission_denied");
     await expectRefused(runAsBot(scene, { ...next.inputs, command: "reboot talos-m01" }), "permission_denied");
@@ -69,6 +69,10 @@ describe.concurrent("a command that needs several jobs", () => {
     const byHand = await scene.dispatch(next.inputs, { approver: undefined, ...daysLater(15) });
     expect(statesIn(byHand.comments)).toEqual(["needs-approval"]);
     expect(byHand.comments.join(), "the approval has lasted 14 days").toMatch(/^> .* 14 /m);
+
+    await scene.answer(scene.say("/talos abort"));
+    expect(statesIn(progressOf(scene))).toEqual(["stopped"]);
+    expect((await runNext(scene, next, { allJobs: true })).notices).toEqual([]);
     expect(reboots(scene)).toBe(1);
   });
 
@@ -92,15 +96,10 @@ describe.concurrent("a command that needs several jobs", () => {
     expect(progressOf(scene)).toContain(approvalBy("bob"));
   });
 
-  it("calls a person if the next run can't go on, unless a person has stopped the operation", async () => {
+  it("calls a person if the next run can't go on", async () => {
     const { scene, next } = await startPaused();
     const expired = await runNext(scene, next, { allJobs: true, ...daysLater(15) });
     expect(expired.notices).toEqual([expect.stringMatching(/⏸️ @.*main.*`\/talos continue`/s)]);
-
-    const stopped = await startPaused();
-    await stopped.scene.answer(stopped.scene.say("/talos abort"));
-    expect(statesIn(progressOf(stopped.scene))).toEqual(["stopped"]);
-    expect((await runNext(stopped.scene, stopped.next, { allJobs: true })).notices).toEqual([]);
   });
 
   it("counts the job's earlier steps, and says what to do if the next run can't be started", async () => {
