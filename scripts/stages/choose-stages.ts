@@ -1,5 +1,6 @@
 /** The arguments of `.ci/run` come in. The stages to run go out, the cheap ones first. */
 import { existsSync } from "node:fs";
+import { findSampledFiles } from "../../test/support/journey-files.ts";
 
 /** One npm script, with its arguments. */
 export interface Stage {
@@ -39,7 +40,16 @@ export function chooseStages(words: readonly string[], scripts: readonly string[
     else if (last !== undefined && isTest(last) && isArgument(word, last)) last.args.push(word);
     else throw new Error(`Unknown stage or path ${word}. The stages are: ${[...groups.keys(), ...known].join(", ")}`);
   }
-  return stages.toSorted((a, b) => known.indexOf(a.name) - known.indexOf(b.name));
+  return withoutRepeatedFiles(stages).toSorted((a, b) => known.indexOf(a.name) - known.indexOf(b.name));
+}
+
+/** Excludes the files that `test` would only sample, if `test:journeys` runs them in full anyway. */
+function withoutRepeatedFiles(stages: readonly Stage[]): readonly Stage[] {
+  const isWhole = (stage: Stage, name: string) => stage.name === name && stage.args.length === 0;
+  if (!stages.some((stage) => isWhole(stage, "test:journeys"))) return stages;
+
+  const args = findSampledFiles().map((file) => `--exclude=${file}`);
+  return stages.map((stage) => (isWhole(stage, "test") ? { ...stage, args } : stage));
 }
 
 function isArgument(word: string, { args }: Stage): boolean {

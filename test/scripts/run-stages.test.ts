@@ -16,6 +16,13 @@ describe("chooseStages()", () => {
     expect(namesOf("check")).toEqual(expect.arrayContaining(["check:types", "check:imports", "check:dist"]));
   });
 
+  test("doesn't sample a file that the same run has in full", () => {
+    const argsOfFast = (...words: string[]) => chooseStages(words, scripts).find(({ name }) => name === "test")?.args;
+
+    expect(argsOfFast()).toContain("--exclude=test/operations/large-cluster.test.ts");
+    expect([argsOfFast("quick"), argsOfFast("test", "test:journeys", "--shard=1/4")]).toEqual([[], []]);
+  });
+
   test("gives other words to the tests before them", () => {
     expect(chooseStages(["test:journeys", "--shard=1/4", "check:types"], scripts)).toEqual([
       { name: "check:types", args: [] },
