@@ -1,8 +1,9 @@
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runInNewProcess, runInReusedProcess } from "../../simulators/process/run-script.ts";
-import { clockAheadVariables } from "../../simulators/process/spawn-node.ts";
+import { clockAheadVariables, recordingVariables } from "../../simulators/process/spawn-node.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const write = async (source: string) => join(await temporaryFolder({ "script.mjs": source }), "script.mjs");
@@ -17,6 +18,14 @@ describe.each([runInNewProcess, runInReusedProcess].map((run) => ({ name: run.na
     { does: "exits with a leak", source: "setInterval(() => {}, 9); process.exit()", exitCode: 0, output: /^$/ },
   ])("ends a script that $does", async ({ source, exitCode, output }) => {
     expect(await run(await write(source), {}).ended).toEqual({ exitCode, output: expect.stringMatching(output) });
+  });
+
+  it("records the requests of a script", async () => {
+    const file = join(await temporaryFolder(), "requests");
+    const script = await write("await fetch('https://example.net/a', { method: 'POST', body: 'b' })");
+    await run(script, recordingVariables(file)).ended;
+
+    expect(readFileSync(file, "utf8")).toBe("https://example.net/a b\n");
   });
 });
 
