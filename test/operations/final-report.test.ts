@@ -34,6 +34,14 @@ describe("the final report", () => {
     expect(codesOf((await operate("reboot w1 --allow failing-checks"))?.progress)).toEqual(codes);
   });
 
+  it("updates an accepted check that has become worse", async () => {
+    const { world, operate } = await operateScene({ settings: cephCheck });
+    world.resources = () => [false, !world.log.includes("reboot w1")].map((ok) => ({ status: { ok } }));
+
+    const { findings } = (await operate("reboot w1 --allow failing-checks"))?.progress ?? {};
+    expect(findings).toMatchObject([{ message: expect.stringContaining("2 of 2") }]);
+  });
+
   it("keeps a check that broke before an abort", async () => {
     const { world, operate } = await operateScene({ settings: cephCheck });
     const { lock } = portsOf(world, world.process("other"), {}).write;

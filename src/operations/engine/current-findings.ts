@@ -5,9 +5,10 @@ import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { GateCode } from "../../health/gate-codes/gate-table.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
-import { runChecks } from "../../health/gates/run-checks.ts";
+import { checkTitle, findFailures } from "../../health/gates/run-checks.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import { findUnhealthyNodes } from "../../health/repair.ts";
 import type { Execution, ExecutionResult } from "../execution/execution.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
@@ -27,7 +28,7 @@ export function listShownAtStart(plan: OperationPlan): readonly GateFinding[] {
 const risksOfPlan: readonly GateCode[] = ["machine_unverified", "schematic_new"];
 
 /**
- * Lists the plan's findings that are still true when the operation ends. Never rejects.
+ * Lists the plan's findings that are still true when the operation ends.
  *
  * A finding about the cluster's state is compared with the latest observation, and stays if that is inconclusive. An
  * operation without a rollout, such as `restore`, has no observation, but its success verifies the cluster.
@@ -39,30 +40,47 @@ export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionRe
 
   const latest = execution.observer.latest();
   const isConclusive = latest ? latest.kubernetes.kind === "read" : hasSucceeded;
-  const before = listProblems(plan.observation);
-  const now = latest && listProblems(latest);
-  const failingChecks = findings.some(isAboutCheck) ? await rerunChecks(execution) : undefined;
+  const current = isConclusive
+    ? await refreshChecks(withoutResolved(findings, plan.observation, latest), execution)
+    : findings;
 
-  const isStillTrue = (finding: GateFinding) => {
-    if (isAboutCheck(finding)) return failingChecks?.some(({ message }) => message === finding.message) ?? true;
-    const isAboutState = before.has(keyOf(finding)) || obstacleOf(finding) !== undefined;
-    return !isAboutState || !isConclusive || now?.has(keyOf(finding));
-  };
+  const hasSyncedAll = hasSucceeded && syncsAll(plan.command);
   const hasObsoleteHint = (finding: GateFinding) =>
-    obstacleOf(finding) !== undefined ||
-    (hasSucceeded && finding.code === "operation_unfinished" && syncsAll(plan.command));
-  return findings
-    .filter(isStillTrue)
-    .map((finding) => (hasObsoleteHint(finding) ? { ...finding, hint: undefined } : finding));
+    finding.code === "operation_unfinished" ? hasSyncedAll : obstacleOf(finding) !== undefined && !finding.consent;
+  return current.map((finding) => (hasObsoleteHint(finding) ? { ...finding, hint: undefined } : finding));
 }
 
 const isAboutCheck = ({ code }: GateFinding) => code.startsWith("check_");
 const keyOf = ({ code, node }: { readonly code: string; readonly node?: string }) => `${code} ${node}`;
 
-/** Returns the checks that fail now, or undefined if they can't all be read. */
-async function rerunChecks({ cluster, ports, signal }: Execution): Promise<readonly GateFinding[] | undefined> {
-  const failures = await runChecks(cluster.checks, ports.probes.kubernetes, { signal }).catch(() => undefined);
-  return failures?.some((failure) => obstacleOf(failure) === "check_unreadable") ? undefined : failures;
+function withoutResolved(
+  findings: readonly GateFinding[],
+  first: ClusterObservation,
+  latest: ClusterObservation | undefined,
+) {
+  const [before, now] = [listProblems(first), latest && listProblems(latest)];
+  const hasUnhealthyNode = latest !== undefined && findUnhealthyNodes(latest).length > 0;
+
+  return findings.filter((finding) => {
+    if (before.has(keyOf(finding))) return now?.has(keyOf(finding));
+    // The other obstacles, such as a lack of spare etcd members, are consequences of an unhealthy node.
+    const isConsequence =
+      obstacleOf(finding) !== undefined && !isAboutCheck(finding) && finding.code !== "apps_missing";
+    return !isConsequence || hasUnhealthyNode;
+  });
+}
+
+/** Runs the checks again, and drops the findings of those that pass now. A changed result loses its old evidence. */
+async function refreshChecks(findings: readonly GateFinding[], { cluster, ports, signal }: Execution) {
+  if (!findings.some(isAboutCheck)) return findings;
+  const failures = await findFailures(cluster.checks, ports.probes.kubernetes, { signal }).catch(() => undefined);
+  if (failures === undefined) return findings;
+
+  return findings.flatMap((finding) => {
+    if (!isAboutCheck(finding) || failures.some((now) => now.finding.message === finding.message)) return finding;
+    const now = failures.find(({ check }) => finding.message.includes(checkTitle(check)))?.finding;
+    return now ? { ...finding, code: now.code, message: now.message, evidence: [] } : [];
+  });
 }
 
 /** Returns the keys of the findings that an observation alone can confirm. */

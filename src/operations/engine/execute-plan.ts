@@ -274,8 +274,8 @@ interface LockedContext extends OperationContext {
 async function executeAndClose(context: LockedContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
-  const findings = await listShownAtEnd(plan.prepared, result, execution);
   const ended = await close(result, execution.journal, context);
+  const findings = await listShownAtEnd(plan.prepared, result, execution);
   const last = progress.end(execution.journal.current(), ended.reason, findings);
   if (ended.bug !== undefined) throw ended.bug;
 

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isNewerFormat } from "../../shared/stored-format.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
 import { type NodeEvent, transition, type Write } from "../state/node-lifecycle.ts";
@@ -79,6 +80,7 @@ export interface JournalOptions {
 
 /** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */
 const lateLockSeconds = 120;
+const isTemporary = (error: UserError): boolean => !isNewerFormat(error);
 /** How long a confirmed outage stands in for the lock. */
 const outageValidMs = 20_000;
 
@@ -127,7 +129,8 @@ export function openJournal(
       try {
         return await call();
       } catch (error) {
-        const mayDoWithout = isRepair && error instanceof UserError && (await isApiDown(abortable));
+        const mayDoWithout =
+          isRepair && error instanceof UserError && isTemporary(error) && (await isApiDown(abortable));
         if (!mayDoWithout) throw error;
         outageSeenAt = clock.now();
         return undefined;
@@ -146,7 +149,7 @@ export function openJournal(
   /** The operation that broke the API may have left a Lease that has yet to expire. Its journal is replaced. */
   const acquireAfterOutage = async (abortable: Abortable) => {
     const acquire = () => callLease(() => lock.acquire(holder, abortable), abortable);
-    held = await retry(acquire, { clock, ...abortable }, lateLockSeconds);
+    held = await retry(acquire, { clock, ...abortable }, lateLockSeconds, isTemporary);
     written = [held?.previous];
   };
 
@@ -233,7 +236,12 @@ export function openJournal(
     acquire: async ({ takesOver, ...abortable }) => {
       if (held !== undefined) return;
 
-      const late = await retry(() => lock.acquire(holder, abortable), { clock, ...abortable }, lateLockSeconds);
+      const late = await retry(
+        () => lock.acquire(holder, abortable),
+        { clock, ...abortable },
+        lateLockSeconds,
+        isTemporary,
+      );
       if (late.previous?.nodes.length && !takesOver) {
         await releaseUnused(late);
         throw unfinished(late.previous);

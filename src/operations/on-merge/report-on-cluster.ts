@@ -3,7 +3,8 @@
  *
  * The *soak* is how long both have been true. For example, staging is first found synced and healthy at 10:00, and
  * production requires two hours. Staging reports `soaking` until 12:00. It is then examined again, and reports
- * `confirmed` or `held`. The cluster stores the start of its soak, so losing that record only causes a delay.
+ * `confirmed` or `held`. The first healthy examination is `confirmed` too, so the reader must always compare `since`.
+ * The cluster stores the start of its soak, so losing that record only causes a delay.
  */
 
 import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";

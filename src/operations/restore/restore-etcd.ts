@@ -218,8 +218,8 @@ async function takeLock({ journal, signal }: Execution, detail: Detail): Promise
     await journal.acquire({ signal, takesOver: true });
     detail("acquired");
   } catch (error) {
-    // The snapshot can have a person's lock. Only waiting is left, which needs none.
-    if (!(error instanceof UserError) || error.code !== "lock_held") throw error;
+    // The snapshot can have a user's lock, or a newer release's records. Only waiting is left, which needs no lock.
+    if (!(error instanceof UserError) || !["lock_held", "format_newer"].includes(error.code)) throw error;
     detail(error.message);
   }
 }

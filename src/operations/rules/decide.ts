@@ -7,7 +7,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { awaitApps, settleApps } from "./await-apps.ts";
-import { awaitSilent, blameRestart, describeLate, findDegraded, findRestarted, firstBroken } from "./changed-nodes.ts";
+import { awaitSilent, blameRestart, findDegraded, findRestarted, firstBroken } from "./changed-nodes.ts";
 import {
   awaitChecks,
   findBrokenChecks,
@@ -103,7 +103,7 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
   if (running.size > 0) return waitForActions;
 
   const problems = [
-    ...[...findDegraded(scope)].map(([{ name }, [symptom]]) => describeLate(name, symptom?.text)),
+    ...[...findDegraded(scope)].map(([{ name }, [symptom]]) => `${name} isn't healthy: ${symptom?.text}`),
     ...[...findWorseChecks(scope).map(toWait), ...awaitApps(scope.state.apps)].map(({ message }) => message),
   ];
   if (head === undefined && problems.length === 0) return undefined;

@@ -12,10 +12,9 @@ it.each([
 ])("reportDrift() reports an unreachable node unless it has recovered ($recovers)", async ({ recovers, texts }) => {
   const { world, prepare, request } = await operateScene(syncing({}, {}));
   const { cluster, files } = request("sync");
-  world.takeDown(world.at("m2"), "off");
+  world.at("m2").phase = "down";
   const result = await prepare("sync");
-  if (recovers) world.reboot(world.at("m2"));
-  await world.time.elapse(600_000);
+  if (recovers) world.at("m2").phase = "running";
 
   const { run, sha } = await startRequestScene();
   const opened = run({});

@@ -88,6 +88,7 @@ export function inheritFrom(found: OperationRecord, plan: ExecutablePlan, contex
 /**
  * Returns the evicted apps that the new operation waits for before it drains another node.
  *
+ * An app is overdue once an operation has paused for it.
  * If the old operation was aborted or interrupted before this command, don't wait for the overdue apps again. An
  * automatic sync still waits. A revert marks all apps as overdue, so that it only waits for them after it has finished.
  */
@@ -169,6 +170,7 @@ function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): N
     nodesToRevert.every((one) => one === name) && revertRounds.length <= 1 && revertRounds[0]?.kind !== "kubernetes";
   if (nodesToRevert.length === 0 || (isOnlyStep && onlyReverts(plan))) return { kind: "inherit", before };
 
+  // `mustLead` would test the new version of a controller, which the revert removes.
   const meanwhile = { ...before, probeTargets: undefined, mustLead: undefined };
   return { kind: "inherit", before: meanwhile, deferredBaseline: { ...before, mustLead: undefined } };
 }
@@ -220,6 +222,7 @@ function getsOtherKubernetes(entry: NodeRecord, { prepared, rounds = [] }: Execu
     some.flatMap((round) => (round.kind === "kubernetes" ? round.version : []));
   const [tried] = versionsIn(found.rounds ?? []);
   const wanted = versionsIn(rounds);
+  // `upgrade-k8s` has no rounds, so its version is unknown, and any other desired state counts.
   return tried === undefined || (wanted.length > 0 && !wanted.includes(tried));
 }
 

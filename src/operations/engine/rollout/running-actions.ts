@@ -25,7 +25,7 @@ import { revertHarm, undoChange } from "./revert-node.ts";
 import { watchNode } from "./watch-node.ts";
 
 export class RunningActions {
-  /** The collected failures, by node. */
+  /** The collected failures, by node. They are never removed, because any failure ends the rollout. */
   readonly failures = new Map<string, Failure>();
   /** The actions that haven't been collected, by node. These promises never reject. */
   readonly running = new Map<string, Promise<void>>();
@@ -70,6 +70,7 @@ export class RunningActions {
           this.#execution.failing.add(node);
           return this.#reconnect(error, action, view);
         })
+        // If the action ends before its cordon, the rest of the batch must not wait for it.
         .finally(cordons.get(node)?.resolve);
       this.running.set(node, this.#awaitResult(action, performing));
     }
@@ -83,8 +84,8 @@ export class RunningActions {
 
   /** Applies the results of the actions that have ended to the journal and to `failures`. */
   collect(): void {
-    for (const [name, updateJournal] of this.#ended) {
-      updateJournal();
+    for (const [name, applyResult] of this.#ended) {
+      applyResult();
       this.running.delete(name);
       this.#execution.failing.delete(name);
     }
