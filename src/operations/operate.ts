@@ -41,15 +41,11 @@ export async function prepareOperation(
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
+  const limited = { ...ports, access };
   const command: Command = spec.command;
   const isReviewed = spec.isReviewed || command.planId !== undefined;
-  const { prepared } = await prepare(
-    definitionOf(spec.command),
-    { ...spec, isReviewed },
-    { ...ports, access },
-    { signal },
-  );
-  const plan = await withWorkaround(prepared, spec, { ...ports, access }, { signal });
+  const { prepared } = await prepare(definitionOf(spec.command), { ...spec, isReviewed }, limited, { signal });
+  const plan = await withWorkaround(prepared, spec, limited, { signal });
   return withId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
 }
 

@@ -7,14 +7,13 @@ import { expectEffects } from "../../diff/effects.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
+import { toDrainPolicy } from "../../health/drained-pods.ts";
 import { gateKubernetesChange } from "../../health/gates/gate-kubernetes.ts";
 import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
-import type { NodeInputs } from "../engine/plan-nodes.ts";
-import { planNodes } from "../engine/plan-nodes.ts";
-import type { ComparedNode } from "../engine/planning/bind-plan.ts";
-import { leftUndoneNote } from "../engine/planning/bind-plan.ts";
-import { chooseDrain, unread } from "../engine/planning/choose-tasks.ts";
+import { type NodeInputs, planNodes } from "../engine/plan-nodes.ts";
+import { type ComparedNode, leftUndoneNote } from "../engine/planning/bind-plan.ts";
+import { unread } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import { applyConfig } from "./apply-config.ts";
@@ -40,7 +39,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
         applyConfig(node, configChange(node, known), {
           mode: command.mode === "powercycle" ? "auto" : command.mode,
           rebootMode: known.rebootMode,
-          skipsDrain: chooseDrain(command, cluster)?.skip,
+          skipsDrain: toDrainPolicy(cluster.operations, command)?.skip,
           revertAfterSeconds: command.revertAfterSeconds ?? tryRevertSeconds,
         }),
       gateNode: command.mode === "try" ? gateTry : undefined,

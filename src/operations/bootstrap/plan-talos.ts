@@ -1,23 +1,17 @@
 /** The stage `talos` sends the planned machines their configs, and waits until all nodes have booted. */
-import { asWarning, type GateFinding } from "../../health/gate.ts";
+import { asWarning } from "../../health/gate.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import type { InstallPlan } from "../engine/installs/plan-installs.ts";
 import { gateOldMachine } from "../join/gate-join.ts";
-import { type Install, sendFirstConfig } from "../steps/send-first-config.ts";
+import { sendFirstConfig } from "../steps/send-first-config.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
-
-interface Machines {
-  readonly installs: readonly Install[];
-  readonly findings: readonly GateFinding[];
-  readonly missing: readonly GateFinding[];
-  readonly pending: Readonly<Record<string, string>>;
-}
 
 /** Plans the stage `talos`. It is done when all nodes have booted with a config. */
 export function planTalos(
   { cluster: { operations } }: StageSource,
   observation: ClusterObservation,
-  { installs, findings, missing, pending }: Machines,
+  { installs, findings, missing, pending }: Omit<InstallPlan, "desired">,
 ): Stage {
   const names = installs.map(({ node }) => node.name).join(", ");
   return {

@@ -1,7 +1,6 @@
 /** Plans the selected stages of `bootstrap`. All files and secrets are read before the first machine changes. */
 
-import type { OperationCommandOf } from "../../chatops/command.ts";
-import { type StageName, stageNames } from "../../chatops/command.ts";
+import { type OperationCommandOf, type StageName, stageNames } from "../../chatops/command.ts";
 import type { SecretStore } from "../../desired/secrets/secret-store.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";

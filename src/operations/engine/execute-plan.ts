@@ -88,14 +88,8 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
   };
   const redact = createProgressRedactor(plan.prepared);
   const onChange = (progress: OperationProgress) => ports.onOperation(redact(progress));
-  return {
-    ...context,
-    progress: recordProgress(initial, journalBeforeStart(context), {
-      clock: ports.clock,
-      onChange,
-      expected: plan.expected,
-    }),
-  };
+  const options = { clock: ports.clock, onChange, expected: plan.expected };
+  return { ...context, progress: recordProgress(initial, journalBeforeStart(context), options) };
 }
 
 /** Returns what the display shows until the journal is open. */
@@ -296,11 +290,7 @@ async function executeAndRecord(context: LockedContext, execution: Execution): P
   const changed = await recordApplied(context, execution, async () =>
     unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
   );
-  const result = await recordBadChanges(
-    changed,
-    { lock: context.ports.write.lock, plan: context.plan.prepared },
-    execution,
-  );
+  const result = await recordBadChanges(changed, context.ports.write.lock, context.plan.prepared, execution);
   // A pause leaves no cordon.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
   return { ...result, reason: reason && withRevertAdvice(reason, result, execution) };

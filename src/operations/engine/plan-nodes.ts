@@ -4,6 +4,7 @@ import type { RebootMode } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
+import { toDrainPolicy } from "../../health/drained-pods.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateImages } from "../../health/gates/gate-images.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
@@ -18,14 +19,7 @@ import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { gateRunnerNode, gateTalosLimits, type TalosLimits, unplannable } from "./gates/gate-plan.ts";
 import { needsSnapshot } from "./gates/gate-snapshots.ts";
 import { type BoundPlan, bindParts } from "./planning/bind-plan.ts";
-import {
-  blockedNode,
-  type ChosenTask,
-  chooseDrain,
-  chooseRebootMode,
-  extraParts,
-  unread,
-} from "./planning/choose-tasks.ts";
+import { blockedNode, type ChosenTask, chooseRebootMode, extraParts, unread } from "./planning/choose-tasks.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { batchParts } from "./planning/plan-batches.ts";
@@ -61,7 +55,10 @@ export async function planNodes(
   const tasks = await Promise.all(inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs)));
   const changing = tasks.filter((task) => !task.unchanged).map((task) => task.intent);
   const intent = withRepairs(
-    { ...intentOf(command, inputs, tasks, chooseDrain(command, cluster)), workerLimit: cluster.operations },
+    {
+      ...intentOf(command, inputs, tasks, toDrainPolicy(cluster.operations, command)),
+      workerLimit: cluster.operations,
+    },
     changing,
     inputs.repairable,
   );

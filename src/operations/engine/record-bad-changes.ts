@@ -19,7 +19,8 @@ const concurrency = 8;
  */
 export async function recordBadChanges(
   result: ExecutionResult,
-  { lock, plan }: { readonly lock: ClusterLock; readonly plan: OperationPlan },
+  lock: ClusterLock,
+  plan: OperationPlan,
   execution: Execution,
 ): Promise<ExecutionResult> {
   try {
@@ -51,16 +52,12 @@ async function forgetSynced(lock: ClusterLock, plan: OperationPlan, execution: E
 }
 
 async function addAffectedNodes(lock: ClusterLock, execution: Execution): Promise<void> {
-  const reverted = execution.journal
-    .nodes()
-    .filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
-  const names = [
-    ...namesWithFault("keeps-bad-change", execution.journal.current()),
-    ...reverted.map(({ name }) => name),
-  ];
+  const record = execution.journal.current();
+  const reverted = record.nodes.filter(({ phase }) => phase.kind === "reverting" && phase.before?.keptUntilReboot);
+  const names = [...namesWithFault("keeps-bad-change", record), ...reverted.map(({ name }) => name)];
   if (names.length === 0) return;
 
-  const [failedOn = "another node"] = namesWithFault("failed", execution.journal.current());
+  const [failedOn = "another node"] = namesWithFault("failed", record);
   const change: BadChange = { operation: execution.id, failedOn, nodes: await readAffectedNodes(names, execution) };
   await retryKubernetes(async () => {
     const { badChanges = [] } = await lock.read(execution);

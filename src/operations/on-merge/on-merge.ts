@@ -236,13 +236,11 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
   const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : before.refusedAt;
   const suspendedAt = outcome === "suspended" ? push.at : before.suspendedAt;
   // A push that has changed the nodes starts the soak again, even if a later one reverts it.
-  const endsSoak = isFirstOutcome && plan?.nodes.every(isUnchanged) !== true;
+  const endsSoak = isFirstOutcome && plan?.nodes.every(({ unchanged }) => unchanged) !== true;
   const status = off.length > 0 ? { kind: "waiting-for-workers" as const, workers: off } : { kind: "ended" as const };
   const handled = { push, status, refusedAt, suspendedAt };
   await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
 }
-
-const isUnchanged = ({ unchanged }: OperationPlan["nodes"][number]) => unchanged;
 
 /** Names the workers that scheduled runs may still sync under the push's approval. */
 function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {

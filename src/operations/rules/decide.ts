@@ -114,7 +114,7 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
 
 /** Every changed node has to be healthy before the next one changes, because a change can fail late. */
 function watchChanged(scope: RolloutScope, now: number): Decision | undefined {
-  const node = firstBroken(scope) ?? firstRestarted(scope) ?? firstUnverified(scope);
+  const node = firstBroken(scope) ?? findRestarted(scope)[0]?.name ?? firstUnverified(scope);
   if (node === undefined) {
     const waits = awaitSilent(scope);
     return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
@@ -122,10 +122,6 @@ function watchChanged(scope: RolloutScope, now: number): Decision | undefined {
 
   if (scope.state.running.size > 0) return waitForActions;
   return blameRestart(scope, now) ?? { kind: "start", actions: [{ kind: "watch", node }] };
-}
-
-function firstRestarted(scope: RolloutScope): string | undefined {
-  return findRestarted(scope)[0]?.name;
 }
 
 /** Names a node whose change was interrupted, and that no action of this process would verify. */

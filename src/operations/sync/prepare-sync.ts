@@ -5,6 +5,7 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
+import { toDrainPolicy } from "../../health/drained-pods.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateImages } from "../../health/gates/gate-images.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
@@ -20,14 +21,7 @@ import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "../engine/gates/gate-plan.ts";
 import { needsSnapshot } from "../engine/gates/gate-snapshots.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
-import {
-  blockedNode,
-  type ChosenTask,
-  chooseDrain,
-  chooseRebootMode,
-  extraParts,
-  unread,
-} from "../engine/planning/choose-tasks.ts";
+import { blockedNode, type ChosenTask, chooseRebootMode, extraParts, unread } from "../engine/planning/choose-tasks.ts";
 import {
   type ExecutablePlan,
   intentOf,
@@ -130,7 +124,7 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
   const tasks = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const intent = intentOf(accepted, inputs, tasks, chooseDrain(command, cluster));
+  const intent = intentOf(accepted, inputs, tasks, toDrainPolicy(cluster.operations, command));
 
   return {
     canary,
@@ -234,7 +228,7 @@ async function findDrifts(
         desired,
         target: target && (await lookUp(target, live?.schematicId)),
         rebootMode: chooseRebootMode(command, node, cluster),
-        skipsDrain: chooseDrain(command, cluster)?.skip,
+        skipsDrain: toDrainPolicy(cluster.operations, command)?.skip,
         needsRepair: repairable.includes(node.name),
         failedValues,
       };

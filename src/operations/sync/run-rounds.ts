@@ -84,11 +84,9 @@ async function runKubernetesRound(version: string, sync: SyncPlan, execution: Ex
   if (earlier !== undefined && earlier.state !== "succeeded") return earlier;
 
   const { plan, intent, observation } = await sync.planKubernetes(version, execution);
-  for (const {
-    intent: { node },
-    config,
-  } of plan.nodes) {
-    if (!isOwnConfig(config, journal.entry(node.name)?.sentConfigs, approvedConfig(node, execution)))
+  for (const planned of plan.nodes) {
+    const { node } = planned.intent;
+    if (!isOwnConfig(planned.config, journal.entry(node.name)?.sentConfigs, approvedConfig(node, execution)))
       throw changedSincePlan(node);
   }
 
@@ -103,10 +101,8 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
 
   const { observation, drifts } = await readDrifts(goals, execution);
   const tasks = await Promise.all(drifts.map((drift) => chooseSyncTask(round, driftIn(round, drift))));
-  const order = sync.order(
-    tasks.map(({ intent }) => intent.node),
-    observation,
-  );
+  const nodes = tasks.map(({ intent }) => intent.node);
+  const order = sync.order(nodes, observation);
 
   const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
   if (unplannedReboot && round.kind === "nodes") throw unplanned(unplannedReboot.intent.node, "reboot");

@@ -112,7 +112,7 @@ async function planObject(
   const isOutdated = fields.length > 0 && preview.metadata["resourceVersion"] !== live.metadata["resourceVersion"];
   if (isOutdated && tries < maxComparisons) return planObject(desired, manifest, planning, tries + 1);
 
-  if (fields.length > 0) return [update(describeFields(fields), otherManagers(live, { desired, preview }))];
+  if (fields.length > 0) return [update(shortList(fields, 1), otherManagers(live, { desired, preview }))];
   return unknownUntil === undefined ? [] : [planned("may-change", `known after ${unknownUntil}`)];
 }
 
@@ -147,10 +147,6 @@ function keep(object: PlannedObject, detail = object.change.detail): PlannedObje
 
 function changeOf({ version: _, ...name }: ObjectName, action: ObjectChange["action"], detail: string): ObjectChange {
   return { action, ...name, detail };
-}
-
-function describeFields(fields: readonly string[]): string {
-  return shortList(fields, 1);
 }
 
 function withManagers(detail: string, managers: readonly string[]): string {

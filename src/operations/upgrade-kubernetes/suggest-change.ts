@@ -1,7 +1,6 @@
 /** Finds the lines in the repository that have to change after a Kubernetes upgrade. */
 
-import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import type { DesiredVersion } from "../../desired/config/desired-node.ts";

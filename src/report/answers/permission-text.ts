@@ -52,7 +52,8 @@ function commandsText({ rights, ...person }: RightsAnswer): string {
 
 function personText({ login, role, teams }: PersonInCluster): string {
   const access = role === "none" ? "no role" : `role: ${role}`;
-  return `${bold(login)} (${access}${teams.length === 0 ? "" : `; teams: ${listNames(teams)}`})`;
+  const inTeams = teams.length === 0 ? "" : `; teams: ${shortList(teams.map(escapeMarkdown), 12)}`;
+  return `${bold(login)} (${access}${inTeams})`;
 }
 
 function approvalText(approval: Safe<NeededApproval>): string {
@@ -70,8 +71,4 @@ function approvalText(approval: Safe<NeededApproval>): string {
     default:
       return approval satisfies never;
   }
-}
-
-function listNames(names: readonly string[]): string {
-  return shortList(names.map(escapeMarkdown), 12);
 }

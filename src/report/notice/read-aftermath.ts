@@ -35,8 +35,9 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
     if (error instanceof UserError || context.signal.aborted) return undefined;
     throw error;
   };
+  const nodes = result.prepared.observation.nodes.map(({ node }) => node);
   const [observation, record] = await Promise.all([
-    observeAgain(result.prepared.observation, context).catch(unlessSilent),
+    observeCluster(nodes, context.access, { signal: context.signal }).catch(unlessSilent),
     readJournal(result, context).catch(unlessSilent),
   ]);
 
@@ -70,14 +71,6 @@ function listUnread({ nodes }: ClusterObservation): readonly string[] {
   return nodes.filter(({ reading }) => reading.kind !== "read").map(({ node }) => node.name);
 }
 
-function observeAgain({ nodes }: ClusterObservation, { access, signal }: AftermathContext) {
-  return observeCluster(
-    nodes.map(({ node }) => node),
-    access,
-    { signal },
-  );
-}
-
 async function readJournal({ progress }: OperationResult, { access, signal }: AftermathContext) {
   if (progress.state !== "paused") return undefined;
 
@@ -85,24 +78,22 @@ async function readJournal({ progress }: OperationResult, { access, signal }: Af
   return state.kind === "free" ? state.record : undefined;
 }
 
-type ChangedNode = Pick<NodeProgress, "name" | "state" | "steps">;
-
 function judgeCluster(observation: ClusterObservation, cluster: Cluster, known: KnownNodes): Availability {
   const nodes = observation.nodes.map(({ node }) => node);
   return assessAvailability(observation, { ...known, optional: listOptional(cluster, nodes) });
 }
 
-function listChanged(nodes: readonly ChangedNode[]): KnownNodes {
+function listChanged(nodes: readonly NodeProgress[]): KnownNodes {
   const harmed = nodes.filter(isHarmed).map(({ name }) => name);
   return { harmed, unverified: nodes.filter(hasFailedVerification).map(({ name }) => name) };
 }
 
 /** Checks whether the node has a change that has failed, there or on another node. */
-function isHarmed(node: ChangedNode): boolean {
+function isHarmed(node: NodeProgress): boolean {
   return node.state === "keeps-bad-change" || (node.state === "failed" && hasFailedVerification(node));
 }
 
-function hasFailedVerification({ steps }: ChangedNode): boolean {
+function hasFailedVerification({ steps }: NodeProgress): boolean {
   return steps.findLast(({ name }) => name === "verify" || name === "revert")?.state === "failed";
 }
 

@@ -2,7 +2,8 @@
 
 import type { DestroyCommand, OperationCommand } from "../../chatops/command.ts";
 import { nameToConfirm } from "../../chatops/command-table.ts";
-import type { ClusterObservation, KubernetesPod, NodeFacts, ObservedNode } from "../../health/observation.ts";
+import { whyRemaining } from "../../health/drained-pods.ts";
+import type { ClusterObservation, NodeFacts, ObservedNode } from "../../health/observation.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 
 /**
@@ -95,9 +96,7 @@ function podConsequences(observed: ObservedNode, { kubernetes }: ClusterObservat
   if (kubernetes.kind === "problem") return ["Its pods are unknown: the Kubernetes API could not be read."];
 
   const name = factsOf(observed)?.kubernetesName ?? observed.node.name;
-  const pods = kubernetes.facts.pods.filter(
-    (pod) => pod.node === name && !pod.mirror && pod.owner !== "DaemonSet" && isAlive(pod),
-  );
+  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && whyRemaining(pod) === undefined);
   if (pods.length === 0) return [];
 
   const orphans = pods.filter(({ owner }) => owner === undefined).map((pod) => `${pod.namespace}/${pod.name}`);
@@ -107,10 +106,6 @@ function podConsequences(observed: ObservedNode, { kubernetes }: ClusterObservat
       ? []
       : [`These pods have no controller and won't be recreated: ${shortList(orphans, 5)}.`]),
   ];
-}
-
-function isAlive({ phase }: KubernetesPod): boolean {
-  return phase !== "Succeeded" && phase !== "Failed";
 }
 
 function addressConsequences(observed: ObservedNode): readonly string[] {

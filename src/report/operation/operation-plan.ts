@@ -1,11 +1,10 @@
-import type { OperationCommand, Risk } from "../../chatops/command.ts";
+import type { Risk } from "../../chatops/command.ts";
 import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
+import type { OperationPlan, PreparedNode } from "../../operations/engine/planning/operation-spec.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import { isFinished, type OperationRecord } from "../../operations/state/operation-record.ts";
@@ -13,7 +12,6 @@ import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
-import type { Role } from "../../talos/role.ts";
 import { completeHint, completeHints, inComment, type Reader, withConsents, withPlanId } from "../complete-hint.ts";
 import { collectNotes } from "../plan/plan-facts.ts";
 import { type AlertLine, isAlert } from "../render-alerts.ts";
@@ -50,14 +48,7 @@ export interface OperationPlanView {
   readonly hasNeighbors?: boolean;
 }
 
-export interface PlannedNode {
-  readonly name: string;
-  readonly role: Role;
-  /** `v1.13.8 → v1.13.9, reboots`, or why the node is skipped. */
-  readonly summary: string;
-  readonly disruptive: boolean;
-  readonly unchanged: boolean;
-}
+export type PlannedNode = Pick<Node, "name" | "role"> & Omit<PreparedNode, "node">;
 
 /** What happens after the plan was shown. */
 export type NextStep =
@@ -79,30 +70,8 @@ export type NextStep =
   | { readonly kind: "changed" }
   | { readonly kind: "nothing-to-do" };
 
-/** The parts of the operate journey's plan that are shown. */
-interface UnredactedPlan {
-  readonly id?: string;
-  readonly resumes?: OperationRecord;
-  readonly hasNeighbors?: boolean;
-  readonly command: OperationCommand;
-  readonly safe: SafePlan;
-  readonly observation: ClusterObservation;
-  readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
-  readonly stages?: readonly PlannedStage[];
-  readonly objects?: readonly ObjectChange[];
-  readonly kubernetesJobs?: readonly PlannedJob[];
-  readonly testPod?: { readonly namespace: string; readonly image: string };
-  readonly batches?: PlannedBatches;
-  readonly estimate?: TimeEstimate;
-  readonly runCount?: number;
-  readonly canaries?: readonly Node[];
-  readonly pullsFirst?: boolean;
-  readonly silences?: readonly Readonly<Record<string, string>>[];
-  readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
-  readonly consequences?: readonly string[];
-  readonly findings: readonly GateFinding[];
-  readonly redactor: Redactor;
-}
+/** The plan without its configs, which contain secrets, and without the digest, which `safe` has too. */
+type UnredactedPlan = Omit<OperationPlan, "configs" | "digest">;
 
 export interface CommandDetails {
   /** In canonical form. */
@@ -119,19 +88,19 @@ const needsPlanId = ({ code }: { readonly code: string }) => code === "plan_outd
 
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
 export function describePreparation(
-  { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, ...rest }: UnredactedPlan,
+  plan: UnredactedPlan,
   { commandText, requester, risk, next, approvalNote, reader = inComment }: CommandDetails,
 ): OperationPlanView {
+  const { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, hasNeighbors } = plan;
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
     return { name, role, summary, disruptive, unchanged };
   });
-  const { hasNeighbors } = rest;
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
   // A terminal shows the plan again before it asks, unless the command has `--yes`.
   const isPinned = reader.kind === "comment" || findings.some(needsPlanId);
   const consenting = {
     ...subject,
-    command: withPlanId(withConsents(subject.command, findings), isPinned ? rest : undefined),
+    command: withPlanId(withConsents(subject.command, findings), isPinned ? plan : undefined),
   };
 
   return {
@@ -142,14 +111,14 @@ export function describePreparation(
     nodes: redactor.data(planned),
     stages: redactor.data(stages),
     objects: redactor.data(objects),
-    kubernetesJobs: redactor.data(rest.kubernetesJobs),
-    testPod: redactor.data(rest.testPod),
-    batches: redactor.data(rest.batches),
-    estimate: rest.estimate,
-    runCount: rest.runCount,
-    resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
+    kubernetesJobs: redactor.data(plan.kubernetesJobs),
+    testPod: redactor.data(plan.testPod),
+    batches: redactor.data(plan.batches),
+    estimate: plan.estimate,
+    runCount: plan.runCount,
+    resumes: plan.resumes && redactor.text(describeResumed(plan.resumes)),
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
-    safeguard: redactor.data(describeSafeguard(rest, planned)),
+    safeguard: redactor.data(describeSafeguard(plan, planned)),
     findings: redactor
       .data(findings)
       .map((finding) => completeHints(finding, finding.consent || needsPlanId(finding) ? consenting : subject, reader)),
@@ -170,10 +139,7 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
   return [`This resumes operation ${id}, which ${requester} requested.`, ...stops].join(" ");
 }
 
-function describeSafeguard(
-  plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "verification">,
-  nodes: readonly PlannedNode[],
-) {
+function describeSafeguard(plan: UnredactedPlan, nodes: readonly PlannedNode[]) {
   // The order of pulls and canaries matters only if several nodes change.
   const isRollout = nodes.filter(({ unchanged }) => !unchanged).length !== 1;
   const order = isRollout ? [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)] : [];
@@ -181,7 +147,7 @@ function describeSafeguard(
   return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
 }
 
-function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): string | undefined {
+function describeSilences({ silences }: UnredactedPlan): string | undefined {
   const alerts = silences?.map((labels) =>
     Object.entries(labels)
       .map(([name, value]) => (name === "alertname" ? value : `${name}=${value}`))
@@ -190,16 +156,13 @@ function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): strin
   return alerts && `While nodes are down, these alerts are silenced: ${alerts.join(", ")}.`;
 }
 
-function describeCanaries({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
+function describeCanaries({ canaries = [], verification }: UnredactedPlan) {
   if (canaries.length === 0 || verification === undefined) return undefined;
 
   return `The change is tested on ${nameSome(canaries)} first.`;
 }
 
-function describeRevert(
-  { canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">,
-  subject: string,
-) {
+function describeRevert({ canaries = [], verification }: UnredactedPlan, subject: string) {
   if (canaries.length === 0 || verification === undefined) return undefined;
 
   const outcome = verification.autoRevert

@@ -16,8 +16,7 @@ import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { describeFile } from "./describe-file.ts";
 import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
-import type { ImageChange, NodeRow } from "./node-rows.ts";
-import { nodeRows } from "./node-rows.ts";
+import { type ImageChange, type NodeRow, nodeRows } from "./node-rows.ts";
 import {
   collectNotes,
   groupNodes,

@@ -32,8 +32,7 @@ import {
 import { placeOf } from "./compose-diffs.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
-import type { ImageChange, NodeRow } from "./node-rows.ts";
-import { nodeRows } from "./node-rows.ts";
+import { type ImageChange, type NodeRow, nodeRows } from "./node-rows.ts";
 import {
   collectNotes,
   groupNodes,
@@ -70,12 +69,9 @@ export function renderTerminal(plan: SafePlan, options: TerminalOptions): string
 
 /** Renders the remarks and the diffs of an operation's plan. */
 export function terminalChanges(plan: SafePlan, options: TerminalOptions): readonly string[] {
+  const notes = collectNotes(plan).filter(({ note }) => !isAlert(note));
   return [
-    ...warningTexts(
-      plan,
-      collectNotes(plan).filter(({ note }) => !isAlert(note)),
-      options,
-    ),
+    ...warningTexts(plan, notes, options),
     ...groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => sectionText(group, plan, options)),
     ...groupChanges(plan).map((group) => groupText(group, plan, options)),
   ];

@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import type { BootstrapSettings } from "../../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
+import { foldersOf } from "../../../desired/layouts/programs/program.ts";
 import { UserError } from "../../../shared/errors.ts";
 
 export interface AppsLayout {
@@ -54,20 +55,15 @@ export function bootstrapFolders({ bootstrap, config }: LayoutSettings): readonl
   if (bootstrap?.directory) return [bootstrap.directory];
 
   // Each of these folders needs a code owner, even if it doesn't exist.
-  return parentsOf(config.base).flatMap((parent) => {
+  return foldersOf(config.base).flatMap((parent) => {
     const names = posix.basename(parent) === "kubernetes" ? ["bootstrap"] : ["bootstrap", "kubernetes/bootstrap"];
     return names.map((name) => posix.join(parent, name));
   });
 }
 
+/** Lists the nearest folder first, so that each cluster of a repository finds its own. */
 function candidatesFor(setting: string | undefined, names: readonly string[], base: string): readonly string[] {
-  return setting ? [setting] : parentsOf(base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
-}
-
-/** Lists the parent folders, nearest first, so that each cluster of a repository finds its own folder. */
-function parentsOf(path: string): readonly string[] {
-  const parent = posix.dirname(path);
-  return parent === "." ? [parent] : [parent, ...parentsOf(parent)];
+  return setting ? [setting] : foldersOf(base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
 }
 
 /** Creates the error for a bootstrap path that isn't in the repository. */

@@ -1,9 +1,9 @@
-/** The choices that all planners make in the same way: the reboot mode, the drain, and what the digest covers. */
+/** The choices that all planners make in the same way: the reboot mode, and what the digest covers. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Cluster, Node, RebootMode } from "../../../desired/cluster/cluster.ts";
 import { toDrainPolicy } from "../../../health/drained-pods.ts";
-import type { DrainPolicy, OperationIntent } from "../../../health/intent.ts";
+import type { OperationIntent } from "../../../health/intent.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -22,11 +22,6 @@ export function unread({ name }: Node): UserError {
 export function chooseRebootMode(command: OperationCommand, node: Node, { nodes, operations }: Cluster): RebootMode {
   if ("mode" in command && (command.mode === "default" || command.mode === "powercycle")) return command.mode;
   return nodes.find(({ name }) => name === node.name)?.rebootMode ?? operations.rebootMode;
-}
-
-/** Combines the command's flags with the settings. Undefined for a full drain. */
-export function chooseDrain(command: OperationCommand, { operations }: Cluster): DrainPolicy | undefined {
-  return toDrainPolicy(operations, command);
 }
 
 /** Stands in for a node that can't be planned. Its finding refuses the operation. */
@@ -49,7 +44,7 @@ export function extraParts(
   { nodes, repairs = [] }: OperationIntent,
   saving: readonly { readonly node: Node }[],
 ) {
-  const drain = chooseDrain(command, cluster);
+  const drain = toDrainPolicy(cluster.operations, command);
   const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
 
   const parts: (readonly [name: string, text: string])[] = [];

@@ -14,8 +14,7 @@ import type { MachineProbe } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../health/probes.ts";
-import type { PlanProgress, PlanResult } from "../../../plan/plan-changes.ts";
-import type { ImageFactory } from "../../../talos/schematic/image-factory.ts";
+import type { PlanPorts, PlanResult } from "../../../plan/plan-request.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
 import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";
@@ -83,24 +82,17 @@ export interface WriteAccess {
   readonly snapshots: SnapshotStore;
 }
 
-export interface PreparePorts {
+export interface PreparePorts extends Omit<PlanPorts, "openAccess" | "mayBeRendered" | "allowNodes"> {
   readonly access: ReadAccess;
   readonly runner?: RunnerPlace;
   /** With a clock, the plan of a sync names the next maintenance window, and that of a restore warns of an old snapshot. */
   readonly clock?: Pick<Clock, "now">;
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
-  readonly factory?: ImageFactory;
   /** A push, a merge or the schedule starts the operation, and no person's command. */
   readonly isUnattended?: boolean;
-  /** As `PlanPorts.isPosted`. */
-  readonly isPosted?: boolean;
   /** Anyone can read the reports, so they quote no log of a pod. */
   readonly isPublished?: boolean;
-  /** As `SecretScope.onVisible`. */
-  readonly onVisible?: (text: string) => void;
-  readonly onProgress?: (progress: PlanProgress) => void;
-  readonly concurrency?: number;
   /** The time limit of the run that executes the operation. */
   readonly timeLimitSeconds?: number;
 }
@@ -157,7 +149,7 @@ export interface OperationPlan {
 
 export interface PreparedNode {
   readonly node: Node;
-  /** `v1.13.8 → v1.13.9, reboots` */
+  /** `v1.13.8 → v1.13.9, reboots`, or why the node is skipped. */
   readonly summary: string;
   readonly disruptive: boolean;
   readonly unchanged: boolean;

@@ -34,7 +34,7 @@ export async function rollOut(
 
   let result: ExecutionResult;
   try {
-    result = await end(await runUntilEnd(plan, { actions, waiting, checkJobs }, execution), execution);
+    result = await runUntilEnd(plan, { actions, waiting, checkJobs }, execution);
   } catch (error) {
     result = conclude(error, execution);
     await actions.abandon();
@@ -58,7 +58,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     const next = decide(plan, journal.current(), state, clock.now());
     if (givesUpOnApps(next, journal.current())) updateApps(journal, (apps) => withOverdue(apps, state.apps));
     if (next.kind === "finish" && next.warning) waiting.end(true);
-    if (isEnding(next)) return { ending: next, state };
+    if (isEnding(next)) return end(next, state, execution);
 
     if (next.kind === "settle" || next.kind === "settle-apps") {
       state = recordSettled(next, state, execution);
@@ -148,10 +148,7 @@ function hasFollowUp({ journal, cluster }: Execution): boolean {
   return rounds.length > 1 || (cluster.isAwaited === true && checkJobsOf(cluster).some(guardsAll));
 }
 
-async function end(
-  { ending, state }: { readonly ending: RolloutEnd; readonly state: ObservedState },
-  execution: Execution,
-): Promise<ExecutionResult> {
+async function end(ending: RolloutEnd, state: ObservedState, execution: Execution): Promise<ExecutionResult> {
   switch (ending.kind) {
     case "finish":
       if (ending.warning) execution.progress.warn(ending.warning);
