@@ -5,7 +5,6 @@ import { isApiDown } from "../../health/api-outage.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { isOutage, UnhandledError, UserError } from "../../shared/errors.ts";
-import { createObserver } from "../execution/create-observer.ts";
 import {
   checkStop,
   conclude,
@@ -16,6 +15,7 @@ import {
   reasonOf,
 } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
+import { Observer } from "../execution/observer.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
@@ -190,7 +190,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     },
     progress,
     journal,
-    observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
+    observer: new Observer(plan.nodes, probes, { clock, signal: context.options.signal }),
     underWay: new Set(),
     failing: new Set(),
     previousStates: new Map(),

@@ -11,10 +11,10 @@ import { mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { type Baseline, waitingCode } from "../state/operation-record.ts";
 import type { FinalState } from "../state/operation-status.ts";
-import type { Observer } from "./create-observer.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
 import type { ExecutionPorts, NodeTask } from "./node-task.ts";
+import type { Observer } from "./observer.ts";
 import type { Timing } from "./poll.ts";
 import type { ProgressLog } from "./record-progress.ts";
 

@@ -5,8 +5,8 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isSettled } from "../../health/node-state.ts";
 import type { ClusterObservation, KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSameStatus } from "../../health/observe-cluster.ts";
-import { recentCount } from "./create-observer.ts";
 import type { Execution } from "./execution.ts";
+import { recentCount } from "./observer.ts";
 import { poll } from "./poll.ts";
 
 /** The small calls don't show everything, such as a broken pod, a closed window or a newer commit. */

@@ -31,7 +31,7 @@ import {
 } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
 import { orderNodes } from "../engine/planning/order-nodes.ts";
-import { batchParts } from "../engine/planning/plan-batches.ts";
+import { batchParts, longestWork } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
 import type { TaskKind } from "../state/estimate-time.ts";
 import type { Round } from "../state/operation-record.ts";
@@ -346,9 +346,7 @@ function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): r
 
 function kindOf({ round, task }: Forecast): readonly TaskKind[] {
   if (round.kind === "kubernetes") return ["kubernetes"];
-  if (task?.unchanged !== false) return [];
-  if (!task.intent.disrupts) return ["config"];
-  return [task.intent.target?.image ? "upgrade" : "reboot"];
+  return task?.unchanged === false ? [longestWork([task])] : [];
 }
 
 function imagesOf(goals: readonly NodeGoal[]): DesiredImage {

@@ -139,34 +139,12 @@ export function operationJson(
   };
 }
 
-function baseOf({
-  command,
-  requester,
-  risk,
-  plan,
-  stages,
-  objects,
-  kubernetesJobs,
-  testPod,
-  batches,
-  estimate,
-}: OperationPlanView) {
+function baseOf(operation: OperationPlanView) {
+  const { command, requester, risk, plan, stages, objects, kubernetesJobs, testPod, batches, estimate } = operation;
   const { cluster, revision, digest } = plan;
-  const facts = {
-    cluster,
-    revision,
-    command,
-    risk,
-    requester,
-    digest,
-    objects,
-    kubernetesJobs,
-    testPod,
-    stages,
-    batches,
-    estimate,
-  };
-  return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
+  const request = { cluster, revision, command, risk, requester, digest };
+  const work = { objects, kubernetesJobs, testPod, stages, batches, estimate };
+  return { version: 1, kind: "operation", ...request, ...work, plan: resultJson(plan) } as const;
 }
 
 function stepJson({ name, state, startedAt, endedAt, detail }: Safe<StepProgress>): StepJson {

@@ -185,26 +185,18 @@ async function explain(error: unknown, context: NodeContext, { journal, isPublis
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;
 
   const log = await readFailureLog({ ...context, isPublished }, symptoms);
+  const details = { code: error.code, log, cause: error };
   const reboot = await findPendingReboot(context);
   if (reboot !== undefined) {
-    throw new UserError(`${error.message}. ${reboot.message}`, {
-      code: error.code,
-      hint: reboot.hint,
-      log,
-      cause: error,
-    });
+    throw new UserError(`${error.message}. ${reboot.message}`, { ...details, hint: reboot.hint });
   }
 
   const isStillUnhealthy = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
   const repair = context.task.intent.wipes
     ? undefined
     : damagedMemberHint(context.observation.nodes, context.node.name);
-  throw new UserError(error.message, {
-    code: error.code,
-    hint: isStillUnhealthy ? (repair ?? stillUnhealthyHint) : error.hint,
-    log,
-    cause: error,
-  });
+  const hint = isStillUnhealthy ? (repair ?? stillUnhealthyHint) : error.hint;
+  throw new UserError(error.message, { ...details, hint });
 }
 
 /** Describes a revert of an earlier operation that isn't in effect yet. */

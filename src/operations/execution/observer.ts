@@ -14,23 +14,6 @@ import type { ClusterObservation, KubernetesNode, KubernetesReading, ObservedNod
 import { type ClusterProbes, observeCluster } from "../../health/observe-cluster.ts";
 import type { Timing } from "./poll.ts";
 
-/** Both observations have all nodes, and begin after the call. They reject only if the signal aborts. */
-export interface Observer {
-  /**
-   * Reads the control plane, the given nodes, and each worker that may differ from its last reading.
-   *
-   * It has all Nodes and budgets. In a cluster too large to read every node, it has only the pods of the control plane,
-   * of the given nodes, and of those that were last seen without their pod network.
-   */
-  around(nodes: readonly Node[]): Promise<ClusterObservation>;
-  /** Reads every node and every pod. A new series of changes starts after it. */
-  all(): Promise<ClusterObservation>;
-  /** Returns the most recent observation, without reading anything. */
-  latest(): ClusterObservation | undefined;
-  /** Tells that the work on a node has ended. Its last reading is out of date, and it may still fail. */
-  noteChange(node: Node): void;
-}
-
 /** A bad change can take a while to show, so the latest nodes are read at each gate. So is the first one. */
 export const recentCount = 3;
 /** How many of the changed workers, and how many of all others, have their turn at each gate. */
@@ -53,12 +36,12 @@ interface LastReading {
   readonly lacksPodNetwork: boolean;
 }
 
-/** Creates the observer of one operation. Its first observation reads everything. */
-export function createObserver(nodes: readonly Node[], probes: ClusterProbes, timing: Timing): Observer {
-  return new Readings(nodes, probes, timing);
-}
-
-class Readings implements Observer {
+/**
+ * The observer of one operation. Its first observation reads everything.
+ *
+ * Each observation has all nodes, and begins after the call. It rejects only if the signal aborts.
+ */
+export class Observer {
   readonly #nodes: readonly Node[];
   readonly #probes: ClusterProbes;
   readonly #timing: Timing;
@@ -77,7 +60,13 @@ class Readings implements Observer {
     this.#timing = timing;
   }
 
-  /** Calls that wait for their turn share one observation, so a batch of nodes doesn't multiply the reads. */
+  /**
+   * Reads the control plane, the given nodes, and each worker that may differ from its last reading.
+   *
+   * It has all Nodes and budgets. In a cluster too large to read every node, it has only the pods of the control plane,
+   * of the given nodes, and of those that were last seen without their pod network.
+   * Calls that wait for their turn share one observation, so a batch of nodes doesn't multiply the reads.
+   */
   around(nodes: readonly Node[]): Promise<ClusterObservation> {
     if (this.#next === undefined) {
       const currentNodes = new Set<string>();
@@ -92,6 +81,7 @@ class Readings implements Observer {
     return this.#next.observing;
   }
 
+  /** Reads every node and every pod. A new series of changes starts after it. */
   all(): Promise<ClusterObservation> {
     return this.#inOrder(() => {
       this.#changed.clear();
@@ -99,12 +89,14 @@ class Readings implements Observer {
     });
   }
 
+  /** Tells that the work on a node has ended. Its last reading is out of date, and it may still fail. */
   noteChange({ name }: Node): void {
     this.#changed.delete(name);
     this.#changed.add(name);
     this.#outdated.add(name);
   }
 
+  /** Returns the most recent observation, without reading anything. */
   latest(): ClusterObservation | undefined {
     return this.#latest;
   }
