@@ -32,7 +32,14 @@ import { awaitSettled } from "./engine/resume.ts";
 import { releaseUnused } from "./execution/journal.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
 import type { Reason } from "./state/operation.ts";
-import { baselineOf, bootSecondsLeft, isDone, isFinished, type NodeRecord, type OperationRecord } from "./state/operation-record.ts";
+import {
+  baselineOf,
+  bootSecondsLeft,
+  isDone,
+  isFinished,
+  type NodeRecord,
+  type OperationRecord,
+} from "./state/operation-record.ts";
 import { isStopped, stateOf } from "./state/operation-status.ts";
 
 export interface ContinueRequest {

@@ -7,13 +7,14 @@ import {
 import type { Conflict } from "../../src/operations/rules/last-applied.ts";
 import type { PendingOperation, PendingPush } from "../../src/report/sync-state.ts";
 import { complete, entryAfter } from "../support/entry-after.ts";
+import { emptyJournal } from "../support/journals.ts";
 
 const names = ["m1", "m2", "m3"];
 
 /** An operation on m1 and m2 that has got as far as m1. */
 function operation(state: PendingOperation["state"], command = "sync"): PendingOperation {
   const nodes = [entryAfter("m1", [state === "waits" ? complete : { kind: "fail" }]), entryAfter("m2")];
-  return { state, text: "", record: Object({ command, nodes }) };
+  return { state, text: "", record: Object({ ...emptyJournal, command, nodes }) };
 }
 
 const push = (state: PendingPush["state"]) => ({ name: "#1", sha: "", state });

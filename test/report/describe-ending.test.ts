@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { inComment } from "../../src/report/complete-hint.ts";
-import { describeEnding, type Ending } from "../../src/report/notice/describe-ending.ts";
+import { describeEnding } from "../../src/report/notice/describe-ending.ts";
+import type { Ending } from "../../src/report/operation/ending-status.ts";
 
 test("describeEnding() has a text also if no node needed a change", () => {
   const nodes = [{ name: "m2", state: "done", expectsNoWork: true, steps: [] }];

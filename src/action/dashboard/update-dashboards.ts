@@ -5,7 +5,7 @@ import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { composeEnding } from "../../report/dashboard/compose-nodes.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
-import { type Ending, requiresAction } from "../../report/notice/describe-ending.ts";
+import { type Ending, requiresAction } from "../../report/operation/ending-status.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 import { dashboardOf } from "../job/post-problem.ts";

@@ -3,7 +3,8 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { inComment } from "../../report/complete-hint.ts";
-import { type Aftermath, describeEnding, type Ending } from "../../report/notice/describe-ending.ts";
+import { type Aftermath, describeEnding } from "../../report/notice/describe-ending.ts";
+import type { Ending } from "../../report/operation/ending-status.ts";
 import { audienceOfPlanned } from "../command/audience.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { showEndingOnDashboard } from "../dashboard/update-dashboards.ts";
@@ -30,7 +31,7 @@ export interface EndingContext {
 /**
  * Updates the operation's comment, sends the notifications, and updates the dashboard.
  *
- * `statusOf` in describe-ending.ts decides whether an ending requires action. When the dashboard is refreshed later,
+ * `statusOf` in ending-status.ts decides whether an ending requires action. When the dashboard is refreshed later,
  * `isStuck` decides that from the stored journal. test/fuzz/report-laws.ts checks that the two agree.
  * @param writeComment writes the final comment, if the operation has one. Its result is returned.
  */

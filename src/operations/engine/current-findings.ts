@@ -30,8 +30,8 @@ const risksOfPlan: readonly GateCode[] = ["machine_unverified", "schematic_new"]
 /**
  * Lists the plan's findings that are still true when the operation ends.
  *
- * A finding about the cluster's state is compared with the latest observation, and stays if that is inconclusive. An
- * operation without a rollout, such as `restore`, has no observation, but its success verifies the cluster.
+ * A finding about the cluster's state is compared with the latest observation, and stays if that is inconclusive. A
+ * recovery command, such as `restore`, has no observation, but its success verifies the cluster.
  */
 export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionResult, execution: Execution) {
   const hasSucceeded = state === "succeeded";
@@ -39,7 +39,9 @@ export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionRe
   if (findings.length === 0) return findings;
 
   const latest = execution.observer.latest();
-  const isConclusive = latest ? latest.kubernetes.kind === "read" : hasSucceeded;
+  const isConclusive = latest
+    ? latest.kubernetes.kind === "read"
+    : hasSucceeded && plan.command.name !== "etcd snapshot";
   const current = isConclusive
     ? await refreshChecks(withoutResolved(findings, plan.observation, latest), execution)
     : findings;

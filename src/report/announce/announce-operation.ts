@@ -6,8 +6,9 @@
 import type { OperatePorts, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import { systemErrorCode } from "../../shared/errors.ts";
 import { describeDeliveries } from "../notice/describe-deliveries.ts";
-import { type Aftermath, describeEnding, type Ending } from "../notice/describe-ending.ts";
+import { type Aftermath, describeEnding } from "../notice/describe-ending.ts";
 import { beforeChanges } from "../notice/read-aftermath.ts";
+import type { Ending } from "../operation/ending-status.ts";
 import type { Announcer, Progress, ProgressListener } from "./announcer.ts";
 import { explainPause } from "./explain-pause.ts";
 import { holdSilences } from "./hold-silences.ts";

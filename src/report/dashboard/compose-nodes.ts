@@ -12,7 +12,7 @@ import { timeText } from "../describe-time.ts";
 import { nodeTable } from "../health/compose-health.ts";
 import { type Column, stateColumn } from "../health/health-tables.ts";
 import { knownProblems } from "../health/summarize-cluster.ts";
-import { type Ending, statusOf } from "../notice/describe-ending.ts";
+import { type Ending, statusOf } from "../operation/ending-status.ts";
 import { statuses } from "../status.ts";
 import { type PendingOperation, type PendingPush, pendingOperation, type SyncState } from "../sync-state.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";

@@ -1,22 +1,15 @@
-/** Decides which outcomes need a person, and writes the short notice that every channel sends. */
+/** Writes the short notice about an operation's start or ending that every channel sends. */
 
-import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
-import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
-import { completeHint, inComment, type Reader } from "../complete-hint.ts";
+import { completeHint, type Reader } from "../complete-hint.ts";
 import { describeService } from "../describe-service.ts";
+import { type Ending, statusOf, unsettledNodesOf, warningsOf } from "../operation/ending-status.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { needsPerson, type Status, statuses } from "../status.ts";
-
-/** An operation's progress, or the little that is known about one that never had any. */
-export type Ending =
-  | Safe<OperationProgress>
-  | Pick<Safe<OperationProgress>, "command" | "cluster" | "hasNeighbors" | "state" | "reason">;
 
 export interface NoticeOrigin {
   readonly reader: Reader;
@@ -35,11 +28,6 @@ export interface Aftermath {
   /** For a pause until a maintenance window: the text of `describeJournal`. */
   readonly waitsFor?: string;
 }
-
-/** A workflow run resumes these pauses, and nothing is wrong. */
-const plannedPauses: readonly string[] = [timeLimitCode, "superseded", "held"];
-/** A person has just caused these refusals. */
-const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_refused"];
 
 const maxWarnings = 2;
 
@@ -71,47 +59,6 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
     url,
     threadUrl,
   };
-}
-
-/** Decides what kind of notice an outcome gets, if any. */
-export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undefined {
-  return statuses[statusOf(ending, reader)].event;
-}
-
-/** Checks whether an operation that ended in a workflow run requires a user's action. */
-export function requiresAction(ending: Ending): boolean {
-  return needsPerson({ event: eventOf(ending, inComment) });
-}
-
-/** Classifies an operation's start or ending. `statuses` says what each status means for the user. */
-export function statusOf(ending: Ending, reader: Reader): Status {
-  // In a terminal, nothing resumes a pause automatically, and a stop without `abort` is the user's own Ctrl-C.
-  const isInTerminal = reader.kind === "terminal";
-  const { state, reason } = ending;
-  const code = reason?.code ?? "";
-  switch (state) {
-    case "running":
-      return state;
-    case "succeeded":
-      return warningsOf(ending).length > 0 ? "warned" : "done";
-    case "failed":
-      return state;
-    case "refused":
-      return withdrawals.includes(code) ? "ended" : state;
-    case "paused":
-      if (reason?.isScheduled) return "scheduled";
-      return !isInTerminal && plannedPauses.includes(code) ? "waits" : "stuck";
-    case "handed-over":
-      // It has a reason if no run could take over.
-      return reason ? "stuck" : "waits";
-    case "cancelled": {
-      const isBetweenNodes = unsettledNodesOf(ending).length === 0;
-      const wasAskedFor = isInTerminal || reason?.by !== undefined;
-      return wasAskedFor && isBetweenNodes ? "ended" : "interrupted";
-    }
-    default:
-      return state satisfies never;
-  }
 }
 
 function titleOf(ending: Ending, status: Status, { waitsFor }: Aftermath): string {
@@ -151,16 +98,8 @@ function describeChange(ending: Ending, { changes = new Map() }: Aftermath): str
   return `The plan${isForAll ? "" : ` for ${node}`}: ${shorten(change, 100)}.`;
 }
 
-function unsettledNodesOf(ending: Ending): readonly string[] {
-  return ("nodes" in ending && ending.unsettledNodes) || [];
-}
-
 function nodesOf(ending: Ending) {
   return "nodes" in ending ? ending.nodes : [];
-}
-
-function warningsOf(ending: Ending) {
-  return "findings" in ending ? ending.findings.filter(isLateWarning) : [];
 }
 
 function adviseResuming(ending: Ending): string | undefined {

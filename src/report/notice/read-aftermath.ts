@@ -10,8 +10,9 @@ import type { NodeProgress } from "../../operations/state/operation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Reader } from "../complete-hint.ts";
 import { describeJournal } from "../describe-journal.ts";
+import { eventOf } from "../operation/ending-status.ts";
 import { needsPerson } from "../status.ts";
-import { type Aftermath, eventOf } from "./describe-ending.ts";
+import type { Aftermath } from "./describe-ending.ts";
 
 interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
   readonly cluster: Cluster;

@@ -7,7 +7,6 @@ import { isLateWarning } from "../../operations/state/operation.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, firstFew, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
-import { requiresAction } from "../notice/describe-ending.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
@@ -28,6 +27,7 @@ import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle, openStates } from "./command-status.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { describeRemaining } from "./describe-remaining.ts";
+import { requiresAction } from "./ending-status.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { canResume, completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";

@@ -21,6 +21,7 @@ it.each([
   const ports = portsOf(world, world.process("runner"), {});
   const job: Job = {
     ...opened,
+    publisher: { ...opened.publisher, whomToCall: async () => ["alice"] },
     repository: { ...opened.repository, filesAt: () => files },
     connector: { ...opened.connector, withCluster: (_cluster, _files, work) => work(Object(ports), Object({})) },
   };

@@ -1,9 +1,11 @@
 /** Notices and targets for the tests of the notifier. */
+
 import { createNotifier } from "../../../src/adapters/notifications/create-notifier.ts";
 import type { NotificationTarget } from "../../../src/desired/cluster/cluster.ts";
 import type { Notice, NoticeDelivery } from "../../../src/operations/ports/notifier.ts";
 import { inComment } from "../../../src/report/complete-hint.ts";
-import { describeEnding, type Ending } from "../../../src/report/notice/describe-ending.ts";
+import { describeEnding } from "../../../src/report/notice/describe-ending.ts";
+import type { Ending } from "../../../src/report/operation/ending-status.ts";
 
 export const failed = {
   event: "failed",

@@ -1,0 +1,69 @@
+/** Decides what an ending means for the user. The comment, the notifications and the dashboard all ask here. */
+
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
+import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
+import { timeLimitCode } from "../../operations/state/operation-record.ts";
+import { inComment, type Reader } from "../complete-hint.ts";
+import { needsPerson, type Status, statuses } from "../status.ts";
+
+/** An operation's progress, or the little that is known about one that never had any. */
+export type Ending =
+  | Safe<OperationProgress>
+  | Pick<Safe<OperationProgress>, "command" | "cluster" | "hasNeighbors" | "state" | "reason">;
+
+/** A workflow run resumes these pauses, and nothing is wrong. */
+const plannedPauses: readonly string[] = [timeLimitCode, "superseded", "held"];
+/** A person has just caused these refusals. */
+const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_refused"];
+
+/** Decides what kind of notice an outcome gets, if any. */
+export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undefined {
+  return statuses[statusOf(ending, reader)].event;
+}
+
+/** Checks whether an operation that ended in a workflow run requires a user's action. */
+export function requiresAction(ending: Ending): boolean {
+  return needsPerson({ event: eventOf(ending, inComment) });
+}
+
+/** Classifies an operation's start or ending. `statuses` says what each status means for the user. */
+export function statusOf(ending: Ending, reader: Reader): Status {
+  // In a terminal, nothing resumes a pause automatically, and a stop without `abort` is the user's own Ctrl-C.
+  const isInTerminal = reader.kind === "terminal";
+  const { state, reason } = ending;
+  const code = reason?.code ?? "";
+  switch (state) {
+    case "running":
+      return state;
+    case "succeeded":
+      return warningsOf(ending).length > 0 ? "warned" : "done";
+    case "failed":
+      return state;
+    case "refused":
+      return withdrawals.includes(code) ? "ended" : state;
+    case "paused":
+      if (reason?.isScheduled) return "scheduled";
+      return !isInTerminal && plannedPauses.includes(code) ? "waits" : "stuck";
+    case "handed-over":
+      // It has a reason if no run could take over.
+      return reason ? "stuck" : "waits";
+    case "cancelled": {
+      const isBetweenNodes = unsettledNodesOf(ending).length === 0;
+      const wasAskedFor = isInTerminal || reason?.by !== undefined;
+      return wasAskedFor && isBetweenNodes ? "ended" : "interrupted";
+    }
+    default:
+      return state satisfies never;
+  }
+}
+
+/** Lists the nodes that a cancellation left in the middle of a change. */
+export function unsettledNodesOf(ending: Ending): readonly string[] {
+  return ("nodes" in ending && ending.unsettledNodes) || [];
+}
+
+/** Lists the warnings about what the operation has left behind. */
+export function warningsOf(ending: Ending) {
+  return "findings" in ending ? ending.findings.filter(isLateWarning) : [];
+}
