@@ -314,7 +314,7 @@ function findProxyError(error) {
   }
   return void 0;
 }
-var ProxyError, SilentProxyError, proxyHint;
+var ProxyError, SilentProxyError, ProxyRefusedError, proxyHint;
 var init_proxy_error = __esm({
   "src/shared/proxy/proxy-error.ts"() {
     "use strict";
@@ -322,6 +322,8 @@ var init_proxy_error = __esm({
       name = "ProxyError";
     };
     SilentProxyError = class extends ProxyError {
+    };
+    ProxyRefusedError = class extends ProxyError {
     };
     proxyHint = "Check the proxy. If this address needs none, add it to no_proxy.";
   }
@@ -354,7 +356,7 @@ __export(open_tunnel_exports, {
 });
 async function openTunnel(url3, target, limitMs) {
   const proxy2 = parseProxy(url3);
-  if (proxy2 === void 0) throw new ProxyError("the proxy's address isn't a valid http, https or socks5 URL");
+  if (proxy2 === void 0) throw new ProxyRefusedError("the proxy's address isn't a valid http, https or socks5 URL");
   const socket = dial(proxy2);
   const timeout = Promise.withResolvers();
   const silent = `the proxy ${proxy2.label} didn't open a connection within ${limitMs / 1e3} s`;
@@ -387,7 +389,8 @@ async function requestByHttp(socket, proxy2, { host, port }) {
     outgoing.setHeader("proxy-authorization", `Basic ${login}`);
   }
   const [{ statusCode }] = await (0, import_node_events.once)(outgoing.end(), "connect");
-  if (statusCode === 407) throw failed(proxy2, loginRefused);
+  if (statusCode === 407) throw refused(proxy2, loginRefused);
+  if (statusCode === 403) throw refused(proxy2, "responded with 403");
   if (statusCode !== 200) throw failed(proxy2, `responded with ${statusCode}`);
 }
 async function requestBySocks(socket, proxy2, { host, port }) {
@@ -400,10 +403,10 @@ async function requestBySocks(socket, proxy2, { host, port }) {
     destination: { host, port }
   }).catch((error) => {
     const isLogin = error instanceof Error && /authentication/i.test(error.message);
-    throw failed(proxy2, isLogin ? loginRefused : "didn't open a connection");
+    throw isLogin ? refused(proxy2, loginRefused) : failed(proxy2, "didn't open a connection");
   });
 }
-var import_node_events, import_node_http, import_node_net2, import_node_tls, loginRefused, failed;
+var import_node_events, import_node_http, import_node_net2, import_node_tls, loginRefused, refused, failed;
 var init_open_tunnel = __esm({
   "src/shared/proxy/open-tunnel.ts"() {
     "use strict";
@@ -415,6 +418,7 @@ var init_open_tunnel = __esm({
     init_parse_proxy();
     init_proxy_error();
     loginRefused = "needs a valid user name and password";
+    refused = ({ label }, reason) => new ProxyRefusedError(`the proxy ${label} ${reason}`);
     failed = ({ label }, reason) => new ProxyError(`the proxy ${label} ${reason}`);
   }
 });
@@ -2777,7 +2781,7 @@ function isNetworkFailure(error) {
 }
 function isProxyDown(error) {
   const proxy2 = findProxyError(error);
-  return proxy2 !== void 0 && !/\b403\b|password|valid/.test(proxy2.message);
+  return proxy2 !== void 0 && !(proxy2 instanceof ProxyRefusedError);
 }
 function isTimeout(error) {
   return error instanceof DOMException && error.name === "TimeoutError";
@@ -2946,10 +2950,6 @@ function ignoreStatus(...statuses) {
 }
 function failureStatus(error) {
   return answerOf(error)?.status;
-}
-function mayHaveHappened(error) {
-  const status = failureStatus(error);
-  return !isAbort(error) && (status === void 0 || status >= 500);
 }
 function isRefused(error) {
   return error instanceof UserError && answerOf(error.cause) !== void 0 && !error.isOutage;
@@ -40061,7 +40061,10 @@ function readIdentity(github, { signal }) {
 async function queryViewer(github) {
   const { graphql: graphql3 } = await github.octokit();
   const call = graphql3("{ viewer { login databaseId } }", { request: { retries: 1 } });
-  return parseViewer(await call.catch(() => void 0)) ?? { login: actionsLogin };
+  const answer2 = await call.catch((error) => {
+    if (isUnavailable(error)) known.delete(github);
+  });
+  return parseViewer(answer2) ?? { login: actionsLogin };
 }
 function isAuthor(identity2, author) {
   if (author === null) return false;
@@ -51019,7 +51022,7 @@ var symptoms = {
   "The drain is stuck": ["drain_blocked"],
   "A check never passes": ["job_failed"],
   "The operation is paused": ["waiting"],
-  "The runner died": ["runner_lost", "interrupted", "cancelled", "next_run_missing"],
+  "The runner died": ["runner_lost", "interrupted", "next_run_missing"],
   "Nothing happens after my comment": ["request_expired", "request_unknown", "workflow_outdated"],
   "The API is down": ["kubernetes_unreachable", "kubernetes_failed", "unreachable", "timeout"],
   "A change was reverted": ["canary_failed", "canary_not_reverted"],
@@ -51373,7 +51376,8 @@ function commandsText({ rights, ...person2 }) {
 }
 function personText({ login, role: role2, teams }) {
   const access = role2 === "none" ? "no role" : `role: ${role2}`;
-  return `${bold(login)} (${access}${teams.length === 0 ? "" : `; teams: ${listNames(teams)}`})`;
+  const inTeams = teams.length === 0 ? "" : `; teams: ${shortList(teams.map(escapeMarkdown), 12)}`;
+  return `${bold(login)} (${access}${inTeams})`;
 }
 function approvalText(approval) {
   switch (approval.kind) {
@@ -51390,9 +51394,6 @@ function approvalText(approval) {
     default:
       return approval;
   }
-}
-function listNames(names3) {
-  return shortList(names3.map(escapeMarkdown), 12);
 }
 
 // src/report/answers/render-answers.ts
@@ -51766,6 +51767,9 @@ ${text3}`);
 async function removeStickyComment(github, target, options2) {
   for (const posted of await listOwnComments(github, target, options2)) await remove(github, posted, options2);
 }
+function isRejected(error) {
+  return failureStatus(error) !== void 0 && !isUnavailable(error);
+}
 async function createOnce(github, target, body, options2) {
   const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
   const create = async (common) => {
@@ -51775,7 +51779,7 @@ async function createOnce(github, target, body, options2) {
     return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
   };
   const call = create(repoWithoutRetry).catch(async (error) => {
-    if (!isUnavailable(error) && !mayHaveHappened(error)) throw error;
+    if (isRejected(error)) throw error;
     const current = await listOwnComments(github, target, options2);
     return current.find((posted) => sameText(posted.body, body)) ?? create(repo);
   });
@@ -51792,7 +51796,7 @@ async function update(github, { number: number2, id: id2 }, body, options2) {
   const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
   const comment = { comment_id: id2, body };
   const edit = () => rest.issues.updateComment({ ...repoWithoutRetry, ...comment }).catch((error) => {
-    if (!isUnavailable(error) && failureStatus(error) !== void 0) throw error;
+    if (isRejected(error)) throw error;
     once2(unconfirmedEdits, github, () => /* @__PURE__ */ new Set()).add(id2);
     return rest.issues.updateComment({ ...repo, ...comment });
   });
