@@ -3,6 +3,7 @@
 import assert from "node:assert";
 import type { Cluster } from "../../src/desired/cluster/cluster.ts";
 import type { OperationResult } from "../../src/operations/operate.ts";
+import { isBetweenJobs } from "../../src/operations/state/operation-record.ts";
 import { inComment, inTerminal } from "../../src/report/complete-hint.ts";
 import { describeEnding } from "../../src/report/notice/describe-ending.ts";
 import { eventOf } from "../../src/report/operation/ending-status.ts";
@@ -20,7 +21,7 @@ export function checkReports(progress: Progress, world: World, cluster: Cluster)
   checkAgreement(progress, world, cluster);
 }
 
-const isDown = ({ phase, kubeletReady }: WorldNode) => phase !== "running" || !kubeletReady;
+const isDown = ({ phase, kubeletReady, broken }: WorldNode) => phase !== "running" || !kubeletReady || broken.size > 0;
 
 /** Says whether the simulated node still has the problem that a code reports. */
 const stillHolds: Readonly<Record<string, (node: WorldNode) => boolean>> = {
@@ -53,7 +54,8 @@ function checkAgreement(progress: Progress, world: World, cluster: Cluster): voi
   const shown = isOwnJournal ? pendingOperation({ lock: { kind: "free", record } }, { cluster, now }) : undefined;
   if (shown === undefined) return;
 
-  const reader = record?.approval ? inComment : inTerminal;
+  // Only a workflow run has an approval or a time limit.
+  const reader = record?.approval || isBetweenJobs(record) ? inComment : inTerminal;
   const isNotified = needsPerson({ event: eventOf(progress, reader) });
   assert.equal(
     needsPerson(statuses[shown.state]),

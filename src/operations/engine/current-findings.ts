@@ -35,7 +35,10 @@ const risksOfPlan: readonly GateCode[] = ["machine_unverified", "schematic_new"]
  */
 export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionResult, execution: Execution) {
   const hasSucceeded = state === "succeeded";
-  const findings = listShownAtStart(plan).filter(({ code }) => !(hasSucceeded && risksOfPlan.includes(code)));
+  // A resumed operation only starts despite an error if that error no longer applies. See `blockingErrors`.
+  const isOver = ({ code, severity }: GateFinding) =>
+    severity === "error" || (hasSucceeded && risksOfPlan.includes(code));
+  const findings = listShownAtStart(plan).filter((finding) => !isOver(finding));
   if (findings.length === 0) return findings;
 
   const latest = execution.observer.latest();

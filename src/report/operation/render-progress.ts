@@ -126,12 +126,13 @@ function timeText(progress: Progress): string | undefined {
 function composeReason(progress: Progress, context: ProgressContext): readonly Piece[] {
   const { reason, state } = progress;
   if (reason === undefined) return [];
+
+  const title = reason.isScheduled ? bold(reason.message) : `${bold(reason.message)} ${codeSpan(reason.code)}`;
   if (state !== "refused" && state !== "succeeded" && !requiresAction(progress)) {
-    return [paragraph(alertBlock("NOTE", bold(reason.message), hintText(reason.hint ?? "")), "the reason")];
+    return [paragraph(alertBlock("NOTE", title, hintText(reason.hint ?? "")), "the reason")];
   }
 
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
-  const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
   const help =
     state === "failed" || state === "refused" || canResume(progress) ? helpText(reason.code, context) : undefined;
   const text = alertBlock(alert, title, hintText(reason.hint ?? ""), help);
