@@ -162,6 +162,16 @@ describe("a person who goes on without the named apps", () => {
     expect(outcomeOf(await operate("sync"))).toBe("succeeded");
   });
 
+  it("doesn't read the plan's warning again in the final report", async () => {
+    const { world, operate } = await losing(["web-m2"]);
+    await operate("sync");
+    abort(world);
+
+    const result = await operate("sync");
+    expect(outcomeOf(result)).toBe("succeeded");
+    expect(result?.progress.findings.map(({ code }) => code)).not.toContain("apps_missing");
+  });
+
   it("also gets past an app whose controller can't be read", async () => {
     const { world, operate } = await losing([]);
     world.apps.replace = () => [];

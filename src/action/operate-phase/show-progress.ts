@@ -7,6 +7,7 @@ import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
+import { endWithoutJournal } from "../../operations/state/derive-progress.ts";
 import type { FinalState } from "../../operations/state/operation-status.ts";
 import { keepFailure, replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
@@ -106,8 +107,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
         return undefined;
       }
 
-      const failed = { ...latest, state, endedAt: Date.now(), reason: describeError(error, redactor) };
-      return latest.state === "running" ? failed : { ...latest, state: latest.state };
+      return endWithoutJournal(latest, { state, reason: describeError(error, redactor), endedAt: Date.now() });
     },
   };
 }

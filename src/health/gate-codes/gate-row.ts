@@ -15,6 +15,8 @@ export interface GateCase {
 export interface GateRow extends GateCase {
   /** The lines of `health` that a finding marks. It may be empty if `health` never reports the code. */
   readonly areas: readonly Area[];
+  /** The finding is advice for whoever reads the plan. The report omits it after the operation succeeds or fails. */
+  readonly isAdvice?: boolean;
   /** Further entries in the reference, if the code has several causes. */
   readonly otherCases?: readonly GateCase[];
 }

@@ -22,6 +22,7 @@ export const imageCodes = {
     fix: "Check the version and the schematic.",
   },
   schematic_new: {
+    isAdvice: true,
     areas: [],
     severity: "warning",
     when: "the Image Factory lacks the image of a schematic that no node runs yet",

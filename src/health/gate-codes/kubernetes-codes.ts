@@ -21,6 +21,7 @@ export const kubernetesCodes = {
     fix: "Expect some minutes without the API.",
   },
   budget_blocks_drain: {
+    isAdvice: true,
     areas: ["Kubernetes"],
     severity: "warning",
     when: "a PodDisruptionBudget allows no eviction, and no known operator will lift it",

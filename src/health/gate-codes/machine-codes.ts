@@ -15,6 +15,7 @@ export const machineCodes = {
     fix: "Boot it from the ISO that `download-image` provides.",
   },
   machine_unverified: {
+    isAdvice: true,
     areas: [],
     severity: "warning",
     when: "a machine in maintenance mode will get the cluster's secrets",

@@ -21,6 +21,7 @@ export const nodeCodes = {
     fix: "Read the new plan, and comment the command that it offers.",
   },
   changed_by_hand: {
+    isAdvice: true,
     areas: [],
     severity: "error; warning if a person approves this plan, or the command ends with its `@plan-…`",
     when: "the plan replaces a value that talos-chatops [hasn't put on the node](sync-rules.md#what-the-cluster-remembers)",
@@ -78,6 +79,7 @@ export const nodeCodes = {
     fix: "Read that pod's log. If a change broke the agent, revert the commit and run `sync`.",
   },
   apps_missing: {
+    isAdvice: true,
     areas: ["Kubernetes"],
     severity: "error in `health`, warning in a plan",
     when: "an unfinished operation has drained a node, and apps that were ready there aren't ready on any node",

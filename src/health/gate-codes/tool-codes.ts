@@ -9,6 +9,7 @@ export const toolCodes = {
     fix: "Let it finish. If it is stuck, [turn it off](../guides/from-tuppr.md#keep-both-for-a-while).",
   },
   upgrader_conflict: {
+    isAdvice: true,
     areas: ["Kubernetes"],
     severity: "warning for a command; error for a merge or a scheduled run",
     when: "one of these tools is active, selects a node, and manages the version that the plan changes there",

@@ -3,7 +3,7 @@
 import { syncsAll } from "../../chatops/command-table.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { GateCode } from "../../health/gate-codes/gate-table.ts";
+import { type GateCode, gateTable } from "../../health/gate-codes/gate-table.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { checkTitle, findFailures } from "../../health/gates/run-checks.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
@@ -24,9 +24,6 @@ export function listShownAtStart(plan: OperationPlan): readonly GateFinding[] {
   return plan.findings.filter((finding) => !isWaitedFor(finding) && !isOwnCordon(finding, plan));
 }
 
-/** These warnings describe a risk that is over when the operation has succeeded. */
-const risksOfPlan: readonly GateCode[] = ["machine_unverified", "schematic_new"];
-
 /**
  * Lists the plan's findings that are still true when the operation ends.
  *
@@ -35,9 +32,10 @@ const risksOfPlan: readonly GateCode[] = ["machine_unverified", "schematic_new"]
  */
 export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionResult, execution: Execution) {
   const hasSucceeded = state === "succeeded";
+  const hasResult = hasSucceeded || state === "failed";
   // A resumed operation only starts despite an error if that error no longer applies. See `blockingErrors`.
   const isOver = ({ code, severity }: GateFinding) =>
-    severity === "error" || (hasSucceeded && risksOfPlan.includes(code));
+    severity === "error" || (hasResult && gateTable.get(code)?.isAdvice);
   const findings = listShownAtStart(plan).filter((finding) => !isOver(finding));
   if (findings.length === 0) return findings;
 
@@ -69,8 +67,7 @@ function withoutResolved(
   return findings.filter((finding) => {
     if (before.has(keyOf(finding))) return now?.has(keyOf(finding));
     // The other obstacles, such as a lack of spare etcd members, are consequences of an unhealthy node.
-    const isConsequence =
-      obstacleOf(finding) !== undefined && !isAboutCheck(finding) && finding.code !== "apps_missing";
+    const isConsequence = obstacleOf(finding) !== undefined && !isAboutCheck(finding);
     return !isConsequence || hasUnhealthyNode;
   });
 }

@@ -19,7 +19,6 @@ import { Observer } from "../execution/observer.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
-import type { DisplayedJournal } from "../state/derive-progress.ts";
 import { isLostAgain } from "../state/lost-runs.ts";
 import { wasCordoned } from "../state/node-attempt.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
@@ -48,13 +47,12 @@ import { withReconnect } from "./resume.ts";
 import { newJournal, resumeJournal } from "./start-journal.ts";
 import { reasonToChangeRuns } from "./time-limit.ts";
 
-export interface OperationContext {
+interface OperationInputs {
   readonly id: string;
   readonly spec: OperationSpec;
   readonly plan: ExecutablePlan;
   readonly ports: OperatePorts;
   readonly options: OperateOptions;
-  readonly progress: ProgressRecorder;
   /** Unix milliseconds. A resumed operation keeps its original start. */
   readonly startedAt: number;
   /** The journal of the operation that is resumed. */
@@ -63,8 +61,14 @@ export interface OperationContext {
   readonly hasQueued?: boolean;
 }
 
+export interface OperationContext extends OperationInputs {
+  /** The journal that this run starts with. It isn't stored unless the operation starts. */
+  readonly record: OperationRecord;
+  readonly progress: ProgressRecorder;
+}
+
 /** Starts to record an operation's progress, and publishes each state of it, redacted. */
-export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
+export function openOperation(context: OperationInputs): OperationContext {
   const { plan, ports, previous } = context;
   const { redactor, configs, nodes, stages } = plan.prepared;
   // From now on, the nodes' errors and logs can quote the desired configs.
@@ -89,15 +93,11 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
   const redact = createProgressRedactor(plan.prepared);
   const onChange = (progress: OperationProgress) => ports.onOperation(redact(progress));
   const options = { clock: ports.clock, onChange, expected: plan.expected };
-  return { ...context, progress: recordProgress(initial, journalBeforeStart(context), options) };
+  const record = previous ? resumeJournal(previous, plan) : newJournal(headerOf(context), plan);
+  return { ...context, record, progress: recordProgress(initial, record, options) };
 }
 
-/** Returns what the display shows until the journal is open. */
-function journalBeforeStart({ previous, plan }: Omit<OperationContext, "progress">): DisplayedJournal {
-  return previous ? resumeJournal(previous, plan) : { status: { kind: "running" }, nodes: [] };
-}
-
-function headerOf({ id, spec, startedAt, previous }: Omit<OperationContext, "progress">) {
+function headerOf({ id, spec, startedAt, previous }: OperationInputs) {
   const { commandText: command, cluster, files } = spec;
   const requester = previous?.requester ?? spec.requester;
   return { id, command, cluster: cluster.name, revision: files.revision, requester, startedAt };
@@ -107,7 +107,7 @@ function headerOf({ id, spec, startedAt, previous }: Omit<OperationContext, "pro
 export function refuse(context: OperationContext, reason: Reason): OperationResult {
   const { prepared } = context.plan;
   const event = { kind: "end", state: "refused", at: context.ports.clock.now() } as const;
-  const journal = { ...journalBeforeStart(context), nodes: context.previous?.nodes ?? [] };
+  const journal = { ...context.record, nodes: context.previous?.nodes ?? [] };
   const progress = context.progress.end(transitionStatus(journal, event), reason, listShownAtStart(prepared));
   return { progress: createProgressRedactor(prepared)(progress), prepared };
 }
@@ -152,7 +152,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   const { plan, ports, progress, id } = context;
   const { write, access, runner, holder, clock } = ports;
   const controlPlanes = plan.nodes.filter(({ role }) => role === "controlplane");
-  const journal = openJournal(recordOf(context), {
+  const record = { ...context.record, approval: ports.approvalFor?.(plan.prepared) ?? context.record.approval };
+  const journal = openJournal(record, {
     held,
     lock: write.lock,
     holder,
@@ -163,7 +164,6 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     onChange: progress.follow,
     signal: context.options.signal,
   });
-  progress.follow(journal.current());
   if (plan.intent.repairs?.length) journal.beginRepair();
 
   const { redactor, configs } = plan.prepared;
@@ -250,13 +250,6 @@ function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
 
   const more = others.length === 0 ? "" : `, and ${others.length} more`;
   return { code: "gate_refused", message: `${first.message}${more}`, hint: first.hint || undefined };
-}
-
-/** Builds the journal that the operation starts or resumes with. */
-function recordOf(context: OperationContext): OperationRecord {
-  const { plan, previous, ports } = context;
-  const record = previous ? resumeJournal(previous, plan) : newJournal(headerOf(context), plan);
-  return { ...record, approval: ports.approvalFor?.(plan.prepared) ?? record.approval };
 }
 
 interface LockedContext extends OperationContext {

@@ -272,7 +272,8 @@ export function openJournal(
     abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (event, keepsRecord) => {
       record = transitionStatus(record, event);
-      const last = keepsRecord || record.carryover.afterJobsDue ? { keep: withWorkedTime() } : {};
+      record = withWorkedTime();
+      const last = keepsRecord || record.carryover.afterJobsDue ? { keep: record } : {};
       await releaseWith(last);
       // A release gives up silently if the lock expires while it waits for the API.
       if (held?.lost.aborted) await releaseWith(last);

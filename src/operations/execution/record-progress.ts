@@ -111,8 +111,9 @@ export function recordProgress(
   return {
     follow: (newer) => {
       journal = newer;
-      const { nodes } = deriveProgress(progress, journal);
-      if (nodes.some((node, index) => node !== progress.nodes[index])) change(progress);
+      const before = progress;
+      progress = deriveProgress(before, journal);
+      if (progress.nodes.some((node, index) => node !== before.nodes[index])) onChange(progress);
     },
     step,
     open,
@@ -133,7 +134,7 @@ export function recordProgress(
     end: (last, reason, planFindings) => {
       journal = last;
       const findings = [...planFindings, ...progress.findings.filter(isLateWarning)];
-      change({ ...progress, ...(reason && { reason }), findings, endedAt: clock.now() });
+      change({ ...progress, ...(reason && { reason }), findings, endedAt: clock.now(), workedMs: last.workedMs });
       return progress;
     },
   };

@@ -57,7 +57,7 @@ export function wasReplacedByHand(
   );
 }
 
-/** Returns a node's `sent` for a resumed run, without a last config that the lost runner has noted but not delivered. */
+/** Returns a node's `sentConfigs` for a resumed run, without a last config that the lost runner has noted but not delivered. */
 export function listArrived(
   { name, phase, sentConfigs }: NodeRecord,
   configs: readonly NodeConfigs[],

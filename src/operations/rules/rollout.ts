@@ -83,7 +83,7 @@ export interface ChangeAction {
   readonly kind: "change";
   readonly node: string;
   readonly status: TaskStatus;
-  /** For `OpenChange.change`. */
+  /** For `OpenChange.changeKind`. */
   readonly changeKind: string | undefined;
   /** For `Baseline.passedChecks`. */
   readonly passedChecks: boolean;

@@ -1,4 +1,4 @@
-/** Derives every state that a report shows from the journal. No other code sets these states. */
+/** Derives the states that a report shows. Only this module sets them. */
 
 import { once } from "../../shared/memoize.ts";
 import { components } from "../../talos/images/kubernetes-images.ts";
@@ -13,9 +13,9 @@ import {
   openChangeOf,
   type Round,
 } from "./operation-record.ts";
-import { stateOf } from "./operation-status.ts";
+import { type FinalState, stateOf } from "./operation-status.ts";
 
-export type DisplayedJournal = Pick<OperationRecord, "status" | "nodes" | "rounds">;
+export type DisplayedJournal = Pick<OperationRecord, "status" | "nodes" | "rounds" | "workedMs">;
 
 /** Each update of a large cluster would otherwise search these lists once for every node. */
 const entriesByName = new WeakMap<readonly NodeRecord[], ReadonlyMap<string, NodeRecord>>();
@@ -35,6 +35,27 @@ export function deriveProgress(log: OperationProgress, journal: DisplayedJournal
   });
   const state = stateOf(journal);
   return { ...log, state, nodes, unsettledNodes: state === "cancelled" ? listUnsettled(journal) : undefined };
+}
+
+/**
+ * Ends the last known progress of a run whose journal is out of reach, such as after its process was killed.
+ * The nodes and steps that were running count as failed.
+ */
+export function endWithoutJournal<Progress extends OperationProgress>(
+  progress: Progress,
+  ending: { readonly state: FinalState; readonly reason: Progress["reason"]; readonly endedAt: number },
+): Progress & { readonly state: FinalState } {
+  if (progress.state !== "running") return { ...progress, state: progress.state };
+
+  const finalStates: Partial<Record<NodeState, NodeState>> = { running: "failed", waiting: "not-started" };
+  const endStep = (step: StepProgress) =>
+    step.state === "running" ? { ...step, state: "failed", endedAt: ending.endedAt } : step;
+  const nodes = progress.nodes.map((node) => ({
+    ...node,
+    state: finalStates[node.state] ?? node.state,
+    steps: node.steps.map(endStep),
+  }));
+  return { ...progress, ...ending, nodes, steps: progress.steps.map(endStep) };
 }
 
 /** Lists the nodes that an operation has failed on, or has left in the middle of a change. */

@@ -54,7 +54,10 @@ export const baselineSchema = storedObject({
 
 /** A change that has begun, and isn't verified. An operation that takes over inherits `before`. */
 export const openChangeSchema = storedObject({
-  /** Its key in `verifiedCountByKind`. It is stored, because a change that is partly made looks like another kind. */
+  /**
+   * The change's key in `verifiedCountByKind`. It is stored, because a partial change looks like another kind.
+   * Undefined if this operation only verifies the change of an earlier one, which doesn't count as its canary.
+   */
   changeKind: z.optional(z.string()),
   /** Undefined if the change has no effect to verify, as with a staged config. */
   before: z.optional(baselineSchema),

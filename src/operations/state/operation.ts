@@ -136,6 +136,8 @@ export interface OperationProgress {
   /** Unix milliseconds. */
   readonly startedAt: number;
   readonly endedAt?: number;
+  /** The working time of all runs, from the closed journal. */
+  readonly workedMs?: number;
   /** When the current run has resumed the operation, and how long the earlier runs have worked. */
   readonly resumed?: { readonly at: number; readonly workedMs: number };
   /** For `bootstrap`: all selected stages. Each becomes one of `steps` when it starts. */

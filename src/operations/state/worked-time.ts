@@ -2,7 +2,7 @@
 
 import type { OperationProgress } from "./operation.ts";
 
-type Timed = Pick<OperationProgress, "state" | "startedAt" | "resumed" | "nodes">;
+type Timed = Pick<OperationProgress, "startedAt" | "resumed" | "workedMs">;
 
 /**
  * Adds up the time of all runs of an operation, without the time between them.
@@ -13,13 +13,5 @@ type Timed = Pick<OperationProgress, "state" | "startedAt" | "resumed" | "nodes"
  */
 export function workedMs(progress: Timed, until: number): number {
   const { startedAt, resumed } = progress;
-  const earlierMs = resumed?.workedMs ?? 0;
-  if (hasOnlyWaited(progress)) return earlierMs;
-
-  return earlierMs + until - (resumed?.at ?? startedAt);
-}
-
-/** Checks whether the current run has paused before it began with any node. */
-export function hasOnlyWaited({ state, nodes }: Pick<Timed, "state" | "nodes">): boolean {
-  return state === "paused" && nodes.every(({ steps }) => steps.length === 0);
+  return progress.workedMs ?? (resumed?.workedMs ?? 0) + until - (resumed?.at ?? startedAt);
 }

@@ -3,7 +3,7 @@
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { HistoryChange, HistoryEntry } from "../../operations/state/history.ts";
-import { hasOnlyWaited, workedMs } from "../../operations/state/worked-time.ts";
+import { workedMs } from "../../operations/state/worked-time.ts";
 import { shorten, shortList } from "../../shared/plain-text.ts";
 import { listChangedFields } from "../plan/plan-facts.ts";
 import { isLarge } from "../text/node-tables.ts";
@@ -42,8 +42,8 @@ export async function keepHistory(
     async end(last) {
       await queue.drain();
       // Repeated attempts to resume would push everything else out.
-      const isInVain = isResumed && hasOnlyWaited(last);
-      const write = isInVain ? audit.removeEntry : audit.saveEntry;
+      const hasOnlyWaited = last.state === "paused" && last.workedMs === last.resumed?.workedMs;
+      const write = hasOnlyWaited ? audit.removeEntry : audit.saveEntry;
       const problem = await createWriteQueue().add((abortable) => write(entryOf(last), abortable));
       if (problem !== undefined) warn(`Cannot save the outcome of this operation in the history. ${problem}`);
     },

@@ -117,12 +117,9 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
   return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
 }
 
-/** These warnings of a plan say what could get in the way of the operation, or what to consider before it. */
-const forecastCodes: readonly string[] = ["budget_blocks_drain", "changed_by_hand", "upgrader_conflict"];
-
 /**
- * Removes what the operation's own reason says already: the failed node's reason, the forecast of a blocked drain,
- * and what a pause waits for. Of a refusal, the errors stay instead, because they have the evidence.
+ * Removes what the operation's own reason says already: the failed node's reason, and what a pause waits for.
+ * For a refusal, the errors stay instead, because they have the evidence.
  */
 export function withoutRepeats(progress: Safe<OperationProgress>): Safe<OperationProgress> {
   const { reason, state } = progress;
@@ -131,11 +128,9 @@ export function withoutRepeats(progress: Safe<OperationProgress>): Safe<Operatio
     return nodeReason && reason?.message.startsWith(nodeReason.message) ? rest : node;
   });
 
-  const isOver = state === "failed" || state === "succeeded";
   const isPausedFor = (text: string) => state === "paused" && reason?.message.startsWith(text);
   const findings = progress.findings
     .filter(({ severity }) => severity !== "info")
-    .filter(({ code }) => !(isOver && forecastCodes.includes(code)))
     .filter(({ message }) => !isPausedFor(message));
   const steps = progress.steps.filter(({ detail }) => !(detail && isPausedFor(detail)));
 
