@@ -1,4 +1,4 @@
-// The import rules. docs/architecture.md explains the order.
+// The import rules. docs/internals/architecture.md explains the order.
 
 /** The folders of src/, from the bottom. A folder imports only those before it. */
 const core = ["shared", "talos", "chatops", "desired", "diff", "health", "plan", "operations", "report"];

@@ -1,6 +1,6 @@
 # The bot and a runner on one machine, such as a NAS. You don't have to open a port.
 # `talos-chatops setup --bot new --compose` writes bot.env and runner.env, and prints the command that starts both.
-# TALOS_CHATOPS_KEYS is the folder of those two files (default: this folder). See docs/guides/bot.md.
+# TALOS_CHATOPS_KEYS is the folder of those two files (default: this folder). See docs/getting-started/quick-start.md.
 name: talos-chatops
 
 services:

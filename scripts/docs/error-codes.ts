@@ -92,7 +92,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   helmfile_failed: ["helmfile or one of its hooks failed.", "Read its log, fix the cause, and run `bootstrap` again."],
   helmfile_invalid: [
     "A helmfile can't be planned.",
-    "Fix the named line. See the [rules for helmfiles](../guides/bootstrap-apps.md#helmfiles).",
+    "Fix the named line. See the [rules for helmfiles](../guides/bootstrap.md#helmfiles).",
   ],
   input_invalid: [
     "An option, an input of the action or the event can't be used.",
@@ -105,7 +105,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
     "Turn Issues on. Until then, read the run's summary, and give commands with *Run workflow*.",
   ],
   job_failed: [
-    "A [Job before or after the operation](../guides/jobs.md#when-a-hook-fails) didn't pass.",
+    "A [Job before or after the operation](../guides/checks.md#when-a-hook-fails) didn't pass.",
     "Fix the cause in its log, then run `continue`.",
   ],
   kubernetes_failed: ["A Kubernetes API call failed.", "Fix the cause in the message, then run `continue`."],
@@ -227,7 +227,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   ],
   superseded: [
     "A new commit paused the sync of a merge.",
-    "Wait for [the next run](../guides/on-merge.md#what-happens-next).",
+    "Wait for [the next run](../guides/sync.md#what-happens-next).",
   ],
   time_limit: [
     "The operation paused before its job's time limit.",

@@ -23,11 +23,15 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/commands.md": commandsPage,
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
-  "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", effectTables()),
   "docs/reference/gates.md": () => fillTables("docs/reference/gates.md", gateTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
-  "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", obstacleTables()),
-  "docs/reference/probes.md": () => fillTables("docs/reference/probes.md", { ...conditionTables(), ...probeTables() }),
+  "docs/reference/verification.md": () =>
+    fillTables("docs/reference/verification.md", {
+      ...conditionTables(),
+      ...probeTables(),
+      ...effectTables(),
+      ...obstacleTables(),
+    }),
   "docs/settings.schema.json": settingsJsonSchema,
   ...exampleWorkflows,
 };

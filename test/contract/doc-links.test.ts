@@ -28,7 +28,7 @@ describe("documentation", () => {
     expect(readFileSync("README.md", "utf8").trimEnd().split("\n").length).toBeLessThanOrEqual(110);
   });
 
-  test.for(["docs/architecture.md", ...folderPages])("%s names only files and folders that exist", (page) => {
+  test.for(["docs/internals/architecture.md", ...folderPages])("%s names only files and folders that exist", (page) => {
     const paths = globSync(["*", "{deploy,docs,examples,scripts,simulators,playground,src,test}/**"]).map(
       (path) => `/${path}`,
     );

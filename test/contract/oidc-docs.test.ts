@@ -24,7 +24,7 @@ test("each job that logs in with OIDC has an environment that the reference acce
 
   expect(withToken).not.toEqual([]);
   for (const { environment } of withToken) expect(JSON.stringify(environment)).toContain(secretsEnvironment);
-  expect(read("docs/reference/secrets.md")).toContain(`| \`environment\` | \`${secretsEnvironment},`);
+  expect(read("docs/guides/secrets.md")).toContain(`| \`environment\` | \`${secretsEnvironment},`);
 });
 
 test.for([

@@ -5,7 +5,7 @@ import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
 import { textsIn } from "../support/source-texts.ts";
 
-const page = readFileSync("docs/tutorial.md", "utf8");
+const page = readFileSync("docs/getting-started/automatic-upgrades.md", "utf8");
 
 const sentences = new MarkdownIt()
   .parse(page, {})

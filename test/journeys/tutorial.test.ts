@@ -1,4 +1,4 @@
-/** Follows docs/tutorial.md and the pages after it. The commands, files and comments come from the pages, and their output must have the real names and numbers. */
+/** Follows docs/getting-started/automatic-upgrades.md and the pages after it. The commands, files and comments come from the pages, and their output must have the real names and numbers. */
 
 import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -20,8 +20,8 @@ import { renovateTo } from "../support/renovate-to.ts";
 import { textsOf } from "../support/setup-scene.ts";
 import { namesIn } from "../support/shown-steps.ts";
 
-const page = readFileSync("docs/tutorial.md", "utf8");
-const reviewerPage = readFileSync("docs/add-reviewer.md", "utf8");
+const page = readFileSync("docs/getting-started/automatic-upgrades.md", "utf8");
+const reviewerPage = readFileSync("docs/guides/approvals.md", "utf8");
 const hourMs = 3_600_000;
 const template = "talos/machineconfig.yaml.j2";
 
@@ -29,7 +29,7 @@ test("the first part of the sidebar has the bot's guide, and then the tutorial's
   const [first = ""] = readFileSync("docs/README.md", "utf8").match(/(^- .*\n)+/m) ?? [];
   const [guide, ...pages] = (first.match(/(?<=\()\S+\.md/g) ?? []).map((path) => readFileSync(`docs/${path}`, "utf8"));
 
-  expect(guide).toBe(readFileSync("docs/guides/bot.md", "utf8"));
+  expect(guide).toBe(readFileSync("docs/getting-started/quick-start.md", "utf8"));
   expect(pages[0]).toBe(page);
   expect(pages.join(" ").match(/\S+/g)?.length).toBeLessThanOrEqual(5000);
 });

@@ -1,4 +1,4 @@
-/** Ensures that a relayed request runs at most once. See docs/internals/decisions/0014-the-bot-is-a-relay.md. */
+/** Ensures that a relayed request runs at most once. See docs/internals/decisions.md#14-the-bot-is-a-relay. */
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";

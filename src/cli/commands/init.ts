@@ -163,7 +163,7 @@ function describeEnd({ complete, renders }: Readonly<Record<"complete" | "render
 function describeStart({ alternative }: FoundSettings): string {
   const works = "With versions only, you can use diff, status, upgrade, upgrade-k8s, sync, reboot and etcd snapshot.";
   const next =
-    "apply and new nodes need the configs. For talosctl gen config, use the setting config.generate: see docs/guides/versions.md#add-configs.";
+    "apply and new nodes need the configs. For talosctl gen config, use the setting config.generate: see docs/guides/layouts.md#add-configs.";
   const draft =
     "\ninit found configs, but can't build them yet. For a draft of their settings, run: talos-chatops init --config draft.yaml --dry-run --json | jq -r .alternative.text";
   return `\n${works}\n${next}${alternative ? draft : ""}`;

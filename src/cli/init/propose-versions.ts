@@ -39,7 +39,7 @@ export function proposeVersions(given: KnownCluster): VersionsProposal {
   const [talos, kubernetes] = [chooseSource("Talos", known), chooseSource("Kubernetes", known)];
   const nodes = known.nodes.length > 0 ? known.nodes : (live?.nodes ?? []);
 
-  const remarks = ["A cluster with `versions` leaves each node's config as it is. See docs/guides/versions.md."];
+  const remarks = ["A cluster with `versions` leaves each node's config as it is. See docs/guides/layouts.md."];
   if (live?.nodes === nodes) remarks.push(`Its nodes are those of the context ${live.context} in your talosconfig.`);
   remarks.push(...[talos, kubernetes].flatMap(({ remark }) => remark ?? []));
 

@@ -39,7 +39,7 @@ interface AppSetup extends DesiredApp {
 }
 
 const checkEveryMs = 1_000;
-const manual = "See docs/guides/bot.md.";
+const manual = "See docs/getting-started/quick-start.md.";
 
 /**
  * Plans a new App, or what is left to do for the one that an earlier run registered.

@@ -6,7 +6,7 @@ export const bootstrapCodes = {
     areas: [],
     severity: "error",
     when: "helm or helmfile is missing or too old",
-    fix: "[Install them](../guides/bootstrap-apps.md#install-helm-and-helmfile).",
+    fix: "[Install them](../guides/bootstrap.md#install-helm-and-helmfile).",
   },
   kustomize_missing: {
     areas: [],
@@ -29,7 +29,7 @@ export const bootstrapCodes = {
   bootstrap_step_missing: {
     areas: [],
     severity: "warning",
-    when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap-apps.md#what-bootstrap-leaves-out)",
+    when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap.md#what-bootstrap-leaves-out)",
     fix: "Run that step yourself.",
   },
   other_base: {
@@ -48,6 +48,6 @@ export const bootstrapCodes = {
     areas: [],
     severity: "warning",
     when: "a folder has no Namespace, or it needs a kustomize feature that isn't supported",
-    fix: "If it is needed before Flux runs, add it to the [resources](../guides/bootstrap-apps.md#resources).",
+    fix: "If it is needed before Flux runs, add it to the [resources](../guides/bootstrap.md#resources).",
   },
 } satisfies Record<string, GateRow>;

@@ -22,7 +22,7 @@ export const checkCodes = {
   },
   check_not_run: {
     areas: ["checks"],
-    severity: "warning in `health`; an operation [waits](../guides/jobs.md#check-with-a-job)",
+    severity: "warning in `health`; an operation [waits](../guides/checks.md#check-with-a-job)",
     when: "a check Job has no result. `health` only reads, so it never runs one",
     fix: "If an operation pauses, fix what keeps the pod from starting.",
   },

@@ -5,7 +5,7 @@ export const configCodes = {
   change_not_verified: {
     areas: [],
     severity: "info",
-    when: "Talos [doesn't show](effects.md) whether a changed field works, such as a logging destination",
+    when: "Talos [doesn't show](verification.md) whether a changed field works, such as a logging destination",
     fix: "Test the change yourself.",
   },
   config_not_in_effect: {
@@ -23,7 +23,7 @@ export const configCodes = {
   dangerous_change: {
     areas: [],
     severity: "error",
-    when: "the plan has a [dangerous change](../guides/dangerous-changes.md)",
+    when: "the plan has a [dangerous change](../guides/commands.md)",
     fix: "Revert it, or add the `--allow` that the error names.",
   },
   grants_access: {

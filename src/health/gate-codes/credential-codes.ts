@@ -12,7 +12,7 @@ export const credentialCodes = {
     areas: ["access"],
     severity: "warning",
     when: "its certificate expires in less than 30 days",
-    fix: "[Renew it](../guides/renew.md).",
+    fix: "[Renew it](../guides/maintenance.md).",
   },
   virtual_ip_endpoint: {
     areas: ["access"],

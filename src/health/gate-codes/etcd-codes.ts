@@ -85,7 +85,7 @@ export const etcdCodes = {
     areas: ["etcd"],
     severity: "error",
     when: "etcd has raised an alarm",
-    fix: "`NOSPACE`: [defragment etcd](../guides/defrag.md#if-etcd-is-out-of-space). `CORRUPT`: replace the member.",
+    fix: "`NOSPACE`: [defragment etcd](../guides/maintenance.md#if-etcd-is-out-of-space). `CORRUPT`: replace the member.",
     otherCases: [
       {
         severity: "warning",
@@ -98,7 +98,7 @@ export const etcdCodes = {
     areas: ["etcd"],
     severity: "warning, only in reports such as `health`",
     when: "much of a member's database is unused",
-    fix: "[Defragment etcd](../guides/defrag.md).",
+    fix: "[Defragment etcd](../guides/maintenance.md).",
   },
   etcd_lag: {
     areas: ["etcd"],

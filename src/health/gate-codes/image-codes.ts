@@ -61,7 +61,7 @@ export const imageCodes = {
   change_not_active: {
     areas: [],
     severity: "warning",
-    when: "the config is applied, but a change [needs more](sync-rules.md#when-a-change-takes-effect) to take effect",
+    when: "the config is applied, but a change [needs more](../guides/sync.md#when-a-change-takes-effect) to take effect",
     fix: "Follow the hint.",
   },
   version_kept: {

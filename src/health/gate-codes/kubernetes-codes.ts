@@ -11,7 +11,7 @@ export const kubernetesCodes = {
   leader_election: {
     areas: [],
     severity: "info",
-    when: "a changed controller manager or scheduler [has to lead once](probes.md#a-controller-manager-or-scheduler-has-to-lead)",
+    when: "a changed controller manager or scheduler [has to lead once](verification.md#a-controller-manager-or-scheduler-has-to-lead)",
     fix: "Expect a few pauses of 15 seconds in their work.",
   },
   kubernetes_api_restart: {
@@ -59,7 +59,7 @@ export const kubernetesCodes = {
   },
   drain_without_target: {
     areas: [],
-    severity: "error; an operation [waits](obstacles.md)",
+    severity: "error; an operation [waits](verification.md)",
     when: "the other nodes that would take the node's pods are unhealthy or cordoned, or this operation has tainted them",
     fix: "Fix those nodes. If no budget guards data, you can add `--no-drain`.",
   },

@@ -24,7 +24,7 @@ export const nodeCodes = {
     isAdvice: true,
     areas: [],
     severity: "error; warning if a person approves this plan, or the command ends with its `@plan-…`",
-    when: "the plan replaces a value that talos-chatops [hasn't put on the node](sync-rules.md#what-the-cluster-remembers)",
+    when: "the plan replaces a value that talos-chatops [hasn't put on the node](../guides/sync.md#what-the-cluster-remembers)",
     fix: "Commit the node's value, or run the command that the plan offers.",
   },
   node_keeps_bad_change: {
@@ -106,13 +106,13 @@ export const nodeCodes = {
   probe_failed: {
     areas: ["nodes"],
     severity: "error or warning in `health`",
-    when: "a node runs, but fails a [probe](probes.md)",
+    when: "a node runs, but fails a [probe](verification.md)",
     fix: "Repair what the message names, or revert the change that broke it.",
   },
   probe_not_run: {
     areas: ["nodes"],
     severity: "warning in `health`",
-    when: "a [probe](probes.md#if-a-probe-cant-run) can't run, such as without a route to a node's port 6443",
+    when: "a [probe](verification.md#if-a-probe-cant-run) can't run, such as without a route to a node's port 6443",
     fix: "Give the runner the access that the message names.",
   },
   pod_status_unreadable: {
@@ -162,7 +162,7 @@ export const nodeCodes = {
     areas: [],
     severity: "info; warning for a reset",
     when: "an upgrade or a reset changes a cluster whose configs another tool owns",
-    fix: "Give that tool [the same versions](../guides/versions.md#what-your-other-tool-sees).",
+    fix: "Give that tool [the same versions](../guides/layouts.md#what-your-other-tool-sees).",
   },
   cordoned_by_other: {
     areas: ["nodes"],
@@ -222,7 +222,7 @@ export const nodeCodes = {
   lock_unavailable: {
     areas: [],
     severity: "error; warning for a repair",
-    when: "the Kubernetes API, which stores the lock, doesn't answer, or etcd is [out of space](../guides/defrag.md#if-etcd-is-out-of-space)",
+    when: "the Kubernetes API, which stores the lock, doesn't answer, or etcd is [out of space](../guides/maintenance.md#if-etcd-is-out-of-space)",
     fix: "Check the connection. See [Repair](../internals/operations.md#repair-a-bad-change).",
   },
   records_newer: {

@@ -4,7 +4,7 @@ import type { GateRow } from "./gate-row.ts";
 export const toolCodes = {
   upgrader_at_work: {
     areas: ["Kubernetes"],
-    severity: "warning; an operation [waits](obstacles.md), unless it is a repair or a recovery",
+    severity: "warning; an operation [waits](verification.md), unless it is a repair or a recovery",
     when: "tuppr or system-upgrade-controller is at work on any node",
     fix: "Let it finish. If it is stuck, [turn it off](../guides/from-tuppr.md#keep-both-for-a-while).",
   },

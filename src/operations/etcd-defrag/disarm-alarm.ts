@@ -46,6 +46,6 @@ async function awaitHealthy(execution: Execution, detail: Detail): Promise<void>
 function stillFull(): UserError {
   return new UserError("etcd has raised the NOSPACE alarm again: its data alone fills the quota", {
     code: "node_failed",
-    hint: "Raise `quota-backend-bytes` in etcd's `extraArgs`, as docs/guides/defrag.md describes.",
+    hint: "Raise `quota-backend-bytes` in etcd's `extraArgs`, as docs/guides/maintenance.md describes.",
   });
 }

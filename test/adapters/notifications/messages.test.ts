@@ -72,7 +72,7 @@ describe("Notifier.send() formats a message", () => {
   });
 
   test("for a webhook, as the guide shows it", async () => {
-    const page = readFileSync("docs/reference/notification-events.md", "utf8");
+    const page = readFileSync("docs/guides/notifications.md", "utf8");
     const [, shown = ""] = /```json\n(.*?)```/s.exec(page) ?? [];
 
     expect((await receive("webhook", { ...failed, isRepeat: false })).json()).toEqual(JSON.parse(shown));

@@ -36,7 +36,7 @@ export async function convertToDocuments(
     throw refusal(
       base,
       `Cannot migrate ${cluster.name}: its base is generated`,
-      "To keep its patches on Talos 1.14, see docs/guides/migrate.md#upgrade-to-talos-114.",
+      "To keep its patches on Talos 1.14, see docs/guides/layouts.md#upgrade-to-talos-114.",
     );
 
   const rendered = await renderAll(cluster, files, signal);

@@ -72,7 +72,7 @@ export async function checkEncrypted(
 
     try {
       const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
-      const hint = "Change the secret first. See docs/guides/migrate.md#secrets.";
+      const hint = "Change the secret first. See docs/guides/layouts.md#secrets.";
       for (const node of values.filter((value) => isInterpreted(value, variables)))
         remarks.refuse(refusal(node, "talhelper may change this secret, because it has special characters", hint));
     } catch (error) {

@@ -19,7 +19,7 @@ export async function desireVersions(cluster: Cluster, node: Node, context: Rend
   if (versions.talos === undefined && versions.kubernetes === undefined) {
     throw new UserError(`The settings don't say where Git has the versions of ${cluster.name}`, {
       code: "version_invalid",
-      hint: "Add versions to the settings: see docs/guides/versions.md. Until then, name the version, as in `upgrade all --version v1.13.9`.",
+      hint: "Add versions to the settings: see docs/guides/layouts.md. Until then, name the version, as in `upgrade all --version v1.13.9`.",
     });
   }
   return { node, versions, schematic: await renderSchematic(cluster, node, context), notes: [] };
