@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { realClock } from "../../src/adapters/clock/real-clock.ts";
 import { markedKey } from "../../src/adapters/github/own-comments.ts";
 import { createHistoryStore } from "../../src/adapters/kubernetes/audit/history-store.ts";
@@ -110,6 +110,13 @@ describe("the samples of version 1 are readable", () => {
     expect(takesCommands({ body: "<!-- talos-chatops issue main -->", user: { type: "Bot" } })).toBe(true);
     expect(readStatusLines("✋ Failed <!-- status reported -->")).toEqual([{ status: "reported", text: "Failed" }]);
   });
+});
+
+test("reading the lock doesn't verify the merge records if their version is supported", async () => {
+  const verify = vi.fn(sampleSigner.verify);
+  const { lock } = await openLock(stored.lease, stored.namespace, { ...sampleSigner, verify });
+  await lock.read(abortable);
+  expect(verify.mock.calls.map(([{ purpose }]) => purpose)).toEqual(["journal", "bad-changes"]);
 });
 
 const annotated = (annotations: object) => ({ metadata: { annotations } });

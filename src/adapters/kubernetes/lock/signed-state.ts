@@ -12,7 +12,7 @@ import {
 } from "../../../operations/state/merge-schema.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { maxUnpackedBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
-import { formatVersions, requireKnownFormat } from "../../../shared/stored-format.ts";
+import { findNewerVersion, formatVersions, requireKnownFormat } from "../../../shared/stored-format.ts";
 import { type Checkpoint, checkpointKeys } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
@@ -82,7 +82,10 @@ const signedFields = ["applied", "handled", "soak", "badChanges"] as const;
 
 /** Throws `format_newer` if any authentic record of the checkpoint has a newer format. */
 export function requireKnownRecords(checkpoint: Checkpoint, signer: ClusterSigner): void {
-  for (const name of signedFields) verify(checkpoint, name, signer);
+  for (const name of signedFields) {
+    const claimsNewer = findNewerVersion("checkpoint record", checkpoint[name] ?? "{}") !== undefined;
+    if (claimsNewer) verify(checkpoint, name, signer);
+  }
 }
 
 function verify(checkpoint: Checkpoint, name: (typeof signedFields)[number], signer: ClusterSigner) {
