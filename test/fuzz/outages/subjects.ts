@@ -86,7 +86,7 @@ function headingOf(body: string): string {
   return line.replace(/ (in|after) \d.*/, "").slice(0, 70);
 }
 
-function startWorkflow({ services }: Action, event: "issue_comment" | "schedule") {
+export function startWorkflow({ services }: Action, event: "issue_comment" | "schedule" | "workflow_dispatch") {
   const { world, repository } = services.github;
   const actor = world.addUser("alice");
   const run = startRun(world.state, repository, { path: "talos.yaml", event, ref: "refs/heads/main", actor });
