@@ -6,7 +6,10 @@ import { type Stored, storedObject } from "../../shared/stored-schema.ts";
 const fieldSchema = storedObject({
   /** What the default branch said when we last compared. */
   gitValue: z.string(),
-  /** The values known to be ours: last applied, or found equal to Git. A value that is being sent comes last. */
+  /**
+   * The values known to be ours: last applied, or found equal to Git. A value that is being sent comes last.
+   * An absent field has the value `unset`, so the list is empty only until the first value is known.
+   */
   lastAppliedValues: z.array(z.string()),
   /** Git has changed the field since the node last matched it. */
   isDue: z.optional(z.boolean()),
