@@ -3,11 +3,12 @@
  * harm of that change looked at again. What protects etcd's quorum or data still applies.
  */
 
+import type { NodeIntent } from "../../health/intent.ts";
 import { isFinished } from "../state/operation-record.ts";
 import { awaitApps } from "./await-apps.ts";
 import { awaitChecks, toWait } from "./failing-checks.ts";
-import type { Decision, Wait } from "./rollout.ts";
-import { type ClusterAndActions, idleNodes, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
+import type { Decision, FailedCheck, Wait } from "./rollout.ts";
+import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
 /** Checks whether a failed change has yet to come off a node. A sync always has an ordinary round after its reverts. */
@@ -22,6 +23,14 @@ export function reopenDeferred(scope: RolloutScope): Decision | undefined {
   return nodes.length === 0 || isReverting(scope) ? undefined : { kind: "reopen", nodes };
 }
 
+/** Checks whether a node's work replaces its unverified change, or reverts it without a reboot. No check delays that. */
+export function isRemedy({ node, disrupts }: NodeIntent, journal: Parameters<typeof isFixOf>[1]): boolean {
+  return isFixOf(node.name, journal) || (isRevertOf(node.name, journal) && !disrupts);
+}
+
+/** Checks whether the reboot of a revert waits for a failing check. See `awaitBeforeRevert`. */
+export const guardsRevert = (check: FailedCheck["check"] | undefined) => check?.onFailure !== "revert";
+
 const guardHint =
   "The revert waits, because its next reboot could put data at risk. If the change itself keeps the check false, and your storage can do without another node, run `<command> --allow failing-checks`.";
 
@@ -35,7 +44,7 @@ export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wa
   const { checks } = scope.state;
   if (checks === undefined) return awaitChecks(scope, { isDisruptive: true });
 
-  const guards = checks.filter(({ check }) => check.onFailure !== "revert");
+  const guards = checks.filter(({ check }) => guardsRevert(check));
   if (guards.length === 0) return awaitMovedApps(scope, now);
   return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
 }

@@ -3,6 +3,7 @@
 import { isApiDown } from "../../health/api-outage.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isSettled } from "../../health/node-state.ts";
+import { isRepair } from "../../health/repair.ts";
 import type { Reason } from "../state/operation.ts";
 import {
   baselineOf,
@@ -17,9 +18,9 @@ import { evaluateGates, type GateResult } from "./evaluate-gates.ts";
 import { awaitChecks, findWorseChecks } from "./failing-checks.ts";
 import { obstacleOf } from "./obstacles.ts";
 import { canRunConcurrently, changeOf, priorityOf, type Queue } from "./order-work.ts";
-import { awaitBeforeRevert, isReverting } from "./revert-first.ts";
+import { awaitBeforeRevert, isRemedy, isReverting } from "./revert-first.ts";
 import type { ChangeAction, Decision, Wait } from "./rollout.ts";
-import { isFixOf, isRevertOf, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import { isRevertOf, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 type Readiness =
@@ -119,10 +120,8 @@ function preflightChecks(
 }
 
 /** Checks for work that may be what the checks and the apps need, and that takes no working node down. */
-function mayRemediate(node: RolloutNode<PlannedTask>, scope: RolloutScope): boolean {
-  const { name, task } = node;
-  if (priorityOf(node, scope) === "repair" || isFixOf(name, scope.journal)) return true;
-  return isRevertOf(name, scope.journal) && !task.intent.disrupts;
+function mayRemediate({ name, task }: RolloutNode<PlannedTask>, { plan, state, journal }: RolloutScope): boolean {
+  return isRepair(state.cluster, name, plan.intent) || isRemedy(task.intent, journal);
 }
 
 function awaitRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): readonly Wait[] {

@@ -3,10 +3,14 @@ import { type Cluster, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { type CheckFailure, findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
+import type { NodeIntent } from "../../../health/intent.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import { isRepair } from "../../../health/repair.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { isWorse } from "../../rules/failing-checks.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
+import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
+import { isRevertOf } from "../../rules/rollout-scope.ts";
 import { type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
 
 /** There is only a finding if no check could run. */
@@ -42,13 +46,14 @@ export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFind
 }
 
 /** Lists the nodes whose change starts although the check fails. */
-function listExempt(
-  { check }: FailingCheck,
-  { intent, nodesToRevert = [], replacedNodes = [] }: ExecutablePlan,
-): readonly string[] {
-  const rebooting = intent.nodes.flatMap(({ node, disrupts }) => (disrupts ? node.name : []));
-  const unhindered = nodesToRevert.filter((name) => !rebooting.includes(name) || check?.onFailure === "revert");
-  return [...new Set([...(intent.repairs ?? []), ...replacedNodes, ...unhindered])];
+function listExempt({ check }: FailingCheck, plan: ExecutablePlan): readonly string[] {
+  const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
+  const journal = { rounds, nodesToRevert, replacedNodes };
+  const isExempt = (work: NodeIntent) =>
+    isRepair(prepared.observation, work.node.name, intent) ||
+    isRemedy(work, journal) ||
+    (isRevertOf(work.node.name, journal) && !guardsRevert(check));
+  return intent.nodes.filter(isExempt).map(({ node }) => node.name);
 }
 
 function describeEffect({ check }: FailingCheck, exempt: readonly string[], isAwaited: boolean): string {
