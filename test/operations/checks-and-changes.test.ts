@@ -62,6 +62,16 @@ describe("a bad config", () => {
     expect([(await operate("sync workers"))?.progress.state, having(world, "-bad")]).toEqual(["succeeded", []]);
   });
 
+  it("has a fix whose plan exempts only the changed node from the check", async () => {
+    const { world, operate, prepare, options } = await sceneOf(sysctl, 2, check("Ceph"));
+    world.resources = () => withStatus({ ok: having(world, "max_map").length === 0 });
+    await operate("sync workers");
+
+    options.desired = versionedConfig({ machine: `${needsNoReboot}    fix.flag: "1"\n` });
+    const { findings } = await prepare("sync workers");
+    expect(findings.map(({ hint }) => hint).join()).toContain("Changing w1 may fix the check");
+  });
+
   it("is reverted although another check was false before", async () => {
     const { world, operate } = await sceneOf(sysctl, 2, check("Ceph"), check("Ingress", { more: reverts }));
     world.resources = ({ kind }) => withStatus({ ok: kind === "Ingress" && having(world, "max_map").length === 0 });
