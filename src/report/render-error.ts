@@ -2,6 +2,7 @@ import type { SafeError, SafeText } from "../diff/redaction/redacted.ts";
 import { formatLocation } from "../shared/errors.ts";
 import { logText } from "../shared/plain-text.ts";
 import { completeHint, type HintSubject, inComment } from "./complete-hint.ts";
+import { commandTitle } from "./operation/command-status.ts";
 import { bold, codeSpan, hintText } from "./text/escape-markdown.ts";
 import { alertBlock, footerLine, helpText, link, type ReportContext } from "./text/markdown.ts";
 import { paint } from "./text/terminal.ts";
@@ -38,7 +39,6 @@ export interface RefusedOperation {
 
 /** Renders the comment for an operation that didn't start. */
 export function renderRefusal({ command, cluster, error }: RefusedOperation, context: ReportContext): string {
-  const where = cluster === undefined ? "" : ` on ${codeSpan(cluster)}`;
-  const title = `## ${codeSpan(`/talos ${command}`)}${where}: ⛔ not started`;
+  const title = `## ${commandTitle({ command, cluster })}: ⛔ not started`;
   return `${title}\n\nNothing was changed.\n\n${renderErrorComment(error, context, { command })}`;
 }

@@ -188,6 +188,18 @@ export function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
+/** Returns a `catch` handler that turns a `UserError` with one of the codes into undefined, and throws any other error. */
+export function ignoreCodes(...codes: readonly ErrorCode[]): (error: unknown) => undefined {
+  return (error) => {
+    if (!(error instanceof UserError) || !codes.includes(error.code)) throw error;
+  };
+}
+
+/** Turns an error from Kubernetes into undefined, as the handler of a `catch`. */
+export function ignoreKubernetesError(error: unknown): undefined {
+  if (!(error instanceof UserError) || !error.code.startsWith("kubernetes_")) throw error;
+}
+
 /** Checks whether an error comes from a revision's files, and not from a bug, an outage or a failed call to GitHub. */
 export function isAboutFiles(error: unknown): error is UserError {
   return error instanceof UserError && !error.isOutage && error.code !== "github_failed";

@@ -1,4 +1,4 @@
-import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
+import { mapScalars, nodeBelow, type ScalarNode } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasPlaceholder, isStandIn } from "../../talos/tree/placeholder.ts";
 import { pairDocuments } from "../compare-configs.ts";
@@ -24,10 +24,4 @@ export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineC
 /** A missing secrets bundle is left to `compareSecrets`. */
 function isUnknown({ text, origin }: ScalarNode): boolean {
   return origin?.basis === "guess" || (hasPlaceholder(text) && !isStandIn(text));
-}
-
-function nodeBelow(node: ConfigNode | undefined, [step, ...rest]: ConfigPath): ConfigNode | undefined {
-  if (step === undefined) return node;
-  if (node?.kind === "list") return nodeBelow(node.items[Number(step)], rest);
-  return node?.kind === "map" ? nodeBelow(node.entries.get(String(step)), rest) : undefined;
 }

@@ -8,7 +8,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreKubernetesError } from "../../shared/errors.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
@@ -61,6 +61,7 @@ export async function prepareBootstrap(
   const selectedNames = command.stages.length === 0 ? stageNames : command.stages;
   for (const name of selectedNames) {
     const stage = await planners[name]();
+    // The Kubernetes API may not exist yet. The stage is asked again before it runs.
     const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
     stages.push({ name, stage, done });
   }
@@ -115,12 +116,6 @@ function withRedaction(store: SecretStore, redactor: Redactor): SecretStore {
       return lookups;
     },
   };
-}
-
-/** Ignores errors from Kubernetes, whose API may not exist yet. The stage is asked again before it runs. */
-function ignoreKubernetesError(error: unknown): undefined {
-  if (error instanceof UserError && error.code.startsWith("kubernetes_")) return undefined;
-  throw error;
 }
 
 const earlierStagesHint = "Run the earlier stages too.";

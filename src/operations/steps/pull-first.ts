@@ -2,7 +2,7 @@
 
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreCodes } from "../../shared/errors.ts";
 import { checkStop, conclude, type Execution } from "../execution/execution.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { PullOptions } from "../ports/node-control.ts";
@@ -94,7 +94,4 @@ export async function pullOne(pull: ImagePull, execution: Execution): Promise<vo
  *
  * The rollout waits for a silent node as long as its rules say.
  */
-function skipUnable(error: unknown): undefined {
-  if (error instanceof UserError && ["operation_unsupported", "unreachable"].includes(error.code)) return undefined;
-  throw error;
-}
+const skipUnable = ignoreCodes("operation_unsupported", "unreachable");

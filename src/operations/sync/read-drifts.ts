@@ -3,7 +3,7 @@
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreCodes } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { pollCluster } from "../execution/poll-cluster.ts";
 import { readOwnConfig } from "../steps/read-own-config.ts";
@@ -26,11 +26,8 @@ export async function readDrifts(goals: readonly NodeGoal[], execution: Executio
     observation,
     drifts: await pMap(goals, (goal) => readDrift(goal, observation, execution), { concurrency }),
   });
-  const ignoreSilence = (error: unknown): undefined => {
-    if (!(error instanceof UserError) || error.code !== "unreachable") throw error;
-  };
 
-  const attempt = (observation: ClusterObservation) => read(observation).catch(ignoreSilence);
+  const attempt = (observation: ClusterObservation) => read(observation).catch(ignoreCodes("unreachable"));
   const start = await pollCluster(attempt, execution, { seconds: cluster.operations.rebootSeconds });
   return start ?? read(await observer.all());
 }

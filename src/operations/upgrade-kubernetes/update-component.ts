@@ -6,7 +6,7 @@ import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects
 import { findSymptoms } from "../../health/node-conditions.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreCodes, type UserError } from "../../shared/errors.ts";
 import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
 import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Execution } from "../execution/execution.ts";
@@ -169,10 +169,7 @@ async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: Com
 }
 
 /** Ignores an unreachable Kubernetes API. The new API server may be the only one. */
-function ignoreOutage(error: unknown): undefined {
-  if (error instanceof UserError && error.code === "kubernetes_unreachable") return undefined;
-  throw error;
-}
+const ignoreOutage = ignoreCodes("kubernetes_unreachable");
 
 async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }: Execution) {
   const { images } = await ports.components.components(node, { signal });

@@ -5,7 +5,7 @@ import type {
   SafePlan,
   SafeText,
 } from "../../diff/redaction/redacted.ts";
-import { type ConfigNode, type ConfigPath, formatPath } from "../../talos/tree/config-node.ts";
+import { type ConfigPath, formatPath, nodeBelow } from "../../talos/tree/config-node.ts";
 import { documentKey } from "../../talos/tree/machine-config.ts";
 import { contextLines, type DiffBlock, diffDocument, isShownElsewhere, sectionOf } from "./diff-document.ts";
 import type { OutlineLine } from "./outline-yaml.ts";
@@ -167,15 +167,10 @@ function breadcrumbOf(path: ConfigPath, document: SafeDocumentDiff | undefined):
   const breadcrumb = formatPath(path);
   if (!/^machine\.files\[\d+\]$/.test(breadcrumb)) return breadcrumb;
   const [live, desired] = [document?.live, document?.desired].map((root) => {
-    const file = [...path, "path"].reduce(childOf, root);
+    const file = nodeBelow(root, [...path, "path"]);
     return file?.kind === "scalar" ? file.text : "";
   });
   return live === desired && /^[\w./-]{1,200}$/.test(live ?? "") ? `${breadcrumb} (${live})` : breadcrumb;
-}
-
-function childOf(node: ConfigNode | undefined, step: string | number): ConfigNode | undefined {
-  if (node?.kind === "list") return node.items[Number(step)];
-  return node?.kind === "map" ? node.entries.get(String(step)) : undefined;
 }
 
 function withSign(sign: HunkLine["sign"], lines: readonly OutlineLine[]): HunkLine[] {

@@ -3,7 +3,9 @@
 import type { DestroyCommand, OperationCommand } from "../../chatops/command.ts";
 import { nameToConfirm } from "../../chatops/command-table.ts";
 import { whyRemaining } from "../../health/drained-pods.ts";
-import type { ClusterObservation, NodeFacts, ObservedNode } from "../../health/observation.ts";
+import { etcdOf } from "../../health/etcd-members.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 
 /**
@@ -77,7 +79,7 @@ function etcdConsequences(
 ): readonly string[] {
   if (node.role !== "controlplane") return [];
 
-  const members = nodes.map((one) => factsOf(one)?.etcd?.members).find((list) => list !== undefined);
+  const members = nodes.map((one) => etcdOf(one)?.members).find((list) => list !== undefined);
   const known = members?.filter(({ isLearner }) => !isLearner).length;
   if (known === undefined) return ["It is a control plane node, and the etcd members could not be read."];
 
@@ -92,10 +94,11 @@ function etcdConsequences(
   return [`etcd ${change}: ${spare < 0 ? "it loses quorum and the Kubernetes API stops" : tolerance}.`];
 }
 
-function podConsequences(observed: ObservedNode, { kubernetes }: ClusterObservation): readonly string[] {
+function podConsequences(observed: ObservedNode, observation: ClusterObservation): readonly string[] {
+  const { kubernetes } = observation;
   if (kubernetes.kind === "problem") return ["Its pods are unknown: the Kubernetes API could not be read."];
 
-  const name = factsOf(observed)?.kubernetesName ?? observed.node.name;
+  const name = factsIn(observation, observed.node.name)?.kubernetesName ?? observed.node.name;
   const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && whyRemaining(pod) === undefined);
   if (pods.length === 0) return [];
 
@@ -108,11 +111,7 @@ function podConsequences(observed: ObservedNode, { kubernetes }: ClusterObservat
   ];
 }
 
-function addressConsequences(observed: ObservedNode): readonly string[] {
-  const addresses = factsOf(observed)?.virtualAddresses ?? [];
+function addressConsequences({ reading }: ObservedNode): readonly string[] {
+  const addresses = reading.kind === "read" ? reading.facts.virtualAddresses : [];
   return addresses.length === 0 ? [] : [`It holds ${addresses.join(", ")}, which moves to another control plane node.`];
-}
-
-function factsOf({ reading }: ObservedNode): NodeFacts | undefined {
-  return reading.kind === "read" ? reading.facts : undefined;
 }

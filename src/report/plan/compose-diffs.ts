@@ -73,21 +73,20 @@ interface DocumentOptions {
 function fileDetails(file: SafeFileDiff, isOpen: boolean): Wrapper {
   const code = (path: string) => `<code>${htmlText(path)}</code>`;
   const title = `<b>${code(file.path)}</b> · ${describeFile(file, code)}`;
-  const start = isOpen ? "<details open>" : "<details>";
-  return {
-    open: `${start}<summary>${title}</summary>\n\n`,
-    reopen: `${start}<summary>${title} (continued)</summary>\n\n`,
-    close: "</details>\n\n",
-  };
+  return wrapInDetails(title, isOpen);
 }
 
 function detailsOf(group: ChangeGroup, plan: SafePlan, isOpen: boolean): Wrapper {
   const { short, list } = nameNodes(group.nodes, plan, (node) => `<code>${htmlText(node)}</code>`);
   const who = `${short.slice(0, 1).toUpperCase()}${short.slice(1)}`;
   const title = `<b>${who}</b> · ${plural(group.changes, "change")} · +${group.added} −${group.removed}`;
+  return wrapInDetails(title, isOpen, list === undefined || isLarge(group.nodes) ? "" : `On ${list}\n\n`);
+}
+
+function wrapInDetails(title: string, isOpen: boolean, lead = ""): Wrapper {
   const start = isOpen ? "<details open>" : "<details>";
   return {
-    open: `${start}<summary>${title}</summary>\n\n${list === undefined || isLarge(group.nodes) ? "" : `On ${list}\n\n`}`,
+    open: `${start}<summary>${title}</summary>\n\n${lead}`,
     reopen: `${start}<summary>${title} (continued)</summary>\n\n`,
     close: "</details>\n\n",
   };

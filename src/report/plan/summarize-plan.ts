@@ -5,8 +5,8 @@ import { plural, shortList } from "../../shared/plain-text.ts";
 import {
   collectNotes,
   differs,
-  isExplained,
   isInvalid,
+  listChangedFields,
   listRebooting,
   nameUpgrade,
   needsUpgrade,
@@ -183,8 +183,7 @@ const hasChanges = (node: SafeNodeDiff) => node.kind === "changed" && node.docum
 
 /** Checks whether a node changes in more than a version. */
 function isEdited(node: SafeNodeDiff): boolean {
-  if (node.kind !== "changed") return false;
-  return node.documents.some(({ id, changes }) => changes.some((change) => !isExplained(id.kind, change, node)));
+  return listChangedFields(node).length > 0;
 }
 
 /** The topics already say what happens in a file that has only a new version or a new ciphertext. */

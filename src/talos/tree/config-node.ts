@@ -163,3 +163,10 @@ function plain(node: ConfigNode | undefined): unknown {
 export function withGuess(node: ScalarNode, text: string): ScalarNode {
   return { ...withText(node, text), origin: { file: "", ...node.origin, basis: "guess" } };
 }
+
+/** Follows a path through maps and lists. */
+export function nodeBelow(node: ConfigNode | undefined, [step, ...rest]: ConfigPath): ConfigNode | undefined {
+  if (step === undefined) return node;
+  if (node?.kind === "list") return nodeBelow(node.items[Number(step)], rest);
+  return node?.kind === "map" ? nodeBelow(node.entries.get(String(step)), rest) : undefined;
+}

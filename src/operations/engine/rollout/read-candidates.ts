@@ -4,7 +4,7 @@ import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { valuesAt } from "../../../diff/dangers/watched-value.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import type { ElectedComponent } from "../../../health/probes.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { ignoreKubernetesError } from "../../../shared/errors.ts";
 import { componentPlaces } from "../../../talos/images/kubernetes-images.ts";
 import { scalarsOf } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
@@ -43,11 +43,7 @@ function skipsElections(config: MachineConfig, component: ElectedComponent): boo
 
 /** Watches for a renewal, because the time in the Lease is from another clock. A Lease that can't be read isn't stale. */
 async function isLeaseStale(component: ElectedComponent, { ports, clock, signal }: Execution): Promise<boolean> {
-  const read = () =>
-    ports.probes.kubernetes.leaderLease(component, { signal }).catch((error: unknown) => {
-      if (error instanceof UserError && error.code.startsWith("kubernetes_")) return undefined;
-      throw error;
-    });
+  const read = () => ports.probes.kubernetes.leaderLease(component, { signal }).catch(ignoreKubernetesError);
   const first = await read();
   if (first === undefined) return false;
 
