@@ -2,4 +2,4 @@
 import { writeFileSync } from "node:fs";
 import { generatedFiles } from "./docs/generated-files.ts";
 
-for (const [path, generate] of Object.entries(generatedFiles)) writeFileSync(path, generate());
+for (const [path, generate] of Object.entries(generatedFiles)) writeFileSync(path, await generate());

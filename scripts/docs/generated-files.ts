@@ -15,10 +15,12 @@ import { commandsPage } from "./commands-page.ts";
 import { errorCodes } from "./error-codes.ts";
 import { exampleWorkflows } from "./example-workflows.ts";
 import { fillTables, splitDefault, type Tables } from "./fill-tables.ts";
+import { galleryPage } from "./gallery/gallery-page.ts";
 import { settingsJsonSchema } from "./settings-json-schema.ts";
 import { settingsTables } from "./settings-tables.ts";
 
-export const generatedFiles: Readonly<Record<string, () => string>> = {
+export const generatedFiles: Readonly<Record<string, () => string | Promise<string>>> = {
+  "docs/messages.md": galleryPage,
   "docs/reference/action-reference.md": () => fillTables("docs/reference/action-reference.md", actionTables()),
   "docs/reference/commands.md": commandsPage,
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),

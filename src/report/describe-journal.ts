@@ -43,7 +43,7 @@ export function describeJournal(record: OperationRecord, context: JournalContext
   const openNodes = onNodes(record, "changing", "failed", "reverting");
   switch (status.kind) {
     case "discarded":
-      return { kind: "stopped", text: `given up by ${status.by}` };
+      return { kind: "stopped", text: `aborted by ${status.by}` };
     case "cancelled":
       return { kind: "stopped", text: `stopped${openNodes}` };
     case "running":
@@ -51,7 +51,7 @@ export function describeJournal(record: OperationRecord, context: JournalContext
       return describeLoss(`interrupted${openNodes}`, record, context);
     case "handed-over": {
       const isExpected = record.approval !== undefined && context.now - status.at < nextRunMs;
-      return { kind: isExpected ? "waiting" : "stopped", text: "waits for another runner" };
+      return { kind: isExpected ? "waiting" : "stopped", text: "waiting for another runner" };
     }
     case "paused":
       return describePause(record, context);
@@ -91,7 +91,7 @@ function describePause(record: OperationRecord, { cluster, now }: JournalContext
   const verb = hasBegun ? "continues" : "starts";
   if (window) return { kind: "waiting", text: `scheduled, ${verb} ${openingText(window)}` };
   if (pausedFor === "outside_window") return { kind: "waiting", text: `scheduled, ${verb} with the next run` };
-  if (pausedFor in waitsFor) return { kind: "waiting", text: `approved, waits for ${waitsFor[pausedFor]}` };
+  if (pausedFor in waitsFor) return { kind: "waiting", text: `approved, waiting for ${waitsFor[pausedFor]}` };
   return { kind: "waiting", text: `approved, ${verb} with the next scheduled run` };
 }
 

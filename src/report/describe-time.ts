@@ -11,10 +11,10 @@ export function estimateText({ minutes }: TimeEstimate): string {
 
 /** Writes the sentences on the time and the jobs. Undefined if the plan has neither. */
 export function describeTime({ estimate, runCount }: { readonly estimate?: TimeEstimate; readonly runCount?: number }) {
-  const time = estimate && `It takes ${estimateText(estimate)}.`;
+  const time = estimate && `The operation will take ${estimateText(estimate)}.`;
   const split =
     runCount &&
-    `It needs about ${runCount} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
+    `Because of the job time limit, it will be split into about ${runCount} jobs, which share one approval.`;
   return [time, split].filter(Boolean).join(" ") || undefined;
 }
 

@@ -19,10 +19,10 @@ const sections = [
     code: grantCode,
     title: "Grants access",
     name: "changes that grant access",
-    end: "These are examples. Any change can grant access, so read the diff.",
+    end: "This list may be incomplete. Any change can grant access, so read the diff.",
   },
-  { code: settingCode, title: "What changes for Talos, defaults included", name: "changed settings" },
-  { code: releaseCode, title: "What the new Talos changes for this cluster", name: "release notes" },
+  { code: settingCode, title: "Effective changes, including Talos defaults", name: "changed settings" },
+  { code: releaseCode, title: "Talos release changes that affect this cluster", name: "release notes" },
 ];
 
 /** Checks whether a note or a finding belongs in one of these sections. */

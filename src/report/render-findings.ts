@@ -53,7 +53,7 @@ function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Pi
     const sameFor = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
     return [
       [escapeMarkdown(message), ...details].filter(Boolean).join("<br>"),
-      ...[...sameFor.values()].map((names) => `The same for ${listNames(names, codeSpan)}`),
+      ...[...sameFor.values()].map((names) => `Also affects ${listNames(names, codeSpan)}`),
     ];
   });
   return foldedList(`${findings.length} more of <code>${htmlText(shown.code)}</code>`, items, "errors and warnings");
@@ -93,7 +93,7 @@ function composeFinding(finding: Safe<GateFinding>, others: readonly string[]): 
   const { code, message, evidence, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
   const list = bulletList(shortLines(evidence, 12).map(escapeMarkdown));
-  const sameFor = others.length === 0 ? "" : `The same for ${listNames(others, codeSpan)}`;
+  const sameFor = others.length === 0 ? "" : `Also affects ${listNames(others, codeSpan)}`;
   if (isPlanLine(finding)) {
     const line = `${escapeMarkdown(message)}. ${hintText(hint)}`.trim();
     return paragraph([line, list, sameFor].filter(Boolean).join("\n\n"), "the notes on the order");
@@ -117,7 +117,7 @@ export function terminalFindings(
     const list = shortLines(evidence, maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
-    if (others.length > 0) list.push(wrapText(`  The same for ${listNames(others, logText)}`, options.width, "    "));
+    if (others.length > 0) list.push(wrapText(`  Also affects ${listNames(others, logText)}`, options.width, "    "));
     if (isPlanLine(finding))
       return [wrapText(logLine(`${message}. ${hint ?? ""}`.trim()), options.width), ...list].join("\n");
     return [title, ...list].join("\n") + hintLine(hint, options);

@@ -44,13 +44,16 @@ export function renderReadiness(
   context: ReportContext & { readonly workflowUrl: string },
 ): string {
   const isReady = clusters.every(({ checks }) => checks.every(hasPassed));
-  const retry = `After the fix, open ${link("the workflow", context.workflowUrl)} and choose **Run workflow**. That updates this comment.`;
+  const retry = `When you have fixed these problems, open ${link("the workflow", context.workflowUrl)} and choose **Run workflow** to repeat the checks.`;
 
   return [
     isReady ? headings.ready : headings.unready,
+    isReady
+      ? "The runner passed all checks. To try a first command, comment `/talos status`."
+      : "Some of the runner's checks didn't pass.",
     ...clusters.flatMap(composeCluster),
     ...(isReady ? [] : [replaceSecret, retry]),
-    footerLine(["These checks change no node"], context),
+    footerLine(["These checks don't change any nodes"], context),
   ].join("\n\n");
 }
 
@@ -64,8 +67,8 @@ function composeCluster({ name, checks, otherRunner, otherEnvironment }: Safe<Cl
     ...(otherEnvironment ? [`the secrets in the environment ${codeSpan(otherEnvironment)}`] : []),
   ];
   const unchecked =
-    others.length > 0 ? [`Not checked, because only operations get there: ${others.join(" and ")}.`] : [];
-  return [tableText([`Cluster ${codeSpan(name)}`, "From the runner"], rows), ...composeProblems(checks), ...unchecked];
+    others.length > 0 ? [`This run couldn't test ${others.join(" or ")}, which only operations can use.`] : [];
+  return [tableText([`Cluster ${codeSpan(name)}`, "Result"], rows), ...composeProblems(checks), ...unchecked];
 }
 
 function signOf(check: ReadinessCheck): string {

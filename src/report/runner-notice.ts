@@ -9,7 +9,7 @@ export function renderRunnerNotice(labels: readonly string[], runUrl: string | u
   const named = `${labels.length === 1 ? "label" : "labels"} ${labels.map(codeSpan).join(", ")}`;
   return [
     "> [!WARNING]",
-    `> No runner with the ${named} took ${safeLink("this job", runUrl)} within two minutes. It starts when one is free.`,
+    `> No runner with the ${named} picked up ${safeLink("this job", runUrl)} within two minutes. The job will start as soon as a runner is available.`,
     "",
     "Open *Settings → Actions → Runners*:",
     "",

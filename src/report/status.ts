@@ -25,21 +25,21 @@ const meanings = {
   refused: { phrase: "didn't start", event: "blocked" },
   blocked: { phrase: "is blocked", event: "blocked" },
   asks: { phrase: "needs approval", event: "blocked" },
-  outdated: { phrase: "can't go ahead", event: "blocked" },
+  outdated: { phrase: "is out of date", event: "blocked" },
   "not-active": { phrase: "isn't fully active", event: "blocked" },
   /** The first commit after an abort. */
-  suspended: { phrase: "waits for your command", event: "blocked" },
-  warned: { phrase: "is done", event: "warning" },
+  suspended: { phrase: "is waiting for your command", event: "blocked" },
+  warned: { phrase: "succeeded", event: "warning" },
   /** A problem that has a comment or a line of its own, such as a failed backup. */
   reported: { phrase: "", event: "failed" },
   /** A trial whose pull request was closed. */
-  abandoned: { phrase: "was closed without a merge", event: "warning" },
+  abandoned: { phrase: "was closed without merging", event: "warning" },
   /** A node has a change that no commit explains. */
   drifted: { phrase: "", event: "warning", sign: "🟡" },
   /** A node lacks a change of Git, or nobody knows why it differs. */
   behind: { phrase: "", event: "warning", sign: "🟡" },
 
-  running: { phrase: "has started", event: "started", sign: "⏳" },
+  running: { phrase: "started", event: "started", sign: "⏳" },
   scheduled: { phrase: "is scheduled", event: "started", sign: "⏳" },
   waits: { phrase: "hasn't started yet", sign: "⏳" },
   trial: { phrase: "isn't merged", sign: "🧪" },
@@ -51,7 +51,7 @@ const meanings = {
   aborted: { phrase: "was aborted", sign: "🛑" },
   locked: { phrase: "", sign: "🔒" },
   unknown: { phrase: "", sign: "⚪" },
-  done: { phrase: "is done", event: "succeeded", sign: "🟢" },
+  done: { phrase: "succeeded", event: "succeeded", sign: "🟢" },
 } satisfies Record<string, Meaning>;
 
 export type Status = keyof typeof meanings;

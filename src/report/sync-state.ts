@@ -52,7 +52,8 @@ export function pendingOperation(
   if (kind === "running") return { record, text, state: kind };
   if (record.status.kind === "discarded") return { record, text, state: "ended" };
   if (isStuck(record)) return { record, text, state: "stuck" };
-  if (kind === "waiting") return { record, text: lock.kind === "person" ? "waits for the lock" : text, state: "waits" };
+  if (kind === "waiting")
+    return { record, text: lock.kind === "person" ? "waiting for the lock" : text, state: "waits" };
   return { record, text, state: stateOf(record) === "cancelled" ? "ended" : "stuck" };
 }
 

@@ -15,7 +15,8 @@ import { placeholders, situations } from "./situations.ts";
 
 const commandsOf = (page: string) => findCommands(readFileSync(page, "utf8"));
 const runbook = ["docs/guides/recovery.md", "docs/guides/bootstrap.md"].flatMap(commandsOf).map(fillIn);
-const documented = [...new Set(docPages.flatMap(commandsOf))];
+// The gallery only shows the product's own output, whose commands test/contract/hints.test.ts checks.
+const documented = [...new Set(docPages.filter((page) => page !== "docs/messages.md").flatMap(commandsOf))];
 const runnable = documented.filter((line) => !notRun.some(([lines]) => lines.test(line))).map(fillIn);
 
 test.each([...new Set(runnable.flatMap(inTerminal).map(stopAtPlan))])("%s", async (line) => {

@@ -137,7 +137,8 @@ function whyAsks(plan: OperationPlan, { applied }: MergeState, abortedAt: number
   return whyPlanAsks(plan, compareStates(plan, applied).conflicts);
 }
 
-function describePlan(
+/** Summarizes a sync's plan for the forecast: its work, and what blocks or delays it. */
+export function describePlan(
   { nodes, taskKinds = [], estimate, runCount, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
 ) {

@@ -67,13 +67,14 @@ export function formatMessage(service: MessageService, notice: Notice): UrlReque
   return { method: "POST", path: "", ...formats[service](notice) };
 }
 
-function titleOf({ event, title }: Notice): string {
+/** Returns the title with the icon of its event. */
+export function titleOf({ event, title }: Notice): string {
   return `${icons[event]} ${title}`;
 }
 
 /** Joins the text and the hint. */
 export function bodyOf({ text, hint }: Notice): string {
-  return [text, hint].filter(Boolean).join("\n");
+  return [text, hint].filter(Boolean).join("\n\n");
 }
 
 /** Returns what a tap on the notice opens. */

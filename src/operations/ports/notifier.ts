@@ -18,7 +18,7 @@ export interface Notice {
   readonly cluster?: string;
   /** `upgrade talos-m02 failed in cluster main` */
   readonly title: string;
-  /** Whether the cluster serves and whether this can wait, then what has happened. It can be empty. */
+  /** What happened and why, then the cluster's state, as paragraphs with a blank line between them. It can be empty. */
   readonly text: string;
   readonly hint?: string;
   /** The error code, if something went wrong. */

@@ -21,6 +21,6 @@ export function explainPause(
   return {
     ...reason,
     isScheduled,
-    hint: `The sync runs by itself in that window, with the config changes that wait too. ${toStartEarlier}`,
+    hint: `The sync will start automatically in that window, including any pending config changes. ${toStartEarlier}`,
   };
 }

@@ -29,9 +29,9 @@ interface ReviewPorts {
 }
 
 const abandoned = "The operation should have continued in another run, but that run never resumed it";
-const unresolved = "Nobody has resumed it or given it up";
+const unresolved = "The operation hasn't been resumed or aborted";
 const maxHandoverMs = 3_600_000;
-const killed = "Its process ended without a result, so a node may be down or cordoned";
+const killed = "The operation's process ended without a result, so a node may be down or cordoned";
 
 /**
  * Judges the signed journal, and ends the history's entry of a process that has died.

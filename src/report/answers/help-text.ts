@@ -12,7 +12,7 @@ import {
   usageOf,
 } from "../../chatops/format-command.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
-import { tableText } from "../text/markdown.ts";
+import { bulletList, tableText } from "../text/markdown.ts";
 
 const titles: Readonly<Record<Risk, string>> = {
   read: "Read-only commands",
@@ -28,16 +28,26 @@ export function helpText(topic: CommandName | undefined): string {
   return entry === undefined ? listText() : entryText(entry);
 }
 
+const everydayCommands: readonly CommandName[] = ["status", "diff", "sync", "upgrade", "apply", "continue", "abort"];
+
 function listText(): string {
-  const lists = Object.entries(titles).map(([risk, title]) => {
-    const entries = commandTable.filter((entry) => entry.risk === risk && entry.sources.includes("comment"));
-    const lines = entries.map((entry) => `- ${codeSpan(`/talos ${usageOf(entry)}`)}: ${entry.summary}`);
-    return `**${title}**\n\n${lines.join("\n")}\n`;
-  });
-  const nodes = "Select nodes by name, glob (`talos-m*`), `all`, `controlplane`, `workers` or `<cluster>/<node>`.";
-  const labels =
-    "With the bot, you can also use labels: `talos/<command>`, `talos/<command>/<node>`, `talos/<command>/<cluster>/<node>`.";
-  return `${lists.join("\n")}\n${nodes} ${labels} \`/talos help <command>\` describes one command.`;
+  const commands = commandTable.filter(({ sources }) => sources.includes("comment"));
+  const everyday = everydayCommands.flatMap((name) => findCommand(name) ?? []);
+  const list = (entries: readonly CommandSpec[]) =>
+    bulletList(entries.map((entry) => `${codeSpan(`/talos ${usageOf({ ...entry, flags: [] })}`)}: ${entry.summary}`));
+  const others = Object.entries(titles).flatMap(([risk, title]) => [
+    `**${title}**`,
+    list(commands.filter((entry) => entry.risk === risk && !everyday.includes(entry))),
+  ]);
+  return [
+    "**Everyday commands**",
+    list(everyday),
+    "Select nodes by name, glob (`talos-m*`), `all`, `controlplane`, `workers` or `<cluster>/<node>`. To see a command's flags and examples, comment `/talos help <command>`.",
+    "<details><summary>More commands</summary>",
+    ...others,
+    "With the bot, you can also use labels: `talos/<command>`, `talos/<command>/<node>`, `talos/<command>/<cluster>/<node>`.",
+    "</details>",
+  ].join("\n\n");
 }
 
 function entryText(entry: CommandSpec): string {

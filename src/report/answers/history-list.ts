@@ -27,7 +27,7 @@ const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
 /** The entry stays after the sync has run or was aborted, so its text is in the past tense. */
 const scheduled: Badge = { icon: "🗓️", text: "was scheduled", color: "cyan" };
 
-const none = "No operation is on record.";
+const none = "No operations have been recorded yet.";
 const maxRows = 30;
 /** Others can write the history. One entry must not fill a comment or the dashboard's section. */
 const maxEntryLength = 3000;
@@ -50,7 +50,7 @@ function entryMarkdown(entry: Entry, started: string, context: ReportContext): s
 
   const whole = `${title}\n${bulletList([...details, `${escapeMarkdown(peopleOf(entry))} · ${origin}`])}`;
   if (whole.length <= maxEntryLength) return whole;
-  return `${title}\n${bulletList([`For its details, run \`talos-chatops history\` · ${time}`])}`;
+  return `${title}\n${bulletList([`For details, run \`talos-chatops history\` · ${time}`])}`;
 }
 
 /** Returns the entry's URL only if it is a run of this repository, because we can't tell who wrote it. */
@@ -75,7 +75,7 @@ function entryText(entry: Entry, options: TerminalOptions): string {
 
 function listNotes({ operations }: Report): readonly string[] {
   const older = operations.length - maxRows;
-  return older > 0 ? [`To see ${plural(older, "older operation")} too, run \`talos-chatops history --json\`.`] : [];
+  return older > 0 ? [`To see ${plural(older, "older operation")}, run \`talos-chatops history --json\`.`] : [];
 }
 
 function utcText(at: number): string {

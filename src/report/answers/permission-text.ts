@@ -24,7 +24,7 @@ export interface RightsAnswer extends PersonInCluster {
 const risks = { change: "changes", destroy: "destructive commands" } as const;
 
 const branchNote =
-  "Permissions apply only to commands. Anyone who can write to the default branch controls the nodes, bots included.";
+  "Permissions apply only to commands. Any user or bot that can push to the default branch controls the nodes.";
 
 /** Writes the answer to `whoami`: the commands that a person may run, and whether a push changes the nodes too. */
 export function rightsText(answer: RightsAnswer): string {

@@ -40,17 +40,17 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
     describeLock(sync, context),
   ];
   const paragraphs = lines.flatMap((line) => (line ? paragraph(line, "the cluster's state") : []));
-  return packSection([...nodeTable(columns, report.nodes), ...paragraphs], "Read", context);
+  return packSection([...nodeTable(columns, report.nodes), ...paragraphs], "Checked", context);
 }
 
 /** Writes the sections about the nodes and the history after an operation has ended, without a reading of the cluster. */
 export function composeEnding(ending: Ending, context: SectionContext): Sections {
   const status = statusOf(ending, inComment);
-  const line = `The last operation ${statuses[status].phrase || "has stopped"}.`;
+  const line = `The last operation ${statuses[status].phrase || "was stopped"}.`;
   const advice = advise("Comment `status` to see the nodes.", context);
   return {
     nodes: packSection([paragraph(statusLine(status, `${line} ${advice}`), "the operation")], "Reported", context),
-    operations: advise("Comment `history` to list them.", context),
+    operations: advise("Comment `history` to list recent operations.", context),
   };
 }
 
@@ -71,12 +71,13 @@ function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<N
 function describeOperation({ record, state, text }: PendingOperation, context: NodesContext): string {
   const { redactor } = context;
   const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
-  const advice = state === "stuck" ? ` ${advise("Comment `continue` to resume, or `abort`.", context)}` : "";
+  const advice =
+    state === "stuck" ? ` ${advise("Comment `continue` to resume, or `abort` to discard it.", context)}` : "";
   return statusLine(state, `${line}${advice}`);
 }
 
 function describeAbort(context: NodesContext): string {
-  const rest = context.cluster.onMerge === "sync" ? suspensionText : "To apply what the nodes still lack, run `sync`";
+  const rest = context.cluster.onMerge === "sync" ? suspensionText : "To apply the remaining changes, run `sync`";
   return statusLine("aborted", `An operation ${statuses.aborted.phrase}. ${advise(`${rest}.`, context)}`);
 }
 
@@ -102,7 +103,7 @@ function describeLock({ lock }: SyncState, context: NodesContext): string | unde
   const text = `${holder.name} locked the cluster on ${timeText(Date.parse(since), context.cluster)}${reason ? `: ${reason}` : ""}`;
   return statusLine(
     "locked",
-    `${escapeMarkdown(context.redactor.text(text))}. ${advise("No operation starts until `unlock`.", context)}`,
+    `${escapeMarkdown(context.redactor.text(text))}. ${advise("Operations are blocked until you comment `unlock`.", context)}`,
   );
 }
 

@@ -36,7 +36,7 @@ export function composeReviews(
 ): string {
   const lines = reviews.map(({ command, runUrl }) =>
     paragraph(
-      statusLine("asks", `${codeSpan(command)} waits for a reviewer in ${link("its workflow run", runUrl)}.`),
+      statusLine("asks", `${codeSpan(command)} is waiting for approval in ${link("its workflow run", runUrl)}.`),
       "a review",
     ),
   );
@@ -58,18 +58,19 @@ export function composeGit(comparison: GitComparison, context: SectionContext): 
 }
 
 function describeComparison({ plan: { nodes }, drift, differences }: GitComparison, branch: string): readonly string[] {
-  if (nodes.some(isInvalid)) return [statusLine("blocked", `A config of ${branch} is invalid.`)];
+  if (nodes.some(isInvalid)) return [statusLine("blocked", `A config on ${branch} is invalid.`)];
   if (differences.length > 0) return describeDifferences(differences, branch);
   if (drift === "drifted") return [statusLine("behind", `The cluster differs from ${branch}.`)];
   if (drift === "clean") return [statusLine("done", `Every node matches ${branch}.`)];
-  if (nodes.every(isSettled)) return [statusLine("done", `Every node that is on matches ${branch}.`)];
-  return [statusLine("unknown", `The last comparison with ${branch} was incomplete.`)];
+  if (nodes.every(isSettled)) return [statusLine("done", `Every node that is powered on matches ${branch}.`)];
+  return [statusLine("unknown", `The last drift check against ${branch} was incomplete.`)];
 }
 
 const differenceEndings = {
   behind: ".",
-  drifted: ". No commit explains that.",
-  upgraded: " only in the config's installer image, which nothing that runs depends on. The next sync updates it.",
+  drifted: ", probably because of a manual change.",
+  upgraded:
+    " only in the config's installer image. This doesn't affect the running system, and the next sync will update it.",
 };
 
 /** Writes one line for each reason. */
@@ -120,17 +121,20 @@ interface Certificate {
 /** Says when the talosconfig expires. */
 export function composeAccess({ expires, shortLived, isDue }: Certificate, now: number): string {
   const hasExpired = expires.getTime() < now;
-  if (shortLived && !hasExpired) return "🟢 The workflows have a short-lived talosconfig, which is renewed for them.";
+  if (shortLived && !hasExpired)
+    return "🟢 The workflows use a short-lived talosconfig, which is renewed automatically.";
 
   const day = expires.toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
-  const text = `The talosconfig of the workflows ${hasExpired ? "expired" : "expires"} on ${day}.`;
+  const text = `The workflows' talosconfig ${hasExpired ? "expired" : "expires"} on ${day}.`;
   return statusLine(isDue || hasExpired ? "reported" : "done", text);
 }
 
 /** Takes the place of a section, so that an old answer doesn't pass for the present one. */
 export function composeUnread(status: Status, lead: string, reason: SafeText, context: SectionContext): string {
-  const why = context.isPublished ? `${link("The run", context.runUrl)} says why` : escapeMarkdown(reason);
-  return packSection([paragraph(statusLine(status, `${lead} ${why}.`), "why")], "Tried", context);
+  const why = context.isPublished
+    ? `See ${link("the workflow run", context.runUrl)} for details`
+    : escapeMarkdown(reason);
+  return packSection([paragraph(statusLine(status, `${lead} ${why}.`), "why")], "Attempted", context);
 }
 
 /** The rest is for the last lines. */

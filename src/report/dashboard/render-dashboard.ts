@@ -11,7 +11,7 @@ import { link, type ReportContext } from "../text/markdown.ts";
 import { readStatusLines, statusLine } from "./status-line.ts";
 
 const sections = {
-  nodes: { title: "", unread: statusLine("unknown", "The nodes haven't been read yet.") },
+  nodes: { title: "", unread: statusLine("unknown", "The nodes haven't been checked yet.") },
   reviews: { title: "", unread: "" },
   problems: { title: "", unread: "" },
   /** Hidden: the silent nodes that a person was told about. */
@@ -20,12 +20,12 @@ const sections = {
     title: "Git",
     unread: statusLine(
       "unknown",
-      "The nodes haven't been compared with Git yet. The nightly run does that, and so does a `/talos diff` here.",
+      "The nodes haven't been compared with Git yet. Wait for the nightly drift check, or comment `/talos diff` here.",
     ),
   },
-  operations: { title: "Last operations", unread: "Not read yet." },
-  snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved one since this issue was opened." },
-  talosconfig: { title: "Access", unread: "Not read yet." },
+  operations: { title: "Recent operations", unread: "Not checked yet." },
+  snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved a snapshot since this issue was opened." },
+  talosconfig: { title: "Access", unread: "Not checked yet." },
 };
 
 export type SectionName = keyof typeof sections;
@@ -47,10 +47,10 @@ export function renderDashboard(cluster: Cluster, news: Sections, earlier: strin
 }
 
 const verdicts = {
-  "needs-you": "✋ **This cluster needs you.**",
-  unknown: "⚪ **Nothing is known to need you.**",
-  decided: "✅ **You don't need to do anything.**",
-  fine: "✅ **You don't need to do anything.**",
+  "needs-you": "✋ **Action required:**",
+  unknown: "⚪ **Status unknown:**",
+  decided: "✅ **No action required.**",
+  fine: "✅ **No action required.**",
 } as const;
 
 /** Says whether a person is needed, and the first reason. */
@@ -88,6 +88,6 @@ function explainCommands(cluster: Cluster, { docsUrl }: ReportContext): string {
   const scope = hasNeighbors(cluster) ? ` ${cluster.name}/all` : "";
   const [status, diff, sync] = ["status", "diff", "sync"].map((name) => codeSpan(`/talos ${name}${scope}`));
   const more = docsUrl ? ` ${link("About this issue", `${docsUrl}/guides/dashboard.md`)}.` : "";
-  const commands = `Comment ${status}, ${diff}, ${sync} or ${codeSpan("/talos help")} here. Commands use the default branch.`;
-  return `---\n\n${commands} If something needs you, you get a new comment.${more}`;
+  const commands = `You can comment ${status}, ${diff}, ${sync} or ${codeSpan("/talos help")} here. Commands use the default branch.`;
+  return `---\n\n${commands} When action is required, a new comment will notify you.${more}`;
 }

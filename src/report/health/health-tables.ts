@@ -81,7 +81,7 @@ const stateWords: Readonly<Record<NodeReport["state"], { readonly words: string;
   unverified: { words: "change not verified", tone: "bad" },
   "config-refused": { words: "config refused", tone: "bad" },
   "fails-probe": { words: "fails a probe", tone: "bad" },
-  "keeps-bad-change": { words: "keeps bad change", tone: "bad" },
+  "keeps-bad-change": { words: "not rolled back", tone: "bad" },
   "version-skew": { words: "version skew", tone: "bad" },
 };
 

@@ -188,7 +188,7 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
   if (stored?.kind !== "free" || stored.record === undefined || stored.record.status.kind === "discarded") return [];
 
   const { nodes, command } = stored.record;
-  const hint = "Run `continue` to check the node again. If you have undone the change by hand, run `abort`.";
+  const hint = "Run `continue` to check the node again. If you have undone the change manually, run `abort`.";
   return nodes
     .filter((entry) => entry.deferredBaseline ?? (openChangeOf(entry)?.before !== undefined && hasActivated(entry)))
     .map(({ name }) => {
@@ -217,10 +217,16 @@ function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
   if (stored === undefined || !("record" in stored) || !stored.record?.carryover.afterJobsDue) return [];
 
   const isRunning = stored.kind === "operation" && !stored.expired;
-  const message = `The Jobs with \`when: after\` of \`${stored.record.command}\` have yet to run`;
+  const message = `The Jobs with \`when: after\` of \`${stored.record.command}\` haven't run yet`;
   if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
   return [
-    { code: "job_due", severity: "error", message, evidence: [], hint: "Run `continue`, or the next operation." },
+    {
+      code: "job_due",
+      severity: "error",
+      message,
+      evidence: [],
+      hint: "Run `continue` to start them now. Otherwise, they run with the next operation.",
+    },
   ];
 }
 

@@ -35,11 +35,11 @@ export function renderDrift(
     );
 
   const next = stuckPush
-    ? `The sync of ${stuckPush} still needs you. Its comment says what to do.`
-    : `To keep what the nodes run, commit it. To apply Git, comment:\n\n${commandBlock(["sync"], context)}`;
+    ? `The sync of ${stuckPush} still requires action. See its comment for the next steps.`
+    : `The drift check didn't change any nodes. To keep the live configuration, commit it to Git. To overwrite it with the configuration from Git, comment:\n\n${commandBlock(["sync"], context)}`;
   const details = diff
     ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
-    : `${link("The run's summary", context.runUrl)} has the diff.`;
+    : `See ${link("the workflow run's summary", context.runUrl)} for the diff.`;
   return [`${mention(people)} **${titles.join(". ")}.**`.trim(), next, details].join("\n\n");
 }
 
@@ -51,13 +51,13 @@ export function describeTrial(nodes: readonly string[], pullRequest: number, sta
 /** Writes the notice for the nodes that don't answer. Without any, it resolves an earlier one. */
 export function describeSilence(nodes: readonly string[], cluster: Cluster, service: Availability): Notice {
   const subject = { topic: "nodes", cluster: cluster.name } as const;
-  if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes answer again", text: "" };
+  if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes are reachable again", text: "" };
 
-  const hint = "Check the power and the network, then run `status`. You get no further message about this.";
+  const hint = "Check the power and the network, then run `status`. This notification won't be repeated.";
   return {
     ...subject,
     event: "failed",
-    title: `${shortList(nodes, 4)} ${nodes.length === 1 ? "doesn't" : "don't"} answer in cluster ${cluster.name}`,
+    title: `${shortList(nodes, 4)} ${nodes.length === 1 ? "is" : "are"} unreachable in cluster ${cluster.name}`,
     text: describeService(service, { needsPerson: true }),
     hint: completeHint(hint, aboutCluster(cluster), inComment),
   };

@@ -43,16 +43,19 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   const problems = [...(reason ? [reason] : []), ...warnings.slice(0, maxWarnings)];
   const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
   if (reason && aftermath.recovered?.length)
-    messages.push(`Reachable again since then: ${shortList(aftermath.recovered, 4)}.`);
+    messages.push(`Now reachable again: ${shortList(aftermath.recovered, 4)}.`);
   const hint = [problems[0]?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
-  const details = [...messages, describeChange(ending, aftermath), countNodes(ending)].filter(Boolean).join(" ");
+  const summary = [...messages, needsPerson({ event }) ? undefined : describeChange(aftermath)]
+    .filter(Boolean)
+    .join(" ");
+  const state = [describeCluster(ending, event, aftermath), countNodes(ending)].filter(Boolean).join(" ");
   const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
   return {
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
     title: titleOf(ending, status, aftermath),
-    text: [describeCluster(ending, event, aftermath), details || describeRequest(ending)].filter(Boolean).join(" "),
+    text: [summary || describeRequest(ending), state].filter(Boolean).join("\n\n"),
     hint: shortenHint(completeHint(hint, subject, reader)),
     code: problems[0]?.code,
     operation: "id" in ending ? ending.id : undefined,
@@ -88,14 +91,13 @@ function describeCluster({ state }: Ending, event: Notice["event"], { service }:
   return state === "refused" ? undefined : describeService({ kind: "unknown" }, urgency);
 }
 
-/** Says what was planned for the node that the notice is about, or else for the first one. */
-function describeChange(ending: Ending, { changes = new Map() }: Aftermath): string | undefined {
-  const node = findStoppedNode(ending) ?? [...changes.keys()][0];
-  const change = node === undefined ? undefined : changes.get(node);
+/** Describes the planned change of the first node. */
+function describeChange({ changes = new Map() }: Aftermath): string | undefined {
+  const [node, change] = [...changes][0] ?? [];
   if (change === undefined) return undefined;
 
   const isForAll = new Set(changes.values()).size === 1;
-  return `The plan${isForAll ? "" : ` for ${node}`}: ${shorten(change, 100)}.`;
+  return `Plan${isForAll ? "" : ` for ${node}`}: ${shorten(change, 100)}.`;
 }
 
 function nodesOf(ending: Ending) {
@@ -110,12 +112,13 @@ function adviseResuming(ending: Ending): string | undefined {
 /** `Done: m01, m03. Not started: w01.` A single node is in the title or in the reason already. */
 function countNodes(ending: Ending): string {
   const nodes = nodesOf(ending).filter(({ state, expectsNoWork }) => state !== "unchanged" && !expectsNoWork);
-  if (nodes.length === 1 && ending.reason !== undefined) return "";
+  const isUntouched = nodes.every(({ state }) => state === "not-started");
+  if (isUntouched || (nodes.length === 1 && ending.reason !== undefined)) return "";
 
   const labels = {
     waiting: "Nodes",
-    "keeps-bad-change": "Still with the bad change",
-    reverted: "Reverted",
+    "keeps-bad-change": "Not rolled back",
+    reverted: "Rolled back",
     done: "Done",
     "not-started": "Not started",
   } as const;

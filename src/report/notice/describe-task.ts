@@ -16,7 +16,7 @@ export interface ScheduledTask {
 
 const names: Readonly<Record<TaskTopic, string>> = {
   backup: "The etcd backup",
-  drift: "The scheduled diff",
+  drift: "The drift check",
   sync: "The scheduled sync",
 };
 
@@ -26,7 +26,7 @@ export function describeTask({ topic, cluster, url }: ScheduledTask, failures: r
   if (failures.length === 0) return { event: "resolved", topic, cluster, title: `${name} works again`, text: "", url };
 
   const reasons = shorten(failures.map((line) => line.replace(/\.?$/, ".")).join(" "), 500);
-  const text = `${notObserved} ${reasons}`;
-  const hint = "The next scheduled run tries again. You get no further message until a run has succeeded.";
+  const text = `${reasons}\n\n${notObserved}`;
+  const hint = "The next scheduled run will try again. You won't be notified again until a run has succeeded.";
   return { event: "failed", topic, cluster, title: `${name} failed`, text, hint, url };
 }

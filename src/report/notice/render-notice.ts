@@ -19,6 +19,13 @@ export function renderNotice({ event, code, title, text, hint, url }: Notice, co
   const headline = [icons[event], mention(people), `**${escapeMarkdown(title)}.**`].filter(Boolean).join(" ");
   const links = [detailsUrl && link("Steps and logs", detailsUrl), url && link("Workflow run", url)];
   const help = code && helpText(code, context);
-  const paragraphs = [headline, hintText(text), hintText(hint ?? ""), links.filter(Boolean).join(" · "), help];
+  const nextSteps = hint && `**Next steps:** ${hintText(hint)}`;
+  const paragraphs = [
+    headline,
+    ...text.split("\n\n").map(hintText),
+    nextSteps,
+    links.filter(Boolean).join(" · "),
+    help,
+  ];
   return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
 }

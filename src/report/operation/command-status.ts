@@ -12,7 +12,7 @@ const collapsed = { open: `<details><summary>Plan</summary>\n\n${planMarker}`, c
 /** The states in the heading of a command that hasn't ended. A later job finds the comment by them. */
 export const openStates = {
   approval: "✋ needs approval",
-  starts: "🚀 starts now",
+  starts: "🚀 starting",
   queued: "⏳ queued",
   running: "🔄 running",
 } as const;
@@ -102,7 +102,7 @@ export function approvalText(approvedBy: readonly SafeText[]): string {
 
 /** Tells a reviewer where to read and approve a plan. */
 export function reviewText(environment: string, { runUrl }: ReportContext): string {
-  return `read the plan in ${link("the summary of the workflow run", runUrl)}, where nobody can edit it. There, choose *Review deployments*, select ${codeSpan(environment)} and approve.`;
+  return `read the plan in ${link("the summary of the workflow run", runUrl)}. Then click *Review deployments*, select ${codeSpan(environment)} and approve.`;
 }
 
 const approveCommand = "`/talos approve`";

@@ -27,7 +27,7 @@ export function describeBatches({ list, topologyKey }: PlannedBatches): string {
   const unlabelled = new Set(list.filter(lacksZone).flatMap(({ nodes }) => nodes));
   if (unlabelled.size > 0) {
     const names = shorten([...unlabelled]).join(", ");
-    sentences.push(`A worker without the label ${topologyKey} is a zone of its own: ${names}`);
+    sentences.push(`A worker without the label ${topologyKey} counts as its own zone: ${names}`);
   }
   return `${sentences.join(". ")}. A disruption budget or a worker that is down can make a batch smaller.`;
 }

@@ -65,7 +65,7 @@ function wiped({ partitions, reboot }: Extract<OperationCommand, { name: "reset"
       : []),
     ...(partitions.includes("STATE") && reboot
       ? [
-          `${name} then asks DHCP for an address. If it gets another one, it needs maintenanceAddresses in the settings.`,
+          `${name} will then request an address from DHCP. If the address changes, add it to maintenanceAddresses in the settings.`,
         ]
       : []),
     ...(reboot ? [] : [`${name} halts afterwards.`]),
@@ -104,7 +104,7 @@ function podConsequences(observed: ObservedNode, observation: ClusterObservation
 
   const orphans = pods.filter(({ owner }) => owner === undefined).map((pod) => `${pod.namespace}/${pod.name}`);
   return [
-    `${pods.length} ${pods.length === 1 ? "pod has" : "pods have"} to leave ${observed.node.name}.`,
+    `${plural(pods.length, "pod")} will be removed from ${observed.node.name}.`,
     ...(orphans.length === 0
       ? []
       : [`These pods have no controller and won't be recreated: ${shortList(orphans, 5)}.`]),

@@ -12,13 +12,13 @@ export function describeOutlook(outlook: PauseOutlook, subject: HintSubject = {}
 
 function outlookText(outlook: PauseOutlook): string {
   const cancel = "To cancel, comment `abort`.";
-  const byCommand = "This operation doesn't resume by itself. When the cause is gone, comment `continue`.";
-  if (outlook.kind === "needs-approval") return `**Next:** ${byCommand} The rest needs a new approval. ${cancel}`;
+  const byCommand = "This operation won't resume automatically. When the problem is resolved, comment `continue`.";
+  if (outlook.kind === "needs-approval") return `${byCommand} Resuming requires a new approval. ${cancel}`;
 
-  const scheduled = "The next scheduled run tries again. To try now, comment `continue`.";
+  const scheduled = "The next scheduled run will try again. To retry now, comment `continue`.";
   const next = outlook.kind === "scheduled" ? scheduled : byCommand;
-  if (!Number.isFinite(outlook.approvedUntil)) return `**Next:** ${next} ${cancel}`;
+  if (!Number.isFinite(outlook.approvedUntil)) return `${next} ${cancel}`;
 
   const until = new Date(outlook.approvedUntil).toISOString().slice(0, 16).replace("T", " ");
-  return `**Next:** ${next} The approval is valid until ${until} UTC. ${cancel}`;
+  return `${next} The approval is valid until ${until} UTC. ${cancel}`;
 }

@@ -14,5 +14,5 @@ export function describeRemaining(nodes: readonly SafeNodeDiff[], subject: HintS
 
   const names = named.map(({ name }) => codeSpan(name));
   const need = `${shortList(names, 6)} still ${names.length === 1 ? "needs" : "need"} ${work}`;
-  return `**Next:** ${need}. To apply the rest of the plan, comment:\n\n${commandBlock(["sync"], subject)}`;
+  return `${need}. To apply the rest of the plan, comment:\n\n${commandBlock(["sync"], subject)}`;
 }

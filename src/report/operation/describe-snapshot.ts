@@ -14,13 +14,13 @@ export function describeSnapshot({
 }: KeptSnapshot): string {
   const snapshot = `The etcd snapshot ${name} (${bytesText(bytes)}, ${encrypted ? "encrypted" : "not encrypted"})`;
   const advice = "To keep snapshots, choose a destination under snapshots in the settings.";
-  if (discarded) return `${snapshot} was temporary, and is deleted. ${advice}`;
+  if (discarded) return `${snapshot} was temporary and has been deleted. ${advice}`;
   if (temporary) {
     return `${snapshot} is temporary: it stays at ${location} until you delete it or that folder is emptied. ${advice}`;
   }
   return [
-    `${snapshot} is saved at ${location}.`,
+    `${snapshot} was saved to ${location}.`,
     ...(deleted ? [`Deleted ${plural(deleted, "old snapshot")}.`] : []),
-    ...(warning ? [`Old snapshots remain. ${warning}.`] : []),
+    ...(warning ? [`Old snapshots weren't deleted. ${warning}.`] : []),
   ].join(" ");
 }

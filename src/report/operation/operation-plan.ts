@@ -166,8 +166,8 @@ function describeRevert({ canaries = [], verification }: UnredactedPlan, subject
   if (canaries.length === 0 || verification === undefined) return undefined;
 
   const outcome = verification.autoRevert
-    ? "it is reverted, and the operation stops"
-    : "the operation stops without a revert";
+    ? "it is rolled back and the operation stops"
+    : "the operation stops without a rollback";
   if (verification.stabilizationSeconds === 0) return `If ${subject} isn't healthy afterwards, ${outcome}.`;
   return `If ${subject} doesn't stay healthy for at least ${verification.stabilizationSeconds} s, ${outcome}.`;
 }

@@ -39,8 +39,8 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   failed: "❌ failed",
   held: "⏳ waiting",
   "not-active": "⚠️ not yet active",
-  outdated: "🔀 can't go ahead",
-  partial: "⚠️ workers left out",
+  outdated: "🔀 out of date",
+  partial: "⚠️ workers skipped",
   succeeded: "✅ done",
   superseded: supersededState,
   suspended: "⏸️ waiting for your command",
@@ -110,14 +110,14 @@ export function callPerson(
     topic: "operation",
     cluster,
     title: `sync ${phrase}${node === undefined ? "" : ` on ${redactor.text(node)}`} in cluster ${cluster}`,
-    text: `${service} ${shorten(redactor.text(message), 300)}.`,
+    text: `${shorten(redactor.text(message), 300)}.\n\n${service}`,
     hint: shortenHint(completeHint(redactor.text(hint), subject, inComment)),
     url: context.runUrl,
     threadUrl: repositoryUrl && pullRequest ? `${repositoryUrl}/issues/${pullRequest}` : undefined,
   };
 }
 
-const abortedEarlier = "An earlier operation was aborted, so no commit syncs by itself";
+const abortedEarlier = "Automatic sync is suspended because an earlier operation was aborted";
 
 /** Finds why the sync needs a person, and the next step. */
 function findCause(
@@ -126,14 +126,17 @@ function findCause(
   { command, environment }: MergeNoticeContext,
 ): Problem & { readonly node?: string } {
   const request = `Read the plan, then comment \`${command}\`.`;
-  if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run checks again." };
+  if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run will check again." };
   if (notice.kind === "suspended") return { message: abortedEarlier, hint: request };
   if (notice.kind !== "blocked" && "reason" in notice) {
-    return { message: notice.reason ?? "", hint: environment ? "Read the plan, then approve its run." : request };
+    return {
+      message: notice.reason ?? "",
+      hint: environment ? "Read the plan, then approve the workflow run." : request,
+    };
   }
 
   const problems = notice.kind === "not-active" ? notice.changes : errorsOf(findings);
-  const first = problems[0] ?? { message: "The plan has the reason" };
+  const first = problems[0] ?? { message: "See the plan for the reason" };
   const needsConsent = notice.kind === "blocked" && notice.needsConsent;
   return needsConsent ? { ...first, hint: `Revert the change, or accept the risk with \`${command}\`.` } : first;
 }
@@ -159,36 +162,36 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
       return ["The nodes match the default branch."];
     case "not-active":
       return [
-        `${person}The nodes have the configs of the default branch, but not all changes are active yet.`,
+        `${person}The configs from the default branch were applied, but some changes haven't taken effect yet.`,
         ...new Set(notice.changes.map(({ message, hint = "" }) => advise(`${message}. ${hint}`))),
       ];
     case "partial":
       return [
-        "Not all nodes were synced. The others have the configs of the default branch.",
+        "Some workers were skipped. All other nodes match the default branch.",
         ...new Set(notice.findings.map(({ message, hint = "" }) => advise(`${message}. ${hint}`))),
-        notice.isOpen ? `Each scheduled run checks again. ${cancel}` : undefined,
+        notice.isOpen ? `The next scheduled run will check again. ${cancel}` : undefined,
       ];
     case "superseded":
-      return [`This sync hadn't ended when ${notice.by} came, so one sync does both.`];
+      return [`This sync was superseded by ${notice.by}, whose sync includes these changes.`];
     case "waiting":
-      return [`${person}${reason} The next scheduled run checks again. ${cancel}`];
+      return [`${person}${reason} The next scheduled run will check again. ${cancel}`];
     case "held":
       return [
-        `${reason} Each run checks again. ${cancel}`,
-        "To go ahead without waiting, such as for a repair, comment:",
+        `${reason} The next run will check again. ${cancel}`,
+        "To sync without waiting, for example to repair the cluster, comment:",
         command,
       ];
     case "blocked":
       if (notice.needsConsent) {
         return [
-          `${person}${reason && `${reason} `}The risks below need your consent, which only a command can give. Revert the change, or accept the risks with:`,
+          `${person}${reason && `${reason} `}This change is too risky to sync automatically. Either revert the commit, or accept the risks listed below by commenting:`,
           command,
         ];
       }
-      return [`${person}The errors below block the sync. The next scheduled run checks again. ${cancel}`];
+      return [`${person}The errors below block the sync. The next scheduled run will check again. ${cancel}`];
     case "suspended":
       return [
-        `${person}${abortedEarlier}. The plan below has all that the nodes lack, also what was aborted. ${advise("If you don't want a part, revert it and then comment `sync`.")} To sync all of it, comment:`,
+        `${person}${abortedEarlier}. The plan below lists all pending changes, including the aborted ones. ${advise("To leave out a change, revert its commit and then comment `sync`.")} To apply everything, comment:`,
         command,
       ];
     case "outdated":
@@ -196,7 +199,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "asked": {
       const review = environment && `**To approve:** ${reviewText(environment, context)}`;
       const request = `To request ${review ? "a new plan" : "the sync"}, comment:`;
-      return [`${person}This sync doesn't start by itself. ${reason}`, review, request, command];
+      return [`${person}This sync won't start automatically. ${reason}`, review, request, command];
     }
     case "failed":
     case "cancelled": {

@@ -91,7 +91,7 @@ function nextText(
   switch (next.kind) {
     case "approval": {
       const approve = `**To approve:** ${reviewText(next.environment, context)}`;
-      const cancel = "To cancel, reject it.";
+      const cancel = "To cancel, reject the deployment.";
       const warnings = next.warnings.map((warning) => `⚠️ ${escapeMarkdown(warning)}`);
       return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, ...warnings);
     }

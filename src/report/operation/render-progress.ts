@@ -2,7 +2,7 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafeNodeDiff, SafeText } from "../../diff/redaction/redacted.ts";
-import type { OperationProgress, StepName, StepProgress, SuggestedChange } from "../../operations/state/operation.ts";
+import type { OperationProgress, StepProgress, SuggestedChange } from "../../operations/state/operation.ts";
 import { isLateWarning } from "../../operations/state/operation.ts";
 import { workedMs } from "../../operations/state/worked-time.ts";
 import { durationText, firstFew, plural, visibleText } from "../../shared/plain-text.ts";
@@ -53,23 +53,22 @@ export interface ProgressContext extends ReportContext {
 type Progress = Safe<OperationProgress>;
 type Step = Safe<StepProgress>;
 
-/** Renders the progress or the outcome. It always fits in one comment. */
+/** Renders the progress or the outcome in one comment: what happened, the state of the nodes, and the next steps. */
 export function renderProgress(whole: Progress, context: ProgressContext): string {
   const progress = withIdleNodes(withoutRepeats(completeProgress(whole, inComment)));
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
-    ...composeReason(progress, context),
-    ...composeNextRun(progress, context),
+    ...composeReason(progress),
     ...composeCounts(progress, context),
-    ...(progress.stages
-      ? composeStageProgress(progress, context.now)
-      : [...composeClusterSteps(progress, context), ...composeNow(progress, context)]),
+    ...(progress.stages ? composeStageProgress(progress, context.now) : composeNow(progress, context)),
     ...composeTable(shownInDetail(progress), context),
     ...composeReasons(progress),
     ...composeOthers(progress),
+    ...composeNextSteps(progress, context),
     ...composeFindings(progress.findings),
-    ...composeEnd(progress, context),
+    ...(context.snapshot ? [paragraph(`📦 ${escapeMarkdown(context.snapshot)}`, "the snapshot")] : []),
     ...(progress.notes ?? []).map((note) => paragraph(hintText(note), "a note")),
+    ...composeSteps(progress, context),
   ];
   const footer = footerLine([`Operation ${codeSpan(progress.id)}`], context);
   const fullText = link("the run's log", context.runUrl);
@@ -123,26 +122,18 @@ function timeText(progress: Progress): string | undefined {
   return `${resumed ? "Resumed" : "Started"} at ${time} UTC.`;
 }
 
-function composeReason(progress: Progress, context: ProgressContext): readonly Piece[] {
-  const { reason, state } = progress;
+function composeReason(progress: Progress): readonly Piece[] {
+  const { reason } = progress;
   if (reason === undefined) return [];
 
   const title = reason.isScheduled ? bold(reason.message) : `${bold(reason.message)} ${codeSpan(reason.code)}`;
-  if (state !== "refused" && state !== "succeeded" && !requiresAction(progress)) {
-    return [paragraph(alertBlock("NOTE", title, hintText(reason.hint ?? "")), "the reason")];
-  }
-
-  const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
-  const help =
-    state === "failed" || state === "refused" || canResume(progress) ? helpText(reason.code, context) : undefined;
-  const text = alertBlock(alert, title, hintText(reason.hint ?? ""), help);
-  return [paragraph(text, "the reason"), ...composeLog(reason.log)];
+  return [paragraph(alertBlock(alertTypeOf(progress), title), "the reason"), ...composeLog(reason.log)];
 }
 
-function composeNextRun(progress: Progress, { nextRunUrl, outlook }: ProgressContext): readonly Piece[] {
-  if (outlook !== undefined) return [paragraph(describeOutlook(outlook, progress), "the next run")];
-  if (nextRunUrl === undefined) return [];
-  return [paragraph(`It continues in ${link("the next run", nextRunUrl)}.`, "the next run")];
+function alertTypeOf(progress: Progress) {
+  const { state } = progress;
+  if (state === "failed" || state === "refused") return "CAUTION";
+  return state === "succeeded" || requiresAction(progress) ? "IMPORTANT" : "NOTE";
 }
 
 const maxLogLineLength = 500;
@@ -160,19 +151,6 @@ function composeCounts(progress: Progress, { now }: ProgressContext): readonly P
     ({ state, count }) => `${nodeStates[state].icon} **${count}** ${nodeStates[state].text}`,
   );
   return [paragraph([...counts, timeLeftText(progress, now)].filter(Boolean).join(" · "), "the counts")];
-}
-
-function composeClusterSteps({ steps }: Progress, { now }: ProgressContext): readonly Piece[] {
-  if (steps.length === 0) return [];
-  // A check can hold up each of many nodes. The log has all waits.
-  const earlierWaits = steps.filter(({ name }) => name === "wait").slice(0, -maxCurrentSteps);
-  const texts = steps
-    .filter((step) => !earlierWaits.includes(step))
-    .map((step) => {
-      const detail = step.detail === undefined || step.state === "running" ? "" : ` (${escapeMarkdown(step.detail)})`;
-      return `${step.name} ${stepsText([step], now)}${detail}`;
-    });
-  return [paragraph(`Cluster: ${texts.join(" · ")}`, "the cluster steps")];
 }
 
 const maxCurrentSteps = 3;
@@ -217,15 +195,13 @@ function composeOthers(progress: Progress): readonly Piece[] {
 }
 
 function composeTable(nodes: Progress["nodes"], { now }: ProgressContext): readonly Piece[] {
-  const columns = columnsOf(nodes);
-  const hasSizes = columns.includes("defragment");
+  const hasSizes = nodes.some(({ steps }) => steps.some(({ name }) => name === "defragment"));
   const rows = nodes.map(({ name, state, steps }) => {
-    const byName = Map.groupBy(steps, (step) => step.name);
     const { icon, text } = nodeStates[state];
-    const cells = columns.map((column) => stepsText(byName.get(column) ?? [], now));
-    return [codeSpan(name), `${icon} ${text}`, ...cells, ...(hasSizes ? [sizesText(steps)] : [])];
+    const duration = steps.length === 0 ? "" : durationText(totalMs(steps, now));
+    return [codeSpan(name), `${icon} ${text}`, duration, ...(hasSizes ? [sizesText(steps)] : [])];
   });
-  return tablePieces(["Node", "State", ...columns, ...(hasSizes ? ["Database"] : [])], rows);
+  return tablePieces(["Node", "State", "Duration", ...(hasSizes ? ["Database"] : [])], rows);
 }
 
 /** The verification of a defragmented member reports its sizes before and after. */
@@ -233,34 +209,29 @@ function sizesText(steps: readonly Step[]): string {
   return escapeMarkdown(steps.findLast(({ name, state }) => name === "verify" && state === "done")?.detail ?? "");
 }
 
-/** Merges the step order of all nodes. A step that every node skips gets no column. */
-function columnsOf(rows: readonly { readonly steps: readonly Step[] }[]): readonly StepName[] {
-  const columns: StepName[] = [];
-  for (const { steps } of rows) {
-    let after = -1;
-    for (const { name, state } of steps) {
-      if (state === "skipped") continue;
-      const known = columns.indexOf(name);
-      if (known < 0) columns.splice(after + 1, 0, name);
-      after = Math.max(after, known < 0 ? after + 1 : known);
-    }
-  }
-  return columns;
-}
-
 const stepStates = { running: "🔄", done: "✅", failed: "❌", skipped: "–" } as const;
 
-/** Shows all runs of a step in one cell. The verification of a revert must not hide the one that failed. */
-function stepsText(steps: readonly Step[], now: number): string {
-  const shown = steps.find(({ state }) => state === "failed") ?? steps.at(-1);
-  if (shown === undefined) return "";
-  if (shown.state === "skipped") return stepStates.skipped;
-  return `${stepStates[shown.state]}\u00a0${narrow(durationText(totalMs(steps, now)))}`;
+/** Lists the steps of the cluster and of each node in a collapsed section. */
+function composeSteps(progress: Progress, { now }: ProgressContext): readonly Piece[] {
+  const ofNodes = shownInDetail(progress).map(({ name, steps }) => ({
+    owner: codeSpan(name),
+    steps: steps.filter(({ state }) => state !== "skipped").map((step) => ({ ...step, detail: undefined })),
+  }));
+  const lines = [{ owner: "Cluster", steps: progress.stages ? [] : progress.steps }, ...ofNodes]
+    .filter(({ steps }) => steps.length > 0)
+    .map(({ owner, steps }) => {
+      const attempts = [...Map.groupBy(steps, ({ name }) => name).values()];
+      return `${owner}: ${attempts.map((ofStep) => stepText(ofStep, now)).join(" · ")}`;
+    });
+  return foldedList("Steps", lines, "the steps");
 }
 
-/** `1min 36s`, to keep the table narrow. */
-function narrow(duration: string): string {
-  return duration.replace(/(\d) /g, "$1").replaceAll(" ", "\u00a0");
+/** Summarizes all attempts of one step. The verification of a rollback must not hide the one that failed. */
+function stepText(attempts: readonly Step[], now: number): string {
+  const { name, state, detail } = attempts.reduce((shown, next) => (shown.state === "failed" ? shown : next));
+  const duration = state === "skipped" ? "" : ` ${durationText(totalMs(attempts, now))}`;
+  const result = detail === undefined || state === "running" ? "" : ` (${escapeMarkdown(detail)})`;
+  return `${name} ${stepStates[state]}${duration}${result}`;
 }
 
 const maxAlerts = 5;
@@ -285,25 +256,30 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
   ];
 }
 
-function composeNextCommands(progress: Progress, { remaining }: ProgressContext): readonly Piece[] {
-  if (remaining !== undefined) return [paragraph(describeRemaining(remaining, progress), "the next commands")];
-
-  const resume = resumeCommand(progress);
-  if (resume === undefined && progress.state !== "failed") return [];
-
-  const commands = commandBlock(resume === undefined ? ["status"] : ["status", resume], progress);
-  const lead = requiresAction(progress) ? "Next" : "To resume later";
-  return [paragraph(`${lead}, post a new comment:\n\n${commands}`, "the next commands")];
+function composeNextSteps(progress: Progress, context: ProgressContext): readonly Piece[] {
+  const { reason } = progress;
+  const alert = alertTypeOf(progress);
+  const needsHelp = alert === "CAUTION" || (alert === "IMPORTANT" && canResume(progress));
+  const texts = [
+    context.outlook && describeOutlook(context.outlook, progress),
+    hintText(reason?.hint ?? ""),
+    context.suggestion && suggestionText(context.suggestion),
+    !context.outlook && describeResuming(progress, context),
+    reason && needsHelp && helpText(reason.code, context),
+  ].filter(Boolean);
+  return texts.length === 0 ? [] : [paragraph(["**Next steps**", ...texts].join("\n\n"), "the next steps")];
 }
 
-/** Shown once the operation has ended. */
-function composeEnd(progress: Progress, context: ProgressContext): readonly Piece[] {
-  if (progress.state === "running") return [];
-  return [
-    ...(context.snapshot === undefined ? [] : [paragraph(`📦 ${escapeMarkdown(context.snapshot)}`, "the snapshot")]),
-    ...(context.suggestion ? [paragraph(suggestionText(context.suggestion), "the suggested change")] : []),
-    ...(context.outlook ? [] : composeNextCommands(progress, context)),
-  ];
+/** Says how the remaining work will be done, if there is any. */
+function describeResuming(progress: Progress, { nextRunUrl, remaining }: ProgressContext): string | undefined {
+  if (nextRunUrl !== undefined) return `The operation continues in ${link("the next run", nextRunUrl)}.`;
+  if (remaining !== undefined) return describeRemaining(remaining, progress);
+
+  const resume = resumeCommand(progress);
+  if (resume !== undefined) return `When you are ready to resume, comment:\n\n${commandBlock([resume], progress)}`;
+  return progress.state === "failed"
+    ? `To check the nodes, comment:\n\n${commandBlock(["status"], progress)}`
+    : undefined;
 }
 
 function suggestionText({ changes, unplaced }: Safe<SuggestedChange>): string {

@@ -54,7 +54,7 @@ interface BranchState {
 }
 
 const behindText =
-  "⛔ **This branch is behind the default branch, and lacks its config changes.** Update the branch to get a plan that can be approved.";
+  "⛔ **This branch is behind the default branch, which has newer config changes.** Update the branch to get a plan that can be approved.";
 
 /** Says what a sync of the pull request would do, and how it starts. */
 export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState): Piece {
@@ -63,14 +63,14 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
   const { work, blockers, delays, unknown, asksBecause } = forecast;
   const obstacles = [
     ...reasonsText("⚠️", asksBecause ? [asksBecause] : []),
-    ...reasonsText("⛔ **Blocked now:**", blockers),
-    ...reasonsText("⏳ **It would wait:**", delays),
+    ...reasonsText("⛔ **Currently blocked:**", blockers),
+    ...reasonsText("⏳ **The sync would have to wait:**", delays),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
   const sentences = [
     `${subjectText(forecast, state)}.`,
     ...workText(work, state),
-    ...(obstacles.length === 0 && !hasConflict(forecast) ? ["Nothing blocks it now."] : obstacles),
+    ...(obstacles.length === 0 && !hasConflict(forecast) ? ["Nothing is blocking the sync right now."] : obstacles),
     ...orderText(forecast),
     ...nextText(forecast),
   ];
@@ -85,13 +85,13 @@ function subjectText(forecast: SyncForecast, { hasPending, hasTuppr }: BranchSta
   const comment = `comment ${codeSpan(`/talos ${command}`)}`;
 
   if (hasConflict(forecast)) {
-    const merge = onMerge === "plan" ? "Merging applies no config." : "After a merge, the sync waits.";
-    return `${merge} **To apply ${what}, turn off the other upgrader first**, then ${comment}`;
+    const merge = onMerge === "plan" ? "Merging won't apply any configs." : "After a merge, the sync will wait.";
+    return `${merge} **To apply ${what}, disable the other upgrader first**, then ${comment}`;
   }
   // A reviewer's merge approves only the pull request's own changes.
   if (onMerge === "sync" && !(hasPending && forecast.approver)) return `**Merging starts a sync of ${what}**`;
   if (onMerge !== "plan") return `**Merging requests approval to sync ${what}**`;
-  return `Merging ${hasTuppr ? "applies no config" : "changes no node"}. **To apply ${what}, ${comment}**`;
+  return `Merging won't ${hasTuppr ? "apply any configs" : "change any nodes"}. **To apply ${what}, ${comment}**`;
 }
 
 /** Says when a merge counts as a reviewer's approval. Undefined if the merge starts no sync, or needs no reviewer. */
@@ -104,10 +104,10 @@ export function describeApproval(
   if (onMerge !== "sync" || approver === undefined || isBehind) return undefined;
 
   return [
-    `The sync asks for approval first, unless ${escapeMarkdown(approver)} approves or merges this commit.`,
+    `The sync requires a separate approval, unless ${escapeMarkdown(approver)} approves or merges this commit.`,
     ...(hasPending
       ? [
-          "The nodes also lack changes from earlier commits. If those changes are still pending after the merge, the sync needs a separate approval in any case.",
+          "Changes from earlier commits are also pending. If they are still pending after the merge, the sync always requires a separate approval.",
         ]
       : []),
     `Before you approve, compare this comment with ${link("the job summary", runUrl)}, which nobody can edit.`,
@@ -133,7 +133,7 @@ function workText(work: SyncForecast["work"], state: BranchState): readonly stri
     runCount && `in about ${runCount} jobs`,
   ].filter(Boolean);
   const order = `${nodes.length === 1 ? "only " : ""}${shortList(nodes.map(codeSpan), 6, ", then ")}`;
-  return [`It changes ${order}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}.`];
+  return [`The sync will update ${order}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}.`];
 }
 
 function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[] {
@@ -142,7 +142,7 @@ function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[
   const minutes = Math.ceil((soakSeconds ?? 0) / 60);
   const time = minutes % 60 === 0 ? plural(minutes / 60, "hour") : plural(minutes, "minute");
   const soak = minutes === 0 ? "" : ` for ${time}`;
-  return [`After the merge, it waits until the commit has run on ${after.map(codeSpan).join(" and ")}${soak}.`];
+  return [`After the merge, the sync waits until the commit has run on ${after.map(codeSpan).join(" and ")}${soak}.`];
 }
 
 function reasonsText(label: string, reasons: readonly string[]): readonly string[] {
@@ -154,5 +154,5 @@ function nextText(forecast: SyncForecast): readonly string[] {
   const { command, onMerge, blockers, unknown } = forecast;
   if (blockers.length > 0 || unknown) return [`For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`];
   if (onMerge === "plan" || hasConflict(forecast)) return [];
-  return [`To start it before the merge, comment ${codeSpan(`/talos ${command}`)}.`];
+  return [`To sync before merging, comment ${codeSpan(`/talos ${command}`)}.`];
 }

@@ -2,7 +2,7 @@
 import type { SafeFileDiff } from "../../diff/redaction/redacted.ts";
 import { plural } from "../../shared/plain-text.ts";
 
-export const perFileNotice = "The diff of a file doesn't show which nodes get it, or whether they reboot.";
+export const perFileNotice = "A file diff doesn't show which nodes are affected, or whether they reboot.";
 
 /**
  * Says what happens to a file: "renamed from a.yaml, 2 changes".

@@ -74,14 +74,14 @@ function shortImage({ desiredImage, liveSchematic, upgrade }: SafeImage): string
 const isForeignInstaller = ({ subject }: SafeNote) => subject?.kind === "foreign-installer";
 
 function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSchematic }: SafeImage) {
-  if (upgrade === "discard") return `Talos ${liveVersion} stays.`;
+  if (upgrade === "discard") return `Talos stays at ${liveVersion}.`;
   if (upgrade === "version") return undefined;
   if (reasons.length > 0) return `The new image ${reasons.join("; ")}.`;
 
   if (desiredSchematic === emptySchematic) return "The new image has no extensions and no extra kernel arguments.";
 
   const [from, to] = [liveSchematic, desiredSchematic].map((id) => id?.slice(0, 8) ?? "none");
-  return `The schematic changes from ${from} to ${to}. Git has only the id of one or both, so compare their extensions yourself.`;
+  return `The schematic changes from ${from} to ${to}. At least one of them is only an ID in Git, so compare their extensions manually.`;
 }
 
 function listNotes(plan: SafePlan): readonly Highlight[] {

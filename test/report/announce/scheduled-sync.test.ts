@@ -9,15 +9,14 @@ import {
   operate,
 } from "../../../src/operations/operate.ts";
 import type { HistoryEntry } from "../../../src/operations/state/history.ts";
-import type { JournalApproval } from "../../../src/operations/state/operation-record.ts";
 import { announceOperation } from "../../../src/report/announce/announce-operation.ts";
-import type { Announcer } from "../../../src/report/announce/announcer.ts";
 import { renderHistoryTerminal } from "../../../src/report/answers/history-list.ts";
 import { inComment } from "../../../src/report/complete-hint.ts";
 import { describeEnding } from "../../../src/report/notice/describe-ending.ts";
 import { renderProgress } from "../../../src/report/operation/render-progress.ts";
 import { renderTerminalResult } from "../../../src/report/operation/render-terminal.ts";
 import { durationText } from "../../../src/shared/plain-text.ts";
+import { announcerFor, commandApproval } from "../../support/world/announce-scene.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
 import { syncing } from "../../support/world/sync-configs.ts";
 import { context } from "../operation/operation-cases.ts";
@@ -33,14 +32,7 @@ async function start({ closesAt = "05:00", hasApproval = true } = {}) {
   const scene = await operateScene({ ...syncing({}, { talos: "v1.13.9" }), settings });
   const { world } = scene;
   const { cluster, files, requester } = scene.request("sync");
-  const approval: JournalApproval = {
-    kind: "command",
-    at: world.time.now(),
-    requester: { login: requester, id: 1 },
-    approvedBy: [],
-    approvalSettings: "",
-    desiredStateHash: "hash",
-  };
+  const approval = commandApproval(world, requester);
 
   const run = async (execute: (ports: OperatePorts) => Promise<OperationResult>) => {
     const ports = {
@@ -59,21 +51,6 @@ async function start({ closesAt = "05:00", hasApproval = true } = {}) {
     sync: () => run((ports) => operate(scene.request("sync"), ports, undefined, options)),
     resume: () =>
       run((ports) => continueOperation({ cluster, openFiles: async () => files, requester }, ports, options)),
-  };
-}
-
-function announcerFor(cluster: Announcer["cluster"], entries: HistoryEntry[]): Announcer {
-  const none = async () => [];
-  const ignore = async () => undefined;
-  const saveEntry = async (entry: HistoryEntry) => void entries.push(entry);
-  return {
-    cluster,
-    reader: inComment,
-    requester: "octocat",
-    approvedBy: [],
-    audit: { readHistory: none, saveEntry, removeEntry: ignore, postEvent: ignore },
-    notifier: { send: none, holdSilences: none, endSilences: none },
-    warn: ignore,
   };
 }
 

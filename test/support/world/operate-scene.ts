@@ -106,7 +106,7 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
       const ports = requirePlan(portsOf(world, process, runOptions), world, process);
       const prepared = await run(
         process,
-        prepareOperation(request(line), ports, { signal: signalsOf(runOptions).signal }),
+        prepareOperation(request(line, runOptions.revision), ports, { signal: signalsOf(runOptions).signal }),
       );
       if (prepared === undefined) throw new Error("killed while preparing");
       assertHintsFit(prepared.command.name, prepared.findings);

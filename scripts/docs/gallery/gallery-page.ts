@@ -1,0 +1,80 @@
+/** Generates docs/messages.md, which shows the messages of a normal month. */
+
+import { readFileSync } from "node:fs";
+import { bodyOf, titleOf } from "../../../src/adapters/notifications/format-message.ts";
+import { helpText } from "../../../src/report/answers/help-text.ts";
+import { codeBlock } from "../../../src/report/text/markdown.ts";
+import * as examples from "./examples.ts";
+
+type Section = readonly [title: string, introduction: string, run: () => examples.Example | Promise<examples.Example>];
+
+const sections: readonly Section[] = [
+  ["Diff", "When a pull request changes your Talos files, a comment shows how the nodes would change.", examples.diff],
+  ["Plan", "A command that changes the cluster first replies with a plan, and waits for approval.", examples.plan],
+  ["Progress", "After you approve the plan, the same comment shows the progress of each node.", examples.running],
+  [
+    "Success",
+    "The comment ends with the result. Notifications about successful operations are optional.",
+    examples.succeeded,
+  ],
+  [
+    "Scheduled",
+    "If you have a maintenance window, a sync that reboots nodes waits for the window to open.",
+    examples.scheduled,
+  ],
+  ["Paused", "If a health check keeps failing, the operation pauses before it changes the next node.", examples.paused],
+  [
+    "Failed",
+    "If a node doesn't come back, the operation stops and leaves the remaining nodes unchanged.",
+    examples.failed,
+  ],
+  ["Rolled back", "If a change makes a node unhealthy, the node is rolled back automatically.", examples.rolledBack],
+  ["Aborted", "`/talos abort` stops the operation after the current node. No notification is sent.", examples.aborted],
+  ["Drift", "If the nightly drift check finds a manual change, it comments on the dashboard issue.", examples.drift],
+  [
+    "Dashboard",
+    "Each cluster has a dashboard issue, whose first line tells you whether action is required.",
+    examples.dashboard,
+  ],
+  [
+    "First run",
+    "After you merge the setup pull request, the runner tests its access to the cluster.",
+    examples.firstRun,
+  ],
+  ["Help", "`/talos help` lists the commands that you can use in a comment.", () => ({ comment: helpText(undefined) })],
+];
+
+/** Runs every example, and returns the page as Markdown. */
+export async function galleryPage(): Promise<string> {
+  const parts = [
+    "# Message gallery",
+    "<!-- npm run generate:docs writes this page. -->",
+    "This page shows the comments and notifications that you will see in normal use. The examples are generated from a simulated cluster with three nodes, so the durations are shorter than on real machines. On GitHub, the messages also link to the commit and the workflow run.",
+  ];
+  for (const [title, introduction, run] of sections) parts.push(`## ${title}`, introduction, ...show(await run()));
+
+  const transcript = readFileSync("test/report/goldens/setup.txt", "utf8").trimEnd();
+  parts.push(
+    "## Setup",
+    "`setup` asks a few questions, and lists its changes before it makes them.",
+    codeBlock(transcript, "text"),
+  );
+  return `${parts.join("\n\n")}\n`;
+}
+
+/** Frames a comment with rules, because GitHub doesn't render alerts inside a quote. */
+function show({ comment, notice }: examples.Example): readonly string[] {
+  const framed = [
+    "---",
+    comment
+      .replace(/^##/gm, "####")
+      .replace(/ ?<!--.*?-->/g, "")
+      .replace(/\n{3,}/g, "\n\n")
+      .trim(),
+    "---",
+  ];
+  if (notice === undefined) return framed;
+
+  const notification = `**${titleOf(notice)}**\n\n${bodyOf(notice)}`;
+  return [...framed, "The notification reads:", notification.replace(/^/gm, "> ").replace(/ $/gm, "")];
+}
