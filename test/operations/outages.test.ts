@@ -67,6 +67,15 @@ describe("an image pull", () => {
     expect(world.log).not.toContain("cordon m2");
   });
 
+  it("pauses an upgrade before Talos 1.13 if it fails on the drained node", async () => {
+    const { world, ports, run, resume } = await start({ talos: "v1.12.6" }, { talos: "v1.12.5" });
+    vi.spyOn(ports.write.nodes, "upgradeAtOnce").mockRejectedValueOnce(outage);
+
+    expect(await run("sync")).toMatchObject({ state: "paused" });
+    expect(world.log).toContain("uncordon w1");
+    expect(await resume()).toMatchObject({ progress: { state: "succeeded" } });
+  });
+
   it("pauses the operation if it never ends", async () => {
     const { world, run, changes } = await start();
     world.pullMs = 86_400_000;

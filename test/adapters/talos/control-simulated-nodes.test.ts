@@ -228,8 +228,8 @@ describe("images", () => {
       await cluster.node("talos-m02").setFault({ kind: "pull-fails" });
       const failed = await pull(`${image}:${version}`);
       expect([missing, failed]).toMatchObject([
-        { code: "operation_refused", message: expect.stringContaining("didn't find it in the registry") },
-        { code: "operation_refused", message: expect.stringContaining("failed to download it") },
+        { code: "operation_refused", message: expect.stringContaining("didn't find the image in the registry") },
+        { code: "operation_refused", message: expect.stringContaining("failed to download the image") },
       ]);
     },
   );
@@ -330,6 +330,19 @@ describe("images", () => {
     expect(cluster.writes()).toMatchObject([
       { node: "talos-m02", method: "Upgrade", detail: { stage, powercycle: true, force: false, preserve: false } },
     ]);
+  });
+
+  test.each([
+    ["pull-fails", true],
+    ["pull-denied", false],
+  ] as const)("upgradeAtOnce() reports %s as an outage: %s", async (kind, isOutage) => {
+    const cluster = await startFreeCluster({ nodes: three("v1.12.11") });
+    const { control } = await connectNodes(cluster);
+    await cluster.node("talos-m02").setFault({ kind });
+
+    const options = { stage: false, mode: "default", signal } as const;
+    const upgrade = control.upgradeAtOnce(nodeOf(cluster, "talos-m02"), `${image}:v1.12.12`, options);
+    await expect(upgrade).rejects.toMatchObject({ code: "operation_refused", isOutage });
   });
 
   test("upgradeAtOnce() explains the node's errors without quoting them", async () => {

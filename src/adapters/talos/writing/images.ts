@@ -88,25 +88,42 @@ const permanentPullFailures = [
   { text: /no space left on device/, message: "has no disk space left", hint: "Free up space on the node." },
 ];
 
+const missingImage = {
+  as: "operation_refused",
+  message: "didn't find the image in the registry",
+  hint: "Check the image name. An extension may not exist for that version.",
+} as const;
+
+const failedDownload = {
+  as: "operation_refused",
+  isOutage: true,
+  message: "failed to download the image",
+  hint: "Check that the registry is available, and that the node can reach it.",
+} as const;
+
 /** Explains the errors of a pull. */
 export const pullRefusals: readonly TalosRefusal[] = [
-  {
-    code: Code.NotFound,
-    as: "operation_refused",
-    message: "didn't find it in the registry",
-    hint: "Check the image name. An extension may not exist for that version.",
-  },
+  { ...missingImage, code: Code.NotFound },
   ...[Code.Unknown, Code.Internal].flatMap((code): TalosRefusal[] => [
     ...permanentPullFailures.map((failure): TalosRefusal => ({ ...failure, code, as: "operation_refused" })),
-    {
-      code,
-      as: "operation_refused",
-      isOutage: true,
-      message: "failed to download it",
-      hint: "Check that the registry is available, and that the node can reach it.",
-    },
+    { ...failedDownload, code },
   ]),
 ];
+
+/**
+ * Explains the errors of the pull inside an upgrade before Talos 1.13. They share one status with the call's other errors.
+ * The node has already retried for 20 minutes: see `Pull` in internal/pkg/containers/image/image.go in Talos 1.12.
+ */
+export const upgradePullRefusals: readonly TalosRefusal[] = [
+  { ...missingImage, text: /: not found/ },
+  ...permanentPullFailures,
+  { ...failedDownload, text: /./ },
+].map(({ text, ...failure }) => ({
+  ...failure,
+  code: Code.Unknown,
+  as: "operation_refused",
+  text: new RegExp(`failed to pull image.*(${text.source})`, "s"),
+}));
 
 const modernPull = (image: string, store: Store, onProgress?: (percent: number) => void): ControlCall<string> => ({
   action: "pull the image",

@@ -11,6 +11,7 @@ import {
   ResetRequest_WipeMode as WipeMode,
 } from "../proto/machine/machine_pb.ts";
 import { notInstalled } from "./execute.ts";
+import { upgradePullRefusals } from "./images.ts";
 import { type SequenceRequest, type StartOptions, startSequence } from "./start-sequence.ts";
 
 type Sequences = Pick<NodeControl, "reboot" | "shutdown" | "reset" | "rollback" | "upgradeAtOnce">;
@@ -134,6 +135,7 @@ const upgradeRequest = (image: string, stage: boolean, mode: RebootMode): Sequen
       message: "must wait for another control plane node that is upgrading",
       hint: "Wait until the node has finished, then try again.",
     },
+    ...upgradePullRefusals,
     {
       code: Code.Unknown,
       text: /installer image/i,
