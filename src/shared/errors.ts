@@ -176,6 +176,9 @@ export class UnreadableFileError extends UserError {
   }
 }
 
+/** An interrupted upload has blocked a snapshot's name, so only a snapshot with a new name can be stored. */
+export class NameTakenError extends UserError {}
+
 /** A store has no room for another snapshot. */
 export class StoreFullError extends UserError {
   constructor(message: string, hint = "Make room there, or lower `snapshots.keep` in the settings. Then try again.") {

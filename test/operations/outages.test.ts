@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { refusalIn } from "../../src/adapters/talos/writing/execute.ts";
 import { pullRefusals } from "../../src/adapters/talos/writing/images.ts";
 import { continueOperation, type OperatePorts, operate } from "../../src/operations/operate.ts";
-import { UserError } from "../../src/shared/errors.ts";
+import { NameTakenError, UserError } from "../../src/shared/errors.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
 import { recoveryScene } from "../support/world/recovery-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";
@@ -119,10 +119,19 @@ it.each([
   { line: "etcd snapshot", state: "failed" },
 ])("`$line` ends as $state if its snapshot can't be stored", async ({ line, state }) => {
   const { ports, run, changes } = await start();
-  vi.spyOn(ports.write.snapshots, "keep").mockRejectedValue(outage);
+  const keep = vi.spyOn(ports.write.snapshots, "keep").mockRejectedValue(outage);
 
   expect(await run(line)).toMatchObject({ state });
   expect(changes()).toEqual([]);
+  expect(keep).toHaveBeenCalledOnce();
+});
+
+it("takes a second snapshot if an interrupted upload has blocked the name of the first", async () => {
+  const { ports, run } = await start();
+  const conflict = new NameTakenError("Conflict", { code: "snapshot_store_failed" });
+  vi.spyOn(ports.write.snapshots, "keep").mockRejectedValueOnce(conflict);
+
+  expect(await run("etcd snapshot")).toMatchObject({ state: "succeeded" });
 });
 
 it.each(["onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {
@@ -133,8 +142,13 @@ it.each(["onStart", "approvalFor"])("releases the lock after an internal error i
 
 it.each([180, 3600])("obeys an abort during %i seconds without the snapshot store", async (seconds) => {
   const { world, ports, run, changes } = await start();
-  const keep = vi.spyOn(ports.write.snapshots, "keep").mockRejectedValue(outage);
-  world.time.after(seconds * 1000, () => keep.mockReset());
+  const { keep } = ports.write.snapshots;
+  const upload = vi.fn().mockRejectedValue(outage);
+  vi.spyOn(ports.write.snapshots, "keep").mockImplementation(async (request, abortable) => {
+    await request.retry?.(upload);
+    return keep(request, abortable);
+  });
+  world.time.after(seconds * 1000, () => upload.mockReset());
   world.time.after(20_000, () => void ports.write.lock.requestAbort("alice", { signal }));
 
   expect(await run("reboot m2")).toMatchObject({ state: "cancelled" });

@@ -3,7 +3,7 @@
 import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { StoreFullError, UnreadableFileError, UserError } from "../../shared/errors.ts";
+import { NameTakenError, StoreFullError, UnreadableFileError, UserError } from "../../shared/errors.ts";
 import {
   describeFailure,
   fetchRetrying,
@@ -84,17 +84,17 @@ async function upload(path: string, { signal }: Abortable): Promise<number> {
   const send = () => client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
   const { id } = await untilAborted(send, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw isOverQuota(error) ? full() : failed("upload", describeUploadError(error), !isRejected(error));
+    throw isOverQuota(error) ? full() : uploadFailed(describeUploadError(error));
   });
 
   if (!id) throw failed("upload", "GitHub didn't accept it");
   return id;
 }
 
-/** Checks whether another upload would fail too. A 409 only means that an interrupted attempt has taken the name. */
-function isRejected(error: unknown): boolean {
-  const text = describeUploadError(error);
-  return /\b40[0134]\b|GHES|env variable/.test(text);
+/** Classifies a failed upload by its text, because the package's errors have no status. */
+function uploadFailed(reason: string): UserError {
+  const error = failed("upload", reason, !/\b40[01349]\b|GHES|env variable/.test(reason));
+  return /\b409\b/.test(reason) ? new NameTakenError(error.message, error) : error;
 }
 
 /** The package wraps its `UsageError` in a plain error, so only the message is left. */

@@ -1,7 +1,7 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdSources, hasLeader } from "../../health/etcd-members.ts";
 import type { ClusterObservation, EtcdFacts } from "../../health/observation.ts";
-import { UserError } from "../../shared/errors.ts";
+import { NameTakenError, UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { retryOutage, withTransferTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
@@ -17,17 +17,14 @@ export async function snapshotOnce(observation: ClusterObservation, execution: E
 /**
  * Saves a snapshot from the best etcd member that can give one. It needs no quorum.
  *
- * During an outage, the store retries its upload. If that doesn't help, a new snapshot is taken under a new name,
- * because an interrupted upload can block the name of a workflow artifact.
+ * During an outage, the store retries its upload. If that has blocked the snapshot's name, a second snapshot is taken.
  */
 export async function takeSnapshot(observation: ClusterObservation, execution: Execution): Promise<void> {
   execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
-    withTransferTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) =>
-      retryOutage(() => saveFromFirst(rankMembers(observation), { ...execution, signal }, detail), {
-        ...execution,
-        signal,
-      }),
-    ),
+    withTransferTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) => {
+      const save = () => saveFromFirst(rankMembers(observation), { ...execution, signal }, detail);
+      return save().catch((error: unknown) => (error instanceof NameTakenError ? save() : Promise.reject(error)));
+    }),
   );
 }
 

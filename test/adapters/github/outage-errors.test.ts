@@ -2,6 +2,7 @@ import artifactClient from "@actions/artifact";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { openArtifacts } from "../../../src/adapters/github/artifacts.ts";
 import { connectToolkit } from "../../../src/adapters/github/connect-toolkit.ts";
+import { NameTakenError } from "../../../src/shared/errors.ts";
 import { startStubApi } from "../../support/stub-api.ts";
 
 const abortable = { signal: new AbortController().signal };
@@ -35,7 +36,7 @@ test.each([
 test.each([
   ["Failed to make request after 5 attempts: Failed request: (503) Service Unavailable", true],
   ["Unable to make request: ECONNRESET", true],
-  ["Received non-retryable error: Failed request: (409) Conflict", true],
+  ["Received non-retryable error: Failed request: (409) Conflict", false],
   ["Received non-retryable error: Failed request: (403) Forbidden", false],
   ["Artifact storage quota has been hit", false],
   ["Unable to get the ACTIONS_RUNTIME_TOKEN env variable", false],
@@ -43,7 +44,10 @@ test.each([
   const upload = vi.spyOn(artifactClient, "uploadArtifact").mockRejectedValue(new Error(message));
   onTestFinished(() => upload.mockRestore());
 
-  await expect(openStore("http://github.invalid").upload?.("a.db", abortable)).rejects.toMatchObject({ isOutage });
+  const uploading = openStore("http://github.invalid").upload?.("a.db", abortable);
+  const error = await uploading?.catch((thrown: unknown) => thrown);
+  expect(error).toMatchObject({ isOutage });
+  expect(error instanceof NameTakenError).toBe(message.includes("409"));
 });
 
 test.each([200, 404])(
