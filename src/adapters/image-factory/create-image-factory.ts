@@ -28,6 +28,7 @@ export interface ImageFactoryOptions {
 interface Failure {
   readonly status?: number;
   readonly cause?: unknown;
+  readonly hasRoute?: boolean;
 }
 
 const maxBytes = 64 * 1024;
@@ -38,17 +39,29 @@ const schematicMs = 10_000;
  * Creates a client for https://github.com/siderolabs/image-factory. Failures have the code `factory_failed`.
  *
  * A lookup that can't connect at all isn't an outage, because some runners never reach the registries of their nodes.
+ * Once the factory has accepted a schematic, the runner is known to have a route to it.
  */
 export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
   const base = new URL(options.url);
   const request = { timeoutMs: options.timeoutMs ?? 120_000, delayMs: options.retryDelayMs, fetch: options.fetch };
+  let hasSubmitted = false;
+  const queryFor = (reference: string, signal: AbortSignal): ImageQuery => ({
+    factory: base,
+    reference,
+    hasRoute: hasSubmitted && reference.startsWith(`${base.host}/`),
+    options: { ...request, signal },
+  });
+
   return {
-    submit: (schematic, { signal }) => submit(base, schematic, { ...request, signal }),
+    async submit(schematic, { signal }) {
+      const id = await submit(base, schematic, { ...request, signal });
+      hasSubmitted = true;
+      return id;
+    },
     readSchematic: (id, { signal }) =>
       readSchematic(base, id, { ...request, timeoutMs: Math.min(request.timeoutMs, schematicMs), signal }),
-    hasImage: (reference, { signal }) => hasManifest(base, reference, { ...request, signal }),
-    architecturesOf: (reference, { signal }) =>
-      readArchitectures({ factory: base, reference, options: { ...request, signal } }),
+    hasImage: (reference, { signal }) => hasManifest(queryFor(reference, signal)),
+    architecturesOf: (reference, { signal }) => readArchitectures(queryFor(reference, signal)),
   };
 }
 
@@ -123,6 +136,8 @@ const maxRedirects = 3;
 interface ImageQuery {
   readonly factory: URL;
   readonly reference: string;
+  /** The runner has reached the registry before, so a failed connection is an outage. */
+  readonly hasRoute: boolean;
   readonly options: RetryOptions;
 }
 
@@ -132,12 +147,12 @@ interface ImageLookup extends ImageQuery {
   readonly method: "GET" | "HEAD";
 }
 
-async function hasManifest(factory: URL, reference: string, options: RetryOptions): Promise<boolean> {
-  const response = await callRegistry("HEAD", { factory, reference, options });
+async function hasManifest(query: ImageQuery): Promise<boolean> {
+  const response = await callRegistry("HEAD", query);
   if (response.ok) return true;
   // 400: the factory can't build the image, because an extension doesn't exist for this version.
   if (response.status === 404 || response.status === 400) return false;
-  throw checkFailed(reference, `its registry responded with ${response.status}`);
+  throw checkFailed(query.reference, `its registry responded with ${response.status}`);
 }
 
 /** Strict, because plans show the value. */
@@ -224,10 +239,10 @@ async function getToken(refusal: Response, lookup: ImageLookup): Promise<string>
   throw checkFailed(lookup.reference, "its registry doesn't allow anonymous access");
 }
 
-async function send(url: URL, init: RequestInit, { reference, options }: ImageLookup): Promise<Response> {
+async function send(url: URL, init: RequestInit, { reference, options, hasRoute }: ImageLookup): Promise<Response> {
   const response = await fetchRetrying(url, init, options).catch((error: unknown) => {
     if (options.signal.aborted) throw error;
-    throw checkFailed(reference, describeFailure(error, options.timeoutMs), { cause: error });
+    throw checkFailed(reference, describeFailure(error, options.timeoutMs), { cause: error, hasRoute });
   });
 
   const { status } = response;
@@ -261,11 +276,11 @@ function readChallenge(header: string): { realm: string; service: string | undef
  * Creates the error for a failed lookup.
  * The reference is safe to show, because readInstallImage rejects one that contains a secret.
  */
-function checkFailed(reference: string, reason: string, { cause, status = 0 }: Failure = {}): UserError {
+function checkFailed(reference: string, reason: string, { cause, hasRoute, status = 0 }: Failure = {}): UserError {
   return new UserError(`Cannot check that the image ${reference} exists: ${reason}`, {
     code: "factory_failed",
     hint: "Check the image reference, and that its registry can be reached from here.",
-    isOutage: isOutageStatus(status) || isInterrupted(cause),
+    isOutage: isOutageStatus(status) || (hasRoute ? isNetworkFailure(cause) : isInterrupted(cause)),
     cause,
   });
 }

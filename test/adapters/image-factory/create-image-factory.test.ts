@@ -27,6 +27,13 @@ describe("createImageFactory()", () => {
     expect(await factory.hasImage(image(`metal-installer/${id}:v9.9.9`), { signal })).toBe(false);
   });
 
+  test.each([false, true])("a refused connection is an outage only after a submission: %s", async (isOutage) => {
+    const { service, factory, image } = await start();
+    if (isOutage) await factory.submit(text, { signal });
+    await service.close();
+    await expect(factory.hasImage(image(`installer/${id}:v1.13.8`), { signal })).rejects.toMatchObject({ isOutage });
+  });
+
   test("reads a schematic that was submitted", async () => {
     const { factory } = await start();
     await factory.submit(text, { signal });

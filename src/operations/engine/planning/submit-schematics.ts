@@ -84,15 +84,9 @@ async function submit({ image, schematic }: Submission, factory: ImageFactory, {
     });
   }
 
-  if (await factory.hasImage(image, { signal }).catch(asOutage)) return;
+  if (await factory.hasImage(image, { signal })) return;
   throw new UserError(`The Image Factory cannot build ${image}`, {
     code: "factory_failed",
     hint: `Check the Talos version, and the extensions in ${schematic.file}.`,
   });
-}
-
-/** The factory has just responded, so a failed connection can't mean that this runner has no route to it. */
-function asOutage(error: unknown): never {
-  if (!(error instanceof UserError) || error.cause === undefined) throw error;
-  throw new UserError(error.message, { ...error, isOutage: true });
 }
