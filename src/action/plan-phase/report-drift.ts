@@ -177,7 +177,8 @@ async function reportSilence(nodes: readonly string[], { cluster, sha }: Compari
   const branch = { cluster, sha, history, readReport: givenReports(), signal: repository.signal };
   const plan = await withMergeContext(branch, connector, planSync).catch(ignoreUserError);
   // The notice must describe one observation, and a node may have recovered since the diff.
-  const stillSilent = nodes.filter((name) => !plan || listUnreachable(plan).includes(name));
+  const unreachable = plan ? listUnreachable(plan) : nodes;
+  const stillSilent = nodes.filter((name) => unreachable.includes(name));
   if (stillSilent.length > 0)
     await tellOfSilence(stillSilent, cluster, plan && beforeChanges(plan, cluster).service, job);
 }

@@ -5,7 +5,7 @@ import { awaitVisible } from "./await-visible.ts";
 import type { ReadComment } from "./comments.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { despiteLock } from "./despite-lock.ts";
-import { awaitApi, failureStatus, ignoreStatus, isUnavailable } from "./github-error.ts";
+import { awaitApi, ignoreStatus, isRefused } from "./github-error.ts";
 import { type CommentTarget, commentMarker, listOwnComments, markedPart, type OwnComment } from "./own-comments.ts";
 
 export interface StickyComment extends CommentTarget {
@@ -104,11 +104,6 @@ export async function editComment(
   await awaitApi(update(github, comment, `${marker}\n${edit(lines.join("\n"))}`, options), "update the comment");
 }
 
-/** Checks whether GitHub has definitely refused a write. After any other failure, the write may still take effect. */
-function isRejected(error: unknown): boolean {
-  return failureStatus(error) !== undefined && !isUnavailable(error);
-}
-
 /** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */
 async function createOnce(
   github: GitHub,
@@ -125,7 +120,7 @@ async function createOnce(
   };
 
   const call = create(repoWithoutRetry).catch(async (error: unknown) => {
-    if (isRejected(error)) throw error;
+    if (isRefused(error)) throw error;
     const current = await listOwnComments(github, target, options);
     return current.find((posted) => sameText(posted.body, body)) ?? create(repo);
   });
@@ -163,7 +158,7 @@ async function update(
   const comment = { comment_id: id, body };
   const edit = () =>
     rest.issues.updateComment({ ...repoWithoutRetry, ...comment }).catch((error: unknown) => {
-      if (isRejected(error)) throw error;
+      if (isRefused(error)) throw error;
       once(unconfirmedEdits, github, () => new Set<number>()).add(id);
       return rest.issues.updateComment({ ...repo, ...comment });
     });
