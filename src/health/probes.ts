@@ -108,6 +108,11 @@ export interface KubernetesScope {
   readonly systemApps?: readonly string[];
 }
 
+/** `unreachable` means that the API server can't reach the kubelet, or that the request hangs. */
+export type KubeletResponse =
+  | { readonly kind: "read"; readonly text: string }
+  | { readonly kind: "unreachable" | "failed" };
+
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */
   observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
@@ -131,13 +136,12 @@ export interface KubernetesProbe {
   /**
    * Asks the kubelet of a Node through the API server, as `kubectl logs` does. Rejects only if the signal aborts.
    * @param options.server the control plane node whose API server asks (default: any that answers)
-   * @returns false if the API server can't reach the kubelet or the request hangs, and undefined for any other failure
    */
   askKubelet(
     nodeName: string,
     path: "healthz" | "pods",
     options: Abortable & { readonly server?: Node },
-  ): Promise<string | false | undefined>;
+  ): Promise<KubeletResponse>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {

@@ -26,7 +26,7 @@ function probes(during: () => void = () => undefined) {
     kubernetes: {
       observe: async () => whole.kubernetes,
       resources: async () => [],
-      askKubelet: async () => "ok",
+      askKubelet: async () => ({ kind: "read" as const, text: "ok" }),
       isServing: async () => true,
       reachesEndpoint: async () => true,
       admits: async () => true,

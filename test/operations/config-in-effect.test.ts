@@ -294,7 +294,12 @@ test.each<{ route: string; probes: (isClosed: () => boolean) => RunOptions["prob
     probes:
       (isClosed) =>
       ({ kubernetes }) => ({
-        kubernetes: { ...kubernetes, askKubelet: losingOnce(async () => (isClosed() ? undefined : "ok"), undefined) },
+        kubernetes: {
+          ...kubernetes,
+          askKubelet: losingOnce(async () => (isClosed() ? { kind: "failed" } : { kind: "read", text: "ok" }), {
+            kind: "failed",
+          }),
+        },
       }),
   },
   {

@@ -79,8 +79,10 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
     objects: (query) => kubernetes.probe.resources(query, unending),
     applyObject: (object) => kubernetes.control.applyObject(object, { ...unending, manager: "talos-suite" }),
     removeObject: (name) => kubernetes.control.removeObject(name, unending),
-    pods: async ({ name }) =>
-      JSON.parse((await kubernetes.probe.askKubelet(name, "pods", unending)) || "{}").items ?? [],
+    async pods({ name }) {
+      const list = await kubernetes.probe.askKubelet(name, "pods", unending);
+      return list.kind === "read" ? (JSON.parse(list.text).items ?? []) : [];
+    },
     async failingControllers(node) {
       const failures = await talos.nodes.controllers(node, unending);
       const stopped = failures.filter(({ isStopped }) => isStopped).map(({ controller }) => controller);

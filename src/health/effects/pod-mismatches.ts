@@ -92,8 +92,10 @@ const podSchema = z.object({
  */
 async function readStatuses(source: MismatchSource): Promise<ReadonlyMap<string, Status> | undefined> {
   const { facts, kubernetes, signal } = source;
-  const list = facts.kubernetesName && (await kubernetes?.askKubelet(facts.kubernetesName, "pods", { signal }));
-  if (list) return byName(parseItems(list));
+  const list = facts.kubernetesName
+    ? await kubernetes?.askKubelet(facts.kubernetesName, "pods", { signal })
+    : undefined;
+  if (list?.kind === "read") return byName(parseItems(list.text));
 
   const fromTalos = await readResources(source, "k8s/StaticPodStatuses.kubernetes.talos.dev", statusSchema);
   if (fromTalos.length > 0) return new Map(fromTalos.map(({ id, spec }) => [id, spec]));

@@ -51,7 +51,7 @@ export const kubeletRoute: Probe = {
     const servers = server === node && suspects?.includes(kubernetesName) ? [server, undefined] : [server];
     const ask = (via: typeof server) => kubernetes.askKubelet(kubernetesName, "healthz", { signal, server: via });
     const answers = await Promise.all(servers.map(ask));
-    if (answers.includes(false)) return { state: "fails", isByApiServer: true };
-    return answers.includes(undefined) ? failedRequest : { state: "works" };
+    if (answers.some(({ kind }) => kind === "unreachable")) return { state: "fails", isByApiServer: true };
+    return answers.some(({ kind }) => kind === "failed") ? failedRequest : { state: "works" };
   },
 };

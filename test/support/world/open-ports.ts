@@ -166,7 +166,11 @@ export function openPorts(world: World, process: Process): WorldPorts {
           return reading.facts.pods.filter(({ namespace }) => namespaces.includes(namespace));
         }),
       askKubelet: (name) =>
-        read(() => (world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable) ? false : "ok")),
+        read(() =>
+          world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable)
+            ? { kind: "unreachable" }
+            : { kind: "read", text: "ok" },
+        ),
       isServing: ({ name }) => read(() => world.work.hasRouteToApi && world.hasApi && servesApi(world.at(name))),
       reachesEndpoint: () => read(() => (world.work.resolvesEndpoint ? world.hasApi : "unresolved")),
       admits: (node) => (world.work.hasRouteToApi ? can("api-clients")(node) : read(() => undefined)),

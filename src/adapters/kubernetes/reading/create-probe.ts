@@ -44,11 +44,11 @@ export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<Ku
       const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
       try {
         const { status, text } = await via(server)(request, { signal, isFinal: () => true, withinMs: kubeletMs });
-        if (status === 200) return text;
-        return text.includes(proxyFailure) ? false : undefined;
+        if (status === 200) return { kind: "read", text };
+        return { kind: text.includes(proxyFailure) ? "unreachable" : "failed" };
       } catch (error) {
         if (!(error instanceof ApiFailure)) throw error;
-        return error.problem.kind === "timeout" ? false : undefined;
+        return { kind: error.problem.kind === "timeout" ? "unreachable" : "failed" };
       }
     },
     resources: (selection, abortable) =>
