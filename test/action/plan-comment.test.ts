@@ -105,7 +105,7 @@ describe.concurrent("the forecast", () => {
     const { forecast, own } = await plan(scene, openPull(scene, upgrade));
     expect(forecast).toMatch(/⏳.*ceph doesn't pass/);
     expect(own).not.toContain("HEALTH");
-    expect((await plan(scene)).forecast).toMatch(/no reboot.*Nothing blocks it/);
+    expect((await plan(scene)).forecast).toMatch(/no reboot.*Nothing is blocking/);
   });
 
   it("says that a merge waits for an unhealthy node, and asks for no consent", async () => {

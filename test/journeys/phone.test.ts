@@ -29,8 +29,8 @@ describe.concurrent("the phone", () => {
     await scene.upgrade("merge");
 
     expect(shown()).toEqual([
-      { title: expect.stringContaining("started"), tap, text: expect.stringMatching(/^The cluster serves/) },
-      { title: expect.stringContaining("talos-m02"), tap, text: expect.stringMatching(/^The cluster still serves/) },
+      { title: expect.stringContaining("started"), tap, text: expect.stringMatching(/cluster is available/) },
+      { title: expect.stringContaining("talos-m02"), tap, text: expect.stringMatching(/still available/) },
     ]);
 
     await scene.bot.stop();

@@ -130,6 +130,6 @@ it("no report counts a node as done if its change has failed on another one", ()
     expect(text).not.toContain("done");
   }
   expect(describeEnding(ended, { reader: inComment })?.text).toContain(
-    "m3 was reverted. Still with the bad change: m1. Reverted: m2.",
+    "m3 was reverted. Not rolled back: m1. Rolled back: m2.",
   );
 });

@@ -107,7 +107,7 @@ describe("the final report", () => {
     const ports = portsOf(world, world.process("other"), {});
     const context = { ...ports, cluster: request("sync").cluster, reader: inComment, signal };
     const aftermath = await world.time.pass(readAftermath(result, context));
-    expect(describeEnding(result.progress, context, aftermath)?.text).toContain("Reachable again since then: w1.");
+    expect(describeEnding(result.progress, context, aftermath)?.text).toContain("Now reachable again: w1.");
   });
 });
 

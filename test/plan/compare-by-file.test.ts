@@ -65,7 +65,7 @@ describe("an offline plan", () => {
 
     expect(check).toMatchObject({ conclusion: "success", title: "1 file changes" });
     for (const text of [comments.join(""), check.summary + check.text, terminal]) {
-      expect(text).toContain("doesn't show which nodes get it");
+      expect(text).toContain("doesn't show which nodes are affected");
       expect(text).toContain('-vm.swappiness: "10"\n+vm.swappiness: "20"');
     }
     expect(json).toMatchObject({

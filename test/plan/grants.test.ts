@@ -275,7 +275,7 @@ describe("a live plan", () => {
       expect.stringMatching(/^> - A key of the cluster .* \(all 2 nodes · .*patch.yaml.*\)\. Needs `--allow access`/),
       expect.stringMatching(/^> - A new host for images: `a.example` in `machine.kubelet.image` \(`w1` · .*\)$/),
     ]);
-    expect(renderComment(safe, {})[0]).toContain("> These are examples.");
+    expect(renderComment(safe, {})[0]).toContain("> This list may be incomplete.");
     expect(renderTerminal(safe, { color: false, width: 200 })).toMatch(/^main: .*\n\nGrants access:\n {2}- A key/);
     expect(resultJson(safe).nodes[0]?.notes).toContainEqual(expect.objectContaining({ code: "grants_access" }));
   });

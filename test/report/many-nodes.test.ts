@@ -154,8 +154,8 @@ describe("100 nodes", () => {
     const comment = renderOperationPlan(view, context).join("");
 
     expect(comment.match(/is left out/g)).toHaveLength(2);
-    expect(comment).toContain("The same for `worker-2`, `worker-3`");
-    expect(renderTerminalOperation(view, terminal)).toContain("The same for worker-2, worker-3\n");
+    expect(comment).toContain("Also affects `worker-2`, `worker-3`");
+    expect(renderTerminalOperation(view, terminal)).toContain("Also affects worker-2, worker-3\n");
   });
 
   test("the status starts with the node that is down", () => {

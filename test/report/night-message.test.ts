@@ -1,4 +1,4 @@
-/** What the phone says when an operation ends: first whether to get up. */
+/** What the phone says when an operation ends: what happened, and whether it is urgent. */
 import { expect, it } from "vitest";
 import type { OperationResult } from "../../src/operations/operate.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
@@ -22,13 +22,13 @@ async function noticeOf({ world, request }: Scene, result: OperationResult | und
   return describeEnding(result.progress, origin, aftermath);
 }
 
-it("a notice has the cluster, the node, the change and the next step, in this order", async () => {
+it("a notice has the cause, the cluster's state and the next step, in this order", async () => {
   const scene = await operateScene({ ...upgrade, faults: { m2: "never-returns" } });
 
   expect(await noticeOf(scene, await scene.operate("sync"))).toMatchObject({
     title: "sync failed on m2 in cluster main",
     text: expect.stringMatching(
-      /^The cluster still serves, with 3 of 4 nodes working\. This can wait until the morning\. Don't reboot another control plane node\. m2 is not back .*v1\.13\.8 → v1\.13\.9/,
+      /^m2 didn't come back .*\n\nThe cluster is still available \(3 of 4 nodes ready\), so this isn't urgent\. Don't reboot another control plane node/,
     ),
     hint: expect.stringContaining("`/talos continue`"),
   });
@@ -60,7 +60,7 @@ const troubles: readonly Trouble[] = [
   {
     name: "the only worker is dead",
     options: { ...upgrade, faults: { w1: "never-returns" } },
-    says: "Your apps may be down: 0 of their 1 node",
+    says: "Your apps may be down: 0 of 1 node",
   },
   {
     name: "a node in service keeps a change that has failed",
@@ -83,7 +83,7 @@ it.each(troubles)(
 
     const notice = await noticeOf(scene, result, signal);
 
-    expect(notice?.text).toMatch(new RegExp(`^${says}[^.]*\\. Look at it now\\.`));
+    expect(notice?.text).toMatch(new RegExp(`\n\n${says}[^.]*\\. This is urgent\\.`));
   },
 );
 
@@ -91,7 +91,7 @@ it("a worker that may be off is no reason to get up", async () => {
   const settings = "    operations: { mayBeOff: [w1] }\n";
   const scene = await operateScene({ ...upgrade, settings, faults: { w1: "never-returns" } });
 
-  expect((await noticeOf(scene, await scene.operate("sync")))?.text).toMatch(/^The cluster still serves, with 3 of 3/);
+  expect((await noticeOf(scene, await scene.operate("sync")))?.text).toContain("still available (3 of 3");
 });
 
 it("a notice doesn't say that missing apps can wait", async () => {
@@ -99,6 +99,6 @@ it("a notice doesn't say that missing apps can wait", async () => {
   scene.world.apps.stateOf = () => ({ ready: false });
 
   const notice = await noticeOf(scene, await scene.operate("sync"));
-  expect(notice?.text).toMatch(/^The nodes work, but 1 app didn't come back .*\(default\/app/);
+  expect(notice?.text).toMatch(/\(default\/app.*\n\nThe nodes are ready, but 1 app didn't recover .* This is urgent/);
   expect(notice?.hint).toContain("`/talos abort` and then `/talos sync`");
 });

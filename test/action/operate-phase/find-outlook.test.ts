@@ -6,8 +6,8 @@ const given = { at: Date.parse("2026-11-01T08:30:00Z"), requester: { login: "ali
 const unscheduled = { ...given, kind: "command", approvalSettings: "" } as const;
 const approval = { ...unscheduled, desiredStateHash: "" };
 
-const scheduled = "The next scheduled run tries again. To try now, comment `/talos continue`.";
-const byCommand = "This operation doesn't resume by itself. When the cause is gone, comment `/talos continue`.";
+const scheduled = "The next scheduled run will try again. To retry now, comment `/talos continue`.";
+const byCommand = "This operation won't resume automatically. When the problem is resolved, comment `/talos continue`.";
 const valid = "The approval is valid until 2026-11-15 08:30 UTC.";
 
 describe("outlookOf()", () => {
@@ -15,9 +15,9 @@ describe("outlookOf()", () => {
     { command: "sync", approval, onMerge: "sync", next: `${scheduled} ${valid}` },
     { command: "sync", approval, onMerge: "plan", next: `${byCommand} ${valid}` },
     { command: "upgrade all", onMerge: "sync", next: `${byCommand} ${valid}` },
-    { command: "reset w1 --confirm w1", onMerge: "sync", next: `${byCommand} The rest needs a new approval.` },
+    { command: "reset w1 --confirm w1", onMerge: "sync", next: `${byCommand} Resuming requires a new approval.` },
   ] as const)("says how $command goes on with onMerge: $onMerge", ({ onMerge, next, ...record }) => {
     const outlook = outlookOf({ approval: unscheduled, ...record }, { onMerge, windows: [] });
-    expect(describeOutlook(outlook)).toBe(`**Next:** ${next} To cancel, comment \`/talos abort\`.`);
+    expect(describeOutlook(outlook)).toBe(`${next} To cancel, comment \`/talos abort\`.`);
   });
 });

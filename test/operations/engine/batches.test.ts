@@ -315,7 +315,7 @@ describe("topologyKey", () => {
 
     expect(plannedBatches(plan)).toEqual(expected);
     expect(plan.batches && describeBatches(plan.batches)).toContain(
-      "Zone a: 1, 2. Zone b: 4. Without a zone: 2 × 1. A worker without the label topology.kubernetes.io/zone is a zone of its own: w3, w8.",
+      "Zone a: 1, 2. Zone b: 4. Without a zone: 2 × 1. A worker without the label topology.kubernetes.io/zone counts as its own zone: w3, w8.",
     );
     expect(await run(scene, "reboot workers")).toMatchObject({ state: "succeeded", batches: expected });
   });

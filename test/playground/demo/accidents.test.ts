@@ -63,7 +63,7 @@ describe.concurrent("the demo's accidents", () => {
     expect(suggestNext(scene).title).toBe(`${changed.join()} has its previous config again`);
     const report = issue.comments.find(({ body }) => body.includes("canary_failed"))?.body;
     expect(report).toContain("unknown flag: --no-such-flag");
-    expect(report).toMatch(/\| ❌ failed \|.*\| ❌\s\d/);
+    expect(report).toMatch(/\| ❌ failed \|.* ❌ \d/s);
     expect(cluster.nodes.map(({ config }) => Buffer.from(config ?? []).toString())).toEqual(configs);
     expect(cluster.nodes.map(({ machine }) => machine.broken.size)).toEqual([0, 0, 0]);
   });

@@ -66,7 +66,7 @@ function viewsOf(progress: OperationResult["progress"], entries: readonly Histor
 it("a sync that starts by itself in its window is scheduled, and has no duration yet", async () => {
   const { comment, terminal, history, phone } = await (await start()).sync();
 
-  expect(comment).toMatch(/: 🗓️ scheduled\n.*The sync runs by itself in that window/s);
+  expect(comment).toMatch(/: 🗓️ scheduled\n.*The sync will start automatically in that window/s);
   expect(terminal).toContain("on main: scheduled\n");
   expect(history).toContain(": was scheduled\n");
   expect(phone).toContain("is scheduled");

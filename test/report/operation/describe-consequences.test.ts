@@ -63,7 +63,7 @@ describe("describeConsequences()", () => {
       pod("elsewhere", { node: "talos-m1" }),
     ];
     const lines = describeConsequences(reset("main/talos-m2"), observedCluster(three, { kubernetes: { pods } }));
-    expect(lines).toContain("2 pods have to leave talos-m2.");
+    expect(lines).toContain("2 pods will be removed from talos-m2.");
     expect(lines).toContain("These pods have no controller and won't be recreated: media/alone.");
   });
 

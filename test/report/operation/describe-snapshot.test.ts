@@ -4,9 +4,9 @@ import { describeSnapshot } from "../../../src/report/operation/describe-snapsho
 const snapshot = { name: "main-1", location: "/backups/main-1.db.age", bytes: 1024, sha256: "", encrypted: true };
 
 it.each([
-  { changes: { deleted: 2 }, says: "is saved at /backups/main-1.db.age. Deleted 2 old snapshots." },
+  { changes: { deleted: 2 }, says: "was saved to /backups/main-1.db.age. Deleted 2 old snapshots." },
   { changes: { temporary: true }, says: "is temporary: it stays at /backups/main-1.db.age until" },
-  { changes: { temporary: true, discarded: true }, says: "was temporary, and is deleted." },
+  { changes: { temporary: true, discarded: true }, says: "was temporary and has been deleted." },
 ])("describeSnapshot() says that it $says", ({ changes, says }) => {
   expect(describeSnapshot({ ...snapshot, ...changes })).toContain(says);
 });

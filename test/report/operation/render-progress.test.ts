@@ -116,7 +116,7 @@ describe("renderProgress()", () => {
     expect(text.match(/The drain is blocked/g)).toHaveLength(1);
   });
 
-  it("orders the columns by the step order of all nodes", () => {
+  it("shows each node's duration, and folds its steps", () => {
     const text = renderProgress(
       progress({
         steps: [],
@@ -129,7 +129,7 @@ describe("renderProgress()", () => {
       }),
       { ...context, now: begun },
     );
-    expect(text).toContain("| Node | State | pull | cordon | drain | reboot |");
+    expect(text).toMatch(/`b` \| ⏳ waiting \| 4 s \|\n\n<details>.*`b`: pull .* cordon .* drain .* reboot /s);
   });
 
   it("stays within one comment for a hundred nodes of hostile text", () => {
