@@ -25,6 +25,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm (login|init|pkg set|publish|trust|deprecate)\b/, "they create the package on npm, and need an account"],
   [/^(GITHUB_TOKEN=\S+ )?npm run test:github\b/, "it needs real GitHub; test/journeys/test-github.test.ts runs it"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
+  [/^talosctl (edit|reboot) /, "they need talosctl, and move a real node to another address"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
   [/^npm (run|sbom|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
   [/,u-local /, "the simulated nodes have no user volumes"],

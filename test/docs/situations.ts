@@ -49,6 +49,7 @@ export const situations: readonly Situation[] = [
     when: /^upgrade-k8s\b/,
     given: (reader) => reader.startCluster({ drift: { "talos-w01": { edits: [["v1.34.1", "v1.34.0"]] } } }),
   },
+  { when: /^sync --exclude /, given: (reader) => behindGit(reader) },
   { when: /^(apply|upgrade|sync)\b/, given: behindGit },
   { when: /^rollback\b/, given: after("upgrade talos-m02 --version v1.13.9") },
   { when: /^unlock\b/, given: after("lock") },

@@ -1,4 +1,4 @@
-/** Random merges, pushes, kills and window edges. The invariants are the five rules of docs/guides/sync.md, and a true dashboard. */
+/** Random merges, pushes, kills and window edges. The invariants are the rules in docs/guides/sync.md, and a true dashboard. */
 
 import fc from "fast-check";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
