@@ -61,7 +61,7 @@ describe("Notifier.send() to ntfy", () => {
 
       expect(await read(topic)).toMatchObject({
         title: "❌ upgrade talos-m02 failed in cluster main",
-        message: `${failed.text}\nTo resume, run "/talos continue".`,
+        message: `${failed.text}\n\nTo resume, run "/talos continue".`,
         priority: 4,
         click: failed.url,
       });
@@ -73,7 +73,7 @@ describe("Notifier.send() to ntfy", () => {
     expect(await problemsOf(notifierAt(`:${token}`, "long").send(notice))).toEqual([]);
 
     const published = await read("long");
-    expect(published).toMatchObject({ title: `❌ ${notice.title}`, message: `${notice.text}\n${notice.hint}` });
+    expect(published).toMatchObject({ title: `❌ ${notice.title}`, message: `${notice.text}\n\n${notice.hint}` });
     expect(published).not.toHaveProperty("content_type");
   });
 

@@ -47,7 +47,7 @@ function describeAlerts(start: Start): void {
     expect(others).toEqual([]);
     expect(alert).toMatchObject({
       labels: { alertname: "TalosOperationFailed", severity: "critical", topic: "operation", cluster: "main" },
-      annotations: { summary: failed.title, description: `${failed.text}\n${failed.hint}` },
+      annotations: { summary: failed.title, description: `${failed.text}\n\n${failed.hint}` },
       generatorURL: failed.url,
     });
     expect(minutesUntil(alert?.startsAt)).toBeLessThanOrEqual(0);

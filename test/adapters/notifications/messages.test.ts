@@ -28,7 +28,7 @@ async function receive(type: Type, notice: Notice, toUrl = (base: string) => `${
   return { ...request, query: Object.fromEntries(request.query), json: () => JSON.parse(request.text) };
 }
 
-const body = `${failed.text}\n${failed.hint}`;
+const body = `${failed.text}\n\n${failed.hint}`;
 
 describe("Notifier.send() formats a message", () => {
   test("for ntfy, and keeps the options in the URL", async () => {
