@@ -24,8 +24,10 @@ const links = [...docPages, ...folderPages].flatMap((page) =>
 );
 
 describe("documentation", () => {
-  test("the README has at most 110 lines", () => {
-    expect(readFileSync("README.md", "utf8").trimEnd().split("\n").length).toBeLessThanOrEqual(110);
+  test("the README's example reply is an excerpt of the generated gallery", () => {
+    const [reply = ""] = readFileSync("README.md", "utf8").match(/^> ####.*(\n>.*)+/m) ?? [];
+    const lines = reply.match(/(?<=^> ).+/gm) ?? expect.fail("the README has no example reply");
+    expect(readFileSync("docs/messages.md", "utf8").split("\n")).toEqual(expect.arrayContaining([...lines]));
   });
 
   test.for(["docs/internals/architecture.md", ...folderPages])("%s names only files and folders that exist", (page) => {

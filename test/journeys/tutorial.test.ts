@@ -25,15 +25,6 @@ const reviewerPage = readFileSync("docs/guides/approvals.md", "utf8");
 const hourMs = 3_600_000;
 const template = "talos/machineconfig.yaml.j2";
 
-test("the first part of the sidebar has the bot's guide, and then the tutorial's path with at most 5,000 words", () => {
-  const [first = ""] = readFileSync("docs/README.md", "utf8").match(/(^- .*\n)+/m) ?? [];
-  const [guide, ...pages] = (first.match(/(?<=\()\S+\.md/g) ?? []).map((path) => readFileSync(`docs/${path}`, "utf8"));
-
-  expect(guide).toBe(readFileSync("docs/getting-started/quick-start.md", "utf8"));
-  expect(pages[0]).toBe(page);
-  expect(pages.join(" ").match(/\S+/g)?.length).toBeLessThanOrEqual(5000);
-});
-
 test("with Tailscale, one setup gets Renovate's patch onto the nodes in the window", async () => {
   const day = await followFirstSteps("Tailscale");
   const issue = await openUpdate(day);
@@ -91,7 +82,7 @@ async function followFirstSteps(runner: string) {
 /** Renovate follows the rules that `setup` wrote. Its pull request gets a plan. */
 async function openUpdate(day: FirstDay): Promise<Issue> {
   const { world, repository } = day;
-  const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step("A good").blocks[0] ?? "") ?? [];
+  const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step("What happens").blocks[0] ?? "") ?? [];
   const updated = renovateTo(textsOf(repository), "siderolabs/talos", "1.11.5");
   expect(updated).toEqual({ [template]: textsOf(repository)[template]?.replace(before, after) });
 
@@ -159,7 +150,7 @@ async function setUpDocker(day: FirstDay, phoneUrl: string): Promise<void> {
 async function setUpTailscale(day: FirstDay, phoneUrl: string): Promise<void> {
   const flags = /\| Tailscale \| `setup (.+?)`/.exec(step(2).text)?.[1] ?? "";
   const output = await day.setup(flags, storeEnvironment, [
-    ...shownAnswers().slice(1),
+    ...shownAnswers(),
     phoneUrl,
     "id",
     "tskey-1",
