@@ -16,7 +16,7 @@ export const symptoms: Readonly<Record<string, readonly string[]>> = {
   "The runner died": ["runner_lost", "interrupted", "next_run_missing"],
   "Nothing happens after my comment": ["request_expired", "request_unknown", "workflow_outdated"],
   "The API is down": ["kubernetes_unreachable", "kubernetes_failed", "unreachable", "timeout"],
-  "A change was reverted": ["canary_failed", "canary_not_reverted"],
+  "A change was rolled back": ["canary_failed", "canary_not_reverted"],
   "The cluster is locked": ["lock_held"],
   "The certificate has expired": ["credential_invalid"],
   "My command was refused": [

@@ -30,7 +30,7 @@ export const nodeCodes = {
   node_keeps_bad_change: {
     areas: ["nodes"],
     severity: "error in `health`; warning in a `sync` that leaves the node as it is",
-    when: "the node has a change that has [failed on another node](../troubleshooting.md#a-change-was-reverted)",
+    when: "the node has a change that has [failed on another node](../troubleshooting.md#a-change-was-rolled-back)",
     fix: "Revert the commit, and run `sync`.",
   },
   node_left_out: {
