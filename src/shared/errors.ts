@@ -177,7 +177,11 @@ export class UnreadableFileError extends UserError {
 }
 
 /** An interrupted upload has blocked a snapshot's name, so only a snapshot with a new name can be stored. */
-export class NameTakenError extends UserError {}
+export class NameTakenError extends UserError {
+  constructor(message: string, options: UserErrorOptions) {
+    super(message, { ...options, isOutage: true });
+  }
+}
 
 /** A store has no room for another snapshot. */
 export class StoreFullError extends UserError {

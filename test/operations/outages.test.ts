@@ -126,12 +126,26 @@ it.each([
   expect(keep).toHaveBeenCalledOnce();
 });
 
-it("takes a second snapshot if an interrupted upload has blocked the name of the first", async () => {
-  const { ports, run } = await start();
-  const conflict = new NameTakenError("Conflict", { code: "snapshot_store_failed" });
-  vi.spyOn(ports.write.snapshots, "keep").mockRejectedValueOnce(conflict);
+it.each([
+  { seconds: 180, state: "succeeded" },
+  { seconds: 3600, state: "paused" },
+])("ends as $state if each upload blocks its artifact's name for $seconds seconds", async ({ seconds, state }) => {
+  const { world, ports, run } = await start();
+  const endsAt = world.time.now() + seconds * 1000;
+  const names = new Set<string>();
+  const { keep } = ports.write.snapshots;
+  const upload = async (name: string) => {
+    if (names.has(name)) throw new NameTakenError("Conflict", { code: "snapshot_store_failed" });
+    names.add(name);
+    if (world.time.now() < endsAt) throw outage;
+  };
+  const snapshots = vi.spyOn(ports.write.snapshots, "keep").mockImplementation(async (request, abortable) => {
+    await request.retry?.(() => upload(request.name));
+    return keep(request, abortable);
+  });
 
-  expect(await run("etcd snapshot")).toMatchObject({ state: "succeeded" });
+  expect(await run("reboot m2")).toMatchObject({ state });
+  expect(snapshots.mock.calls.length).toBeLessThan(8);
 });
 
 it.each(["onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {

@@ -93,7 +93,7 @@ async function upload(path: string, { signal }: Abortable): Promise<number> {
 
 /** Classifies a failed upload by its text, because the package's errors have no status. */
 function uploadFailed(reason: string): UserError {
-  const error = failed("upload", reason, !/\b40[01349]\b|GHES|env variable/.test(reason));
+  const error = failed("upload", reason, !/\b40[0134]\b|GHES|env variable/.test(reason));
   return /\b409\b/.test(reason) ? new NameTakenError(error.message, error) : error;
 }
 

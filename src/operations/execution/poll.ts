@@ -146,12 +146,16 @@ export function retryNode<T>(call: () => Promise<T>, timing: Timing): Promise<T>
  * The time counts from the first failure, because a download may have run for minutes before the outage began.
  * Each pause has the full length, because the service may be limiting our requests.
  */
-export async function retryOutage<T>(call: () => Promise<T>, { clock, signal }: Timing): Promise<T> {
+export async function retryOutage<T>(
+  call: () => Promise<T>,
+  { clock, signal, intervalMs = longestMs }: PollTiming,
+  isTemporary: (error: unknown) => boolean = isOutage,
+): Promise<T> {
   try {
     return await call();
   } catch (error) {
-    if (!isOutage(error)) throw error;
-    return retry(call, { clock, signal, intervalMs: longestMs }, outageSeconds, isOutage);
+    if (!isTemporary(error)) throw error;
+    return retry(call, { clock, signal, intervalMs }, outageSeconds, isTemporary);
   }
 }
 

@@ -1,11 +1,16 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdSources, hasLeader } from "../../health/etcd-members.ts";
 import type { ClusterObservation, EtcdFacts } from "../../health/observation.ts";
-import { NameTakenError, UserError } from "../../shared/errors.ts";
+import { isOutage, NameTakenError, UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { retryOutage, withTransferTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { Retry } from "../ports/clock.ts";
+
+/** The pause between new snapshots during an outage. Each snapshot puts load on etcd. */
+const retakeMs = 60_000;
+
+const needsNewName = (error: unknown) => error instanceof NameTakenError;
 
 /** Takes the snapshot that is due before the first control plane node changes. */
 export async function snapshotOnce(observation: ClusterObservation, execution: Execution): Promise<void> {
@@ -17,13 +22,13 @@ export async function snapshotOnce(observation: ClusterObservation, execution: E
 /**
  * Saves a snapshot from the best etcd member that can give one. It needs no quorum.
  *
- * During an outage, the store retries its upload. If that has blocked the snapshot's name, a second snapshot is taken.
+ * During an outage, the store retries its upload. Whenever that blocks the snapshot's name, a new snapshot is taken.
  */
 export async function takeSnapshot(observation: ClusterObservation, execution: Execution): Promise<void> {
   execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
     withTransferTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) => {
       const save = () => saveFromFirst(rankMembers(observation), { ...execution, signal }, detail);
-      return save().catch((error: unknown) => (error instanceof NameTakenError ? save() : Promise.reject(error)));
+      return retryOutage(save, { clock: execution.clock, signal, intervalMs: retakeMs }, needsNewName);
     }),
   );
 }
@@ -34,7 +39,8 @@ async function saveFromFirst(
   { cluster, intent, ports, clock, signal }: Execution,
   detail: Detail,
 ) {
-  const retry: Retry = (call) => retryOutage(call, { clock, signal });
+  const retry: Retry = (call) =>
+    retryOutage(call, { clock, signal }, (error) => isOutage(error) && !needsNewName(error));
   let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
     code: "operation_refused",
     hint: "Run `etcd status`.",

@@ -36,7 +36,7 @@ test.each([
 test.each([
   ["Failed to make request after 5 attempts: Failed request: (503) Service Unavailable", true],
   ["Unable to make request: ECONNRESET", true],
-  ["Received non-retryable error: Failed request: (409) Conflict", false],
+  ["Received non-retryable error: Failed request: (409) Conflict", true],
   ["Received non-retryable error: Failed request: (403) Forbidden", false],
   ["Artifact storage quota has been hit", false],
   ["Unable to get the ACTIONS_RUNTIME_TOKEN env variable", false],
