@@ -76,6 +76,16 @@ describe("an image pull", () => {
     expect(await resume()).toMatchObject({ progress: { state: "succeeded" } });
   });
 
+  it("doesn't make a reboot during that pause look like a rollback", async () => {
+    const { world, ports, run, resume } = await start({ talos: "v1.12.6" }, { talos: "v1.12.5" });
+    vi.spyOn(ports.write.nodes, "upgradeAtOnce").mockRejectedValueOnce(outage);
+    await run("sync");
+    await world.time.pass(world.time.sleep(3_600_000, signal));
+    world.at("w1").bootTime += 3600;
+
+    expect(await resume()).toMatchObject({ progress: { state: "succeeded" } });
+  });
+
   it("pauses the operation if it never ends", async () => {
     const { world, run, changes } = await start();
     world.pullMs = 86_400_000;

@@ -1,5 +1,6 @@
 /** The one way to change a node: record the change in the journal, check the lock, act. */
 
+import { isOutage } from "../../shared/errors.ts";
 import type { Execution } from "./execution.ts";
 import type { StepRecord } from "./journal.ts";
 import type { Detail } from "./record-progress.ts";
@@ -19,7 +20,10 @@ export async function guardedWrite<T>(
   return progress.step(name, write.step, async (detail) => {
     // The process may have been suspended since it wrote the journal.
     journal.check();
-    const result = await act(detail);
+    const result = await act(detail).catch((error: unknown) => {
+      if (isOutage(error)) journal.note(name, { kind: "outage", step: write.step });
+      throw error;
+    });
     journal.note(name, { kind: "written", step: write.step });
     return result;
   });

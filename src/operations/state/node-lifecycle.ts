@@ -48,6 +48,8 @@ export type NodeEvent =
   | Write
   // That step has ended without an error.
   | { readonly kind: "written"; readonly step: WriteStep }
+  // An external service was unavailable, so that step hasn't taken the node down.
+  | { readonly kind: "outage"; readonly step: WriteStep }
   | Complete
   // The node was found healthy, without running its task.
   | { readonly kind: "watched"; readonly boot: string | undefined; readonly hasTask: boolean }
@@ -120,6 +122,7 @@ const countsIn: Readonly<Record<NodeEvent["kind"], readonly NodePhase["kind"][] 
   "extend-baseline": ["changing"],
   write: "any",
   written: ["changing"],
+  outage: ["changing"],
   complete: unfinished,
   watched: "any",
   "checks-passed": ["stable"],
@@ -185,6 +188,8 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
       // Only the answer to `confirm` shows that Talos no longer restores the previous config.
       if (event.step !== "confirm") return entry;
       return { ...entry, phase: { ...open, work, kind: "changing", revertsAt: undefined } };
+    case "outage":
+      return withoutDisruption(entry, event.step);
     case "complete":
       return complete(entry, event);
     case "watched":
@@ -269,6 +274,12 @@ function write(entry: NodeRecord, { step, at, first, sends, revertsAt }: Write):
     changedEarlier: entry.changedEarlier || followsUpgrade,
     sentConfigs: sends ? [...sentConfigs.filter((hash) => hash !== sends), sends].slice(-keptConfigs) : sentConfigs,
   };
+}
+
+/** Removes the reboot that a step has announced. Otherwise, any later reboot would look like a rollback of an upgrade. */
+function withoutDisruption(entry: NodeRecord, step: WriteStep): NodeRecord {
+  const { attempt } = entry;
+  return attempt?.disruption?.by === step ? { ...entry, attempt: { ...attempt, disruption: undefined } } : entry;
 }
 
 function complete(entry: NodeRecord, { hasWorked, verified, revertible }: Complete): NodeRecord {

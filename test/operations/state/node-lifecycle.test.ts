@@ -25,6 +25,7 @@ const events: readonly NodeEvent[] = [
   { kind: "postpone", earlier: first },
   { kind: "write", step: "apply", at: 1, sends: "new", revertsAt: 2 },
   { kind: "written", step: "confirm" },
+  { kind: "outage", step: "upgrade" },
   ...[true, false].map((hasWorked) => ({ kind: "complete", hasWorked }) as const),
   ...[true, false].map((hasTask) => ({ kind: "watched", boot: "b", hasTask }) as const),
   ...(["hand-over", "checks-passed", "reopen", "fail", "keep", "restored"] as const).map((kind) => ({ kind })),
