@@ -94,13 +94,17 @@ export async function operate(
   const startedAt = ports.clock.now();
   const id = operationId(spec.command.name, startedAt, ports.holder.identity);
   const hasQueued = lock.kind === "held" && lock.hasQueued;
-  const context = openOperation({ id, spec, plan, ports, options, startedAt, hasQueued });
+  const held = lock.kind === "held" ? lock.held : undefined;
+  const open = async () => openOperation({ id, spec, plan, ports, options, startedAt, hasQueued });
+  const context = await open().catch(async (error: unknown) => {
+    await releaseUnused(held);
+    throw error;
+  });
   if ((lock.kind === "refused" && !passesPersonLock(plan)) || (lock.kind === "unreachable" && !repairsApi(plan))) {
     return refuse(context, reasonOf(lock.error, options.signal));
   }
 
   const changed = approval === undefined ? [] : changedParts(approval, plan.prepared.digest);
-  const held = lock.kind === "held" ? lock.held : undefined;
   return executePlan(context, held, planChanged(changed));
 }
 

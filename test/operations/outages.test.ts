@@ -158,7 +158,7 @@ it.each([
   expect(snapshots.mock.calls.length).toBeLessThan(8);
 });
 
-it.each(["onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {
+it.each(["onOperation", "onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {
   const { world, run } = await start();
   await expect(run("reboot w1", { [port]: () => expect.fail("a bug") })).rejects.toThrow("a bug");
   expect(world.lease).toBeUndefined();
