@@ -76,6 +76,16 @@ describe("an image pull", () => {
     expect(await resume()).toMatchObject({ progress: { state: "succeeded" } });
   });
 
+  it("doesn't make a reboot during that pause look like a rollback", async () => {
+    const { world, ports, run, resume } = await start({ talos: "v1.12.6" }, { talos: "v1.12.5" });
+    vi.spyOn(ports.write.nodes, "upgradeAtOnce").mockRejectedValueOnce(outage);
+    await run("sync");
+    await world.time.pass(world.time.sleep(3_600_000, signal));
+    world.at("w1").bootTime += 3600;
+
+    expect(await resume()).toMatchObject({ progress: { state: "succeeded" } });
+  });
+
   it("pauses the operation if it never ends", async () => {
     const { world, run, changes } = await start();
     world.pullMs = 86_400_000;
@@ -126,15 +136,29 @@ it.each([
   expect(keep).toHaveBeenCalledOnce();
 });
 
-it("takes a second snapshot if an interrupted upload has blocked the name of the first", async () => {
-  const { ports, run } = await start();
-  const conflict = new NameTakenError("Conflict", { code: "snapshot_store_failed" });
-  vi.spyOn(ports.write.snapshots, "keep").mockRejectedValueOnce(conflict);
+it.each([
+  { seconds: 180, state: "succeeded" },
+  { seconds: 3600, state: "paused" },
+])("ends as $state if each upload blocks its artifact's name for $seconds seconds", async ({ seconds, state }) => {
+  const { world, ports, run } = await start();
+  const endsAt = world.time.now() + seconds * 1000;
+  const names = new Set<string>();
+  const { keep } = ports.write.snapshots;
+  const upload = async (name: string) => {
+    if (names.has(name)) throw new NameTakenError("Conflict", { code: "snapshot_store_failed" });
+    names.add(name);
+    if (world.time.now() < endsAt) throw outage;
+  };
+  const snapshots = vi.spyOn(ports.write.snapshots, "keep").mockImplementation(async (request, abortable) => {
+    await request.retry?.(() => upload(request.name));
+    return keep(request, abortable);
+  });
 
-  expect(await run("etcd snapshot")).toMatchObject({ state: "succeeded" });
+  expect(await run("reboot m2")).toMatchObject({ state });
+  expect(snapshots.mock.calls.length).toBeLessThan(8);
 });
 
-it.each(["onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {
+it.each(["onOperation", "onStart", "approvalFor"])("releases the lock after an internal error in %s", async (port) => {
   const { world, run } = await start();
   await expect(run("reboot w1", { [port]: () => expect.fail("a bug") })).rejects.toThrow("a bug");
   expect(world.lease).toBeUndefined();
