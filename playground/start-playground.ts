@@ -8,6 +8,7 @@ import type { Clock } from "../simulators/clock.ts";
 import { type GitHubServer, startGitHub } from "../simulators/github/start-github.ts";
 import { createWorld, type World } from "../simulators/github/world.ts";
 import { simulatedHelmPath } from "../simulators/helm/programs.ts";
+import { forwardingVariables } from "../simulators/process/spawn-node.ts";
 import { type RunnerService, type RunnerServiceOptions, startRunner } from "../simulators/runner/start-runner.ts";
 import { startAkeyless } from "../simulators/services/start-akeyless.ts";
 import { startImageFactory } from "../simulators/services/start-image-factory.ts";
@@ -36,6 +37,8 @@ export interface PlaygroundOptions
   readonly editExample?: (root: string) => Promise<void>;
   /** Starts with empty machines in maintenance mode, for `bootstrap`. */
   readonly empty?: boolean;
+  /** Lets the runners reach each node's own API server. By default, they only reach the cluster endpoint. */
+  readonly reachesApiServers?: boolean;
   /** Environment variables for the bot and the runners. */
   readonly environments?: {
     readonly bot?: NonNullable<BotProcessOptions["environment"]>;
@@ -103,7 +106,10 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
     action: { ...action, onStart: options.onStart, newProcesses: options.newProcesses },
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
-    environment: environments.runner ?? runnerEnvironment,
+    environment: {
+      ...(environments.runner ?? runnerEnvironment),
+      ...(options.reachesApiServers && forwardingVariables(cluster.kubernetes.listenersByNodeAddress)),
+    },
     ...(options.cancelTimes && { cancelTimes: options.cancelTimes }),
   });
   const bot = await startBotProcess({

@@ -11,6 +11,7 @@ import { runExampleWorkflow } from "../example-workflow.ts";
 import { recordNodes } from "../record-nodes.ts";
 import { type Playground, type PlaygroundOptions, runnerEnvironment, startPlayground } from "../start-playground.ts";
 import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
+import { keepSnapshots, snapshotKeyVariables } from "./keep-snapshots.ts";
 import { clusterName, renameCluster } from "./rename-cluster.ts";
 import type { Accident, Scene } from "./scene.ts";
 import { undoUpdate, updateTalos } from "./update-talos.ts";
@@ -28,8 +29,6 @@ const settingsFile = ".github/talos-chatops.yaml";
 const syncFile = ".github/workflows/talos-chatops.yaml";
 const syncSettings = "    onMerge: sync\n";
 const phoneSettings = "    notifications: [{ type: ntfy, also: [succeeded] }]\n";
-/** A snapshot could exceed the shortened `installTimeout`. */
-const accidentSettings = "    snapshots: { beforeControlPlanes: false }\n";
 
 /** In real time at any speed, because it also limits real calls, which a busy machine slows down. */
 const shortSeconds = 15;
@@ -61,7 +60,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
   const hasWorkers = scenario === "workers";
   const hasConfigChange = scenario === "config";
   const start = starts[scenario] ?? updateStart;
-  const settings = [syncSettings, phoneSettings, accident ? accidentSettings : ""];
+  const settings = [syncSettings, phoneSettings];
   const pace = (text: string, names: readonly string[]) => withPace(text, names, timeLapse);
   // A time lapse requires a new process for each step. Without one, the steps reuse a process, which is much cheaper.
   const clockVariables = timeLapse === 1 ? {} : timeLapseVariables(timeLapse);
@@ -73,12 +72,15 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     async editExample(root) {
       await renameCluster(root);
       await start.editExample?.(root);
+      // In an accident, a snapshot could exceed the shortened `installTimeout`.
+      await keepSnapshots(root, { beforeControlPlanes: accident === undefined });
     },
+    reachesApiServers: true,
     environmentName: `talos-${clusterName}`,
     clock: timeLapse === 1 ? systemClock : accelerate(systemClock, timeLapse),
     settings: (text) => `${pace(text, hasBadFlag ? ["rebootTimeout"] : [])}${settings.join("")}`,
     environments: {
-      runner: { ...runnerEnvironment, ...clockVariables, TALOS_NTFY_URL: `${ntfy.url}/talos` },
+      runner: { ...runnerEnvironment, ...clockVariables, ...snapshotKeyVariables, TALOS_NTFY_URL: `${ntfy.url}/talos` },
     },
     onStart: jobs.onStart,
     cancelTimes: { terminateMs: 100, killMs: 200 },

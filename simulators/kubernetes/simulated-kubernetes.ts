@@ -82,6 +82,12 @@ export class SimulatedKubernetes {
     return this.#parts.servers.map(({ host, port }) => `https://${host}:${port}`);
   }
 
+  /** Maps the address that clients expect for each API server, such as `10.0.0.11:6443`, to where it really listens. */
+  get listenersByNodeAddress(): Readonly<Record<string, Pick<PlacedServer, "host" | "port">>> {
+    const { servers } = this.#parts;
+    return Object.fromEntries(servers.map(({ machine, host, port }) => [`${machine.address}:6443`, { host, port }]));
+  }
+
   /** The URL of the virtual IP. Undefined without control plane nodes. */
   get endpoint(): string | undefined {
     const { endpoint } = this.#parts;

@@ -10,6 +10,11 @@ const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...args) {
   const [options, second] = args.flat();
   const host = typeof second === "string" ? second : options.host;
+
+  // See `forwardingVariables` in spawn-node.ts. In a reused process, each script has its own value.
+  const listener = JSON.parse(process.env.FORWARDED_PORTS ?? "{}")[`${host}:${options.port}`];
+  if (listener && loopback.test(listener.host)) return connect.call(this, { ...options, ...listener }, second);
+
   if (!host || loopback.test(host)) return connect.apply(this, args);
   const error = Object.assign(new Error(`The playground blocked a connection to ${host}`), { code: "ENETUNREACH" });
   console.error(error.message);

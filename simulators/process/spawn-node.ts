@@ -27,6 +27,16 @@ export function recordingVariables(file: string): Readonly<Record<string, string
 }
 
 /**
+ * Returns the variables that redirect a program's connections from each `host:port` to a listener on loopback.
+ * Listening on the original address isn't portable: without root, macOS only provides 127.0.0.1.
+ */
+export function forwardingVariables(
+  listeners: Readonly<Record<string, { readonly host: string; readonly port: number }>>,
+): Readonly<Record<string, string>> {
+  return { FORWARDED_PORTS: JSON.stringify(listeners) };
+}
+
+/**
  * Starts a script that inherits no credentials or settings from this machine's environment.
  * The tests add flags with `SPAWNED_NODE_FLAGS`, because `NODE_OPTIONS` refuses most of V8's.
  */

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import type { Scene } from "../../playground/demo/scene.ts";
 import { startDemo } from "../../playground/demo/start-demo.ts";
 import { runExampleWorkflow } from "../../playground/example-workflow.ts";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
@@ -50,6 +51,7 @@ describe("the demo page", () => {
     scene().node.repair("never-returns");
     await camera.filmUntil(page.getByText("talos-m02 is upgraded"));
     expect(await node.innerText()).toMatch(/v1\.11\.5.*✓ uncordon.*✓ verify/s);
+    expectCleanSuccess(scene());
     await camera.frame(4000);
     await camera.saveFilm("demo.gif");
     await page.emulateMedia({ colorScheme: "dark" });
@@ -178,6 +180,16 @@ async function open(options: BrowserContextOptions, scenario = "update") {
   });
   await page.goto(demo.url);
   return { page, scene: demo.scene, button: (name: string) => page.getByRole("button", { name, exact: true }) };
+}
+
+/** Checks the JSON result of the first operation. Its `notes` list every probe that was skipped. */
+function expectCleanSuccess({ runner }: Scene): void {
+  const outputs = runner.finished.find(({ step }) => step?.outputs["outcome"])?.step?.outputs;
+  const { state, notes = [], findings, snapshot } = JSON.parse(outputs?.["result"] ?? "{}");
+  expect({ state, notes, findings }).toEqual({ state: "succeeded", notes: [], findings: [] });
+  expect(snapshot).toHaveProperty("location");
+  expect(snapshot).not.toHaveProperty("discarded", true);
+  expect(snapshot).not.toHaveProperty("temporary", true);
 }
 
 /** The next thing to do is always one Tab away. */
