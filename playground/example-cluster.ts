@@ -108,7 +108,7 @@ function simulate({ node, config, schematic }: DesiredNode, drift: Drift): NodeO
 function applyEdits(config: string, edits: NonNullable<Drift["edits"]>, node: string): string {
   return edits.reduce((text, [repository, cluster]) => {
     if (!text.includes(repository))
-      throw new Error(`the drift of ${node} edits text that isn't in its config: ${repository}`);
+      throw new Error(`cannot simulate drift on ${node}, because its config doesn't contain: ${repository}`);
     return text.replace(repository, () => cluster);
   }, config);
 }

@@ -33,8 +33,8 @@ Open the pull request:
 
   ${page.url}
 
-Click the green button, approve as bob, and watch the nodes. Their time runs ${timeLapse} times as fast as yours.
-To begin with three empty machines: npm start -- --empty
+Click the green button, approve as bob, and watch the nodes. The simulation runs at ${timeLapse} times normal speed.
+To bootstrap a new cluster instead, run: npm start -- --empty
 Press Ctrl-C to stop.`);
 
 await asked;
@@ -44,7 +44,7 @@ process.exit();
 
 function giveUp(error: unknown): never {
   if (!(error instanceof Error && "code" in error && error.code === "EADDRINUSE")) throw error;
-  return fail(`Port ${port} is taken. Choose another: PORT=${port + 1} npm start`);
+  return fail(`Port ${port} is already in use. To use another port, run: PORT=${port + 1} npm start`);
 }
 
 function fail(message: string): never {

@@ -7,7 +7,7 @@ export const upgradeCommand = "/talos upgrade talos-m02";
 export const accidents = {
   "node-down": {
     title: "A node doesn't come back",
-    story: "talos-m02 stays down after its reboot. The operation stops at its time limit and leaves the node cordoned.",
+    story: "talos-m02 stays down after its reboot. The upgrade times out and leaves the node cordoned.",
     cause({ node, shortenTimeouts }) {
       shortenTimeouts("installTimeout", "rebootTimeout");
       node.machine.faults.set({ kind: "never-returns" });
@@ -22,7 +22,7 @@ export const accidents = {
   rollback: {
     title: "An upgrade is rolled back",
     story:
-      "The new version doesn't boot, so Talos starts the old one. The node is healthy, but the upgrade has failed.",
+      "The new version fails to boot, so Talos rolls back to the previous version. The upgrade fails, but the node is healthy.",
     cause: ({ node }) => node.machine.faults.set({ kind: "rolled-back" }),
     repairLabel: "Fix the node and try again",
     repair({ node }) {
@@ -32,7 +32,8 @@ export const accidents = {
   },
   budget: {
     title: "A disruption budget blocks the drain",
-    story: "The only postgres pod runs on talos-m02. The drain names its budget, waits, and stops without a reboot.",
+    story:
+      "A PodDisruptionBudget protects the only postgres pod, which runs on talos-m02. The drain times out, and the upgrade pauses before the reboot.",
     cause({ cluster: { kubernetes }, node, shortenTimeouts }) {
       shortenTimeouts("drainTimeout");
       kubernetes.apply(databaseOn(node.name));
@@ -47,16 +48,17 @@ export const accidents = {
     },
   },
   "manual-change": {
-    title: "Someone changed the node by hand",
-    story: "carol edits talos-m02 after the plan is posted. The approval covers only that plan, so nothing runs.",
+    title: "A manual change invalidates the plan",
+    story:
+      "carol edits the config of talos-m02 after the plan is posted. The approval only applies to the original plan, so the upgrade doesn't start.",
     cause: ({ node }) => node.setConfig(new TextDecoder().decode(node.config).replace('"8192"', '"4096"')),
-    repairLabel: "Request the new plan",
+    repairLabel: "Request a new plan",
     repair: () => upgradeCommand,
   },
   "runner-killed": {
     title: "The runner is killed",
     story:
-      "The runner dies during the upgrade. The GitHub check fails, and a comment tells alice and bob. Another runner can resume, because the operation's progress is stored in the cluster.",
+      "The workflow run is interrupted during the upgrade. The GitHub check fails, and alice and bob are notified. Another runner can resume the upgrade, because its progress is stored in the cluster.",
     cause: ({ node, jobs }) => node.beforeCall("Upgrade", 1, jobs.kill),
     repairLabel: "Let the lock expire and resume",
     repair({ cluster: { kubernetes } }) {
@@ -71,9 +73,9 @@ export const accidents = {
 /** The accident that needs no upgrade and no repair: the pull request itself is wrong. */
 export const badFlag = {
   name: "bad-flag",
-  title: "Merge a bad flag",
+  title: "An invalid flag crashes the API server",
   story:
-    "The config is valid, but the API server exits on the new flag. Only the first node gets it, and then goes back.",
+    "The config passes validation, but the API server rejects the new flag. The sync stops at the first node and rolls it back automatically.",
 } as const;
 
 const lease = {

@@ -120,5 +120,5 @@ function describeNode(machine: Machine, steps: readonly PageStep[]): PageNode {
 
 function describeState({ broken, power, stage }: Machine): string {
   if (power !== "on") return "down";
-  return broken.has("kube-apiserver") ? "API server crashes" : stage;
+  return broken.has("kube-apiserver") ? "API server crashing" : stage;
 }

@@ -89,7 +89,7 @@ function commentOf({ comments }: Issue, id: number) {
 
 function runOf({ runs }: Repository, id: number) {
   const run = runs.get(id);
-  if (run === undefined) throw new Error("There is no such run");
+  if (run === undefined) throw new Error("Workflow run not found");
   return run;
 }
 

@@ -26,7 +26,11 @@ export function suggestNext(scene: Scene): Suggestion {
     };
   }
   if (open.length > 0 || (runs.length === 0 && accident)) {
-    return { title: "A runner is working", text: "Watch the nodes and the comment.", ...story };
+    return {
+      title: "Workflow in progress",
+      text: "Follow the progress on the nodes and in the bot's comment.",
+      ...story,
+    };
   }
   if (scene.isEmpty) return suggestBootstrap(scene);
   if (scene.hasBadFlag) return suggestBadFlag(scene);
@@ -39,7 +43,7 @@ export function suggestNext(scene: Scene): Suggestion {
 function suggestBootstrap({ jobs }: Scene): Suggestion {
   if (jobs.stage("flux").state === "done") {
     const text = "Talos, etcd, Kubernetes and the first apps are running.";
-    return { title: "The cluster is built", text, button: "Show its status", act: () => "/talos status" };
+    return { title: "The cluster is ready", text, button: "Show cluster status", act: () => "/talos status" };
   }
   return {
     title: "Three empty machines",
@@ -51,11 +55,14 @@ function suggestBootstrap({ jobs }: Scene): Suggestion {
 
 function suggestWorkers({ cluster }: Scene): Suggestion {
   if (cluster.nodes.every(({ machine }) => machine.version === "v1.11.5")) {
-    return { title: "All workers are upgraded", text: "Merge to apply the config change in batches too." };
+    return {
+      title: "All workers are upgraded",
+      text: "Merge the pull request to roll out its config change, also in batches.",
+    };
   }
   return {
     title: "Workers in three zones",
-    text: "They are one version behind. One worker goes first, then the batches grow. Only the workers of one zone are down at a time.",
+    text: "The workers are one Talos version behind. The upgrade starts with a single worker and continues in larger batches, one zone at a time.",
     button: "Upgrade the workers",
     act: () => "/talos upgrade all",
   };
@@ -66,7 +73,7 @@ function suggestBadFlag({ cluster, issue, jobs, merge }: Scene): Suggestion {
     return {
       title: badFlag.title,
       text: badFlag.story,
-      button: "Merge the bad flag as bob",
+      button: "Merge the invalid flag as bob",
       // Only a reviewer's merge is an approval.
       act: () => void merge("bob"),
     };
@@ -76,7 +83,7 @@ function suggestBadFlag({ cluster, issue, jobs, merge }: Scene): Suggestion {
     jobs.stepsOf(name).some((step) => step.name === "revert" && step.state === "done"),
   );
   return {
-    title: reverted ? `${reverted.name} has its previous config again` : "Merged",
+    title: reverted ? `${reverted.name} was rolled back` : "Merged",
     text: "The comments show where the sync stopped, and why.",
     button: "Check the cluster's health",
     act: () => "/talos health",
@@ -85,23 +92,27 @@ function suggestBadFlag({ cluster, issue, jobs, merge }: Scene): Suggestion {
 
 function suggestChange(scene: Scene): Suggestion {
   if (scene.issue.pull?.merge) {
-    const text = "A merge syncs the cluster with the default branch. A new diff shows if anything is left.";
+    const text =
+      "Merging starts an automatic sync with the default branch. Run a diff to check that the nodes match Git.";
     return { title: "Merged", text, button: "Compare Git and the nodes", act: () => "/talos diff" };
   }
   if (scene.hasConfigChange) {
     return {
       title: "A config change",
-      text: "The plan shows what changes on the live nodes. bob is a reviewer, so his merge approves the plan.",
+      text: "The plan shows what will change on the nodes. Because bob is a reviewer, his merge counts as approval.",
       button: "Merge as bob",
       act: () => void scene.merge("bob"),
     };
   }
   if (isUpgraded(scene) && scene.accident && !scene.issue.comments.some(({ body }) => body === historyCommand)) {
-    const text = "The cluster keeps a record of each operation that has started, and of how it ended.";
-    return { title: "talos-m02 is upgraded", text, button: "Show its history", act: () => historyCommand };
+    const text = "The history lists past operations on this node and their results.";
+    return { title: "talos-m02 is upgraded", text, button: "Show node history", act: () => historyCommand };
   }
   if (isUpgraded(scene)) {
-    return { title: "talos-m02 is upgraded", text: "Merge to upgrade the other nodes, or try an accident." };
+    return {
+      title: "talos-m02 is upgraded",
+      text: "Merge the pull request to upgrade the other nodes, or simulate a failure.",
+    };
   }
   return {
     title: "Try it",

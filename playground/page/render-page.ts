@@ -29,7 +29,7 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <form id="say"><textarea name="body" rows="1" aria-label="Comment" placeholder="/talos help"></textarea>
 <div class="row"><button type="submit">Comment</button><select name="author" aria-label="Act as">${people.map(renderPerson).join("")}</select></div></form>
 <a href="/dashboard">Open the cluster's dashboard issue</a>
-<details class="menu"><summary>Try an accident</summary>${accidents.map(({ name, title }) => button(title, "/restart", { scenario: name })).join("")}</details>
+<details class="menu"><summary>Simulate a failure</summary>${accidents.map(({ name, title }) => button(title, "/restart", { scenario: name })).join("")}</details>
 <details class="menu"><summary>Add a label</summary>${labels.map((label) => button(label, "/labels", { label })).join("")}</details>
 <details class="menu"><summary>Start over</summary>${button("With a Talos update", "/restart", { scenario: "update" })}${button("With a config change", "/restart", { scenario: "config" })}${button("With three empty machines", "/restart", { scenario: "empty" })}${button("With 18 workers in three zones", "/restart", { scenario: "workers" })}</details>
 </section>
@@ -46,7 +46,12 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 
 /** Renders the cluster's issue as a page of its own. */
 export function renderDashboard({ dashboard, repository, url }: PageModel, { style, nonce }: Shell): string {
-  const { number, title = "Dashboard", body = "No run has read the cluster yet.", comments = [] } = dashboard ?? {};
+  const {
+    number,
+    title = "Dashboard",
+    body = "The dashboard will appear after a workflow run has checked the cluster.",
+    comments = [],
+  } = dashboard ?? {};
   const links = { repositoryUrl: url };
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
@@ -82,7 +87,7 @@ function renderGuide({ guide, pull }: PageModel): string {
 
 function renderPhone({ phone }: PageModel): string {
   if (phone === undefined) return "";
-  return `<figure><figcaption class="quiet">Last message on your phone · ntfy</figcaption><b>${escapeHtml(phone.title)}</b><p>${escapeHtml(phone.text)}</p></figure>`;
+  return `<figure><figcaption class="quiet">Latest notification · ntfy</figcaption><b>${escapeHtml(phone.title)}</b><p>${escapeHtml(phone.text)}</p></figure>`;
 }
 
 function renderChecks({ checks, runs, url }: PageModel): string {

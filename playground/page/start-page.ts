@@ -152,7 +152,7 @@ function sendParts(request: IncomingMessage, response: ServerResponse, model: Pa
 }
 
 function sendLog(response: ServerResponse, log: string | undefined): void {
-  if (log === undefined) send(response, 404, "text/plain", "There is no such run");
+  if (log === undefined) send(response, 404, "text/plain", "Workflow run not found");
   else send(response, 200, "text/plain", log);
 }
 

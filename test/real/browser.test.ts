@@ -96,7 +96,7 @@ describe("the demo page", () => {
     const stages = page.getByRole("group", { name: "Stages" });
     await expect.poll(() => stages.innerText()).toMatch(/✓ talos.*●.*○ flux/s);
     first.repair("time-not-synced");
-    await page.getByText("The cluster is built").waitFor();
+    await page.getByText("The cluster is ready").waitFor();
     expect(await stages.getByRole("listitem").allInnerTexts()).toEqual(stageNames.map((name) => `✓ ${name}`));
   });
 

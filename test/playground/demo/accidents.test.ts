@@ -60,7 +60,7 @@ describe.concurrent("the demo's accidents", () => {
     await expect.poll(() => suggestNext(scene).button).toBe("Check the cluster's health");
 
     const changed = [...new Set(cluster.writes().map(({ node }) => node))];
-    expect(suggestNext(scene).title).toBe(`${changed.join()} has its previous config again`);
+    expect(suggestNext(scene).title).toBe(`${changed.join()} was rolled back`);
     const report = issue.comments.find(({ body }) => body.includes("canary_failed"))?.body;
     expect(report).toContain("unknown flag: --no-such-flag");
     expect(report).toMatch(/\| ❌ failed \|.*\| ❌\s\d/);
