@@ -1,4 +1,4 @@
-# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows the default branch.
+# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and handles pushes to the default branch.
 # Store its secrets in the environments, not in the repository: only the default branch can use the environments.
 name: Talos
 run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos' }}
@@ -6,7 +6,7 @@ run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos' 
 on:
   issue_comment:
     types: [created]
-  # The live diff follows the offline one. This trigger runs on the default branch, and takes no file from that run.
+  # Starts the live diff after the offline diff. It runs on the default branch, and uses no files from the triggering run.
   workflow_run:
     workflows: ["Talos config diff"]
     types: [completed]
@@ -32,14 +32,14 @@ on:
         value: ${{ jobs.plan.outputs.until }}
 
 env:
-  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # talos-chatops setup keeps this file up to date. It preserves your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
   TALOS_CHATOPS_WORKFLOW_VERSION: 5
 
 permissions: {}
 
 jobs:
-  # Keeps strangers off your runner. `author_association` can't, because it hides private members of an organization.
+  # Prevents unauthorized users from starting jobs on your runner. `author_association` isn't enough, because it hides private members of an organization.
   admit:
     if: |-
       (contains(github.event.comment.body, '/talos') &&
@@ -58,14 +58,14 @@ jobs:
         with:
           phase: admit
 
-  # Answers commands, and posts diffs and plans. After a setup, it also checks the runner. It changes no node.
+  # Replies to commands, posts diffs and plans, and checks the runner after setup. This job never changes a node.
   plan:
     needs: admit
     # Without a status function, GitHub skips every job that follows a skipped one.
     if: |-
       !cancelled() && (needs.admit.outputs.author == 'admitted' ||
       github.event_name == 'push' || github.event_name == 'workflow_dispatch' || github.event_name == 'schedule')
-    # An older diff of a branch must not finish last.
+    # Prevents an outdated diff from overwriting a newer one.
     concurrency: talos-plan-${{ github.event.workflow_run.head_branch || github.run_id }}
     environment:
       name: talos-chatops
@@ -87,7 +87,7 @@ jobs:
         uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
         with:
           mode: sync
-          timeout-minutes: 360 # of the job operate
+          timeout-minutes: 360 # must match the timeout of the operate job
           talosconfig: ${{ secrets.TALOSCONFIG }}
           team-token: ${{ secrets.TEAM_TOKEN }}
         env:
@@ -99,7 +99,7 @@ jobs:
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
 
-  # Tells the pull request if no runner takes the plan job within two minutes.
+  # Comments on the pull request if no runner picks up the plan job within two minutes.
   watch:
     needs: admit
     if: |-
@@ -130,7 +130,7 @@ jobs:
       matrix:
         # The output is escaped, so that the runner can't mistake a part of it for a secret.
         operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
-    # An operation that needs a review names the environment with the reviewers.
+    # An operation that requires approval runs in the environment with the required reviewers.
     environment: ${{ matrix.operation.environment || 'talos-chatops' }}
     runs-on: ${{ matrix.operation.runner || 'talos' }}
     timeout-minutes: 360 # a longer operation continues in a new run
@@ -148,7 +148,7 @@ jobs:
           phase: operate
           operation: ${{ toJSON(matrix.operation) }}
           plan-digest: ${{ matrix.operation.digest }}
-          timeout-minutes: 360 # of this job
+          timeout-minutes: 360 # must match the timeout of this job
           talosconfig: ${{ secrets.TALOSCONFIG }}
           team-token: ${{ secrets.TEAM_TOKEN }}
         env:
@@ -161,8 +161,8 @@ jobs:
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
           TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
 
-  # Reports what another job couldn't, because it was rejected, got no runner, or lost its runner.
-  # It runs for each failed operation, or once for a failed plan that no person is waiting for.
+  # Reports the result of a job that was rejected, never started, or was interrupted.
+  # It runs for each failed operation, or once if an unattended plan fails.
   close:
     needs: [plan, operate]
     if: |-

@@ -1,16 +1,16 @@
-# Shows how each push and pull request changes the rendered machine configs. It needs no secret, no self-hosted runner and no settings.
+# Shows how each push and pull request changes the rendered machine configs. It doesn't require secrets, a self-hosted runner or settings.
 # For a pull request from a fork, the diff is in the job summary.
 name: Talos config diff
 
 on:
-  # Only changes to these files get a diff.
+  # Only changes to these files trigger a diff.
   pull_request:
     paths: ["**"]
   push:
     paths: ["**"]
 
 env:
-  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # talos-chatops setup keeps this file up to date. It preserves your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
   TALOS_CHATOPS_WORKFLOW_VERSION: 5
 

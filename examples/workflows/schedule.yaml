@@ -1,8 +1,8 @@
-# In a public repository, GitHub disables a workflow with a schedule after 60 idle days. So these jobs have their own file.
+# These jobs have their own file, because GitHub disables scheduled workflows in public repositories after 60 days of inactivity.
 name: Talos schedule
 
 on:
-  # The minute chooses the job, so change only the hours and days.
+  # The minute determines which job runs, so change only the hours and days.
   schedule:
     - cron: "17 5 * * *" # drift
     - cron: "43 2 * * *" # snapshot
@@ -15,14 +15,14 @@ on:
         default: drift
 
 env:
-  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # talos-chatops setup keeps this file up to date. It preserves your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
   TALOS_CHATOPS_WORKFLOW_VERSION: 5
 
 permissions: {}
 
 jobs:
-  # Compares the nodes with Git, for the dashboard.
+  # Checks the nodes for drift from Git, and updates the dashboard.
   drift:
     if: startsWith(github.event.schedule, '17 ') || inputs.mode == 'drift'
     environment:
@@ -32,7 +32,7 @@ jobs:
     timeout-minutes: 30
     permissions:
       contents: read
-      pull-requests: read # to see whether a merge waits for its sync
+      pull-requests: read # to see whether a merge has a pending sync
       checks: write
       issues: write
       id-token: write # to log in to the secret store
@@ -75,7 +75,7 @@ jobs:
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
 
-  # Tells people if a task's job got no runner, or lost its runner.
+  # Sends a notification if a scheduled job never started or was interrupted.
   report:
     needs: [drift, snapshot]
     if: always() && (contains(needs.*.result, 'failure') || contains(needs.*.result, 'cancelled'))

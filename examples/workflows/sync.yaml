@@ -1,4 +1,4 @@
-# Resumes the syncs that had to wait. This file is apart from the backups, so that an error in the workflow that it calls stops no backup.
+# Resumes pending syncs. This is a separate file, so that an error in the called workflow can't stop the backups.
 name: Talos scheduled sync
 
 on:
@@ -11,7 +11,7 @@ on:
         description: Leave empty. Set by an earlier run.
 
 env:
-  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # talos-chatops setup keeps this file up to date. It preserves your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
   TALOS_CHATOPS_WORKFLOW_VERSION: 5
 
@@ -22,7 +22,7 @@ jobs:
     if: ${{ !inputs.until }}
     uses: ./.github/workflows/talos-chatops.yaml
     secrets: inherit
-    # The upper limit. Each job that is called gets only its own permissions.
+    # The maximum permissions. Each called job only has the permissions that it declares.
     permissions:
       actions: write
       checks: write
@@ -47,4 +47,4 @@ jobs:
         with:
           phase: wait
           until: ${{ inputs.until || needs.sync.outputs.until }}
-          timeout-minutes: 360 # of this job
+          timeout-minutes: 360 # must match the timeout of this job

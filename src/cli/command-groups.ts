@@ -1,11 +1,25 @@
-/** The headings of `--help`, each with its commands in the order shown. */
+/** The commands that `--help` shows first, each with its summary. */
+export const commonCommands = [
+  "setup",
+  "doctor",
+  "status",
+  "diff",
+  "sync",
+  "apply",
+  "upgrade",
+  "reboot",
+  "continue",
+  "abort",
+];
+
+/** The remaining commands, which `--help` lists by name only. */
 export const commandGroups: Readonly<Record<string, readonly string[]>> = {
-  "Set up": ["setup", "init", "migrate", "doctor", "uninstall"],
-  "Work with configs": ["render", "validate", "schematic", "redact"],
-  "Inspect a cluster": ["diff", "status", "health", "history", "etcd status"],
-  "Change a cluster": ["sync", "apply", "reboot", "upgrade", "upgrade-k8s", "rollback", "reset", "shutdown"],
-  "Control operations": ["continue", "abort", "lock", "unlock"],
-  "Build or recover a cluster": ["bootstrap", "join", "replace", "restore", "reset-cluster"],
-  "Look after etcd": ["etcd snapshot", "etcd snapshots", "etcd defrag"],
-  "Get credentials and images": ["kubeconfig", "talosconfig", "renew", "download-image"],
+  Repository: ["init", "migrate", "uninstall"],
+  Configs: ["render", "validate", "schematic", "redact"],
+  Cluster: ["health", "history", "upgrade-k8s", "lock", "unlock"],
+  Nodes: ["join", "replace", "rollback", "reset", "shutdown"],
+  Provisioning: ["bootstrap", "restore", "reset-cluster", "download-image"],
+  etcd: ["etcd status", "etcd snapshot", "etcd snapshots", "etcd defrag"],
+  Credentials: ["kubeconfig", "talosconfig", "renew"],
+  Other: ["completion", "help"],
 };

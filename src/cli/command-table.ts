@@ -12,7 +12,10 @@ export const globalOptions: readonly OptionSpec[] = [
   { flags: "--cluster <name>", description: "cluster name; required if the settings have several clusters" },
   { flags: "--talosconfig <file>", description: "Talos client config (default: $TALOSCONFIG or ~/.talos/config)" },
   { flags: "--context <name>", description: "talosconfig context (default: from the settings, else the active one)" },
-  { flags: "--trust-branch", description: "let this branch's settings and files choose programs and hosts" },
+  {
+    flags: "--trust-branch",
+    description: "allow this branch to run its own programs and send credentials to its own hosts",
+  },
   { flags: "--json", description: "print results and errors as JSON" },
   { flags: "--no-color", description: "disable colors, like NO_COLOR" },
   { flags: "--verbose", description: "print progress lines and stack traces" },
@@ -34,46 +37,56 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     name: "setup",
     summary: "set up a repository: settings, workflows, environment and secrets",
     description:
-      "Asks for the runner, who approves, when the nodes change, and who is told. After you confirm, it opens a pull request and runs doctor.",
+      "Asks about the runner, reviewers, automatic sync, backups and notifications. After you confirm, it configures the repository, opens a pull request and runs doctor.",
     options: [
       {
         flags: "--runner <label>",
-        description:
-          "runner label, scale set name, tailscale, or none for diffs only (default: the one that you have, else talos)",
+        description: "runner label, scale set name, tailscale, or none for diffs only (default: unchanged, or talos)",
       },
       {
         flags: "--reviewers <names>",
-        description: "who approves: none, me, comment, or logins and teams (default: the current ones, else none)",
+        description: "who approves: none, me, comment, or logins and teams (default: unchanged, or none)",
       },
       {
         flags: "--on-merge <action>",
-        description: "sync lets the nodes follow the default branch; or ask, plan (default: the current one)",
+        description: "what a merge does: sync automatically, ask for confirmation, or only plan (default: unchanged)",
         choices: ["plan", "ask", "sync"],
       },
       {
         flags: "--window <time>",
-        description: "when a sync may reboot nodes: any, or as in 'sun 02:00-05:00 UTC' (default: the current windows)",
+        description:
+          "maintenance window for reboots: any, or a time such as 'sun 02:00-05:00 UTC' (default: unchanged)",
       },
       {
         flags: "--downtime <answer>",
-        description: "yes lets a sync reboot the only control plane node (default: the current answer, else no)",
+        description: "whether a sync may reboot the only control plane node: yes or no (default: unchanged, or no)",
         choices: ["yes", "no"],
       },
       {
         flags: "--renovate <action>",
-        description: "merge patch releases, propose them, or none for no rules (default: the current one, else none)",
+        description: "merge patch releases, propose them, or none for no rules (default: unchanged, or none)",
         choices: ["merge", "propose", "none"],
       },
-      { flags: "--phone <service>", description: "add ntfy, discord or slack for messages (default: none)" },
+      { flags: "--phone <service>", description: "also send notifications to ntfy, discord or slack (default: none)" },
       {
         flags: "--backups <place>",
-        description: "a bucket's URL, artifact or none (default: artifact at the first setup)",
+        description:
+          "where to store etcd backups: a bucket URL, artifact or none (default: artifact on the first setup)",
       },
-      { flags: "--bot <app>", description: "new to register an App, an App's ID, or none (default: the current one)" },
-      { flags: "--bot-url <url>", description: "the bot's public URL for webhooks (default: it only polls GitHub)" },
+      {
+        flags: "--bot <app>",
+        description: "the bot's GitHub App: new to register one, an existing App ID, or none (default: unchanged)",
+      },
+      {
+        flags: "--bot-url <url>",
+        description: "the bot's public URL for webhooks (default: no webhook; the bot polls GitHub)",
+      },
       { flags: "--compose", description: "prepare a runner, and the bot if you have one, for Docker Compose" },
-      { flags: "--action <owner/name@ref>", description: "the talos-chatops that workflows use (default: this one)" },
-      { flags: "--no-secrets", description: "create no secrets, because you add them yourself" },
+      {
+        flags: "--action <owner/name@ref>",
+        description: "the action that the workflows use (default: the same version as this CLI)",
+      },
+      { flags: "--no-secrets", description: "skip creating secrets, so that you can add them manually" },
       ...githubOptions,
       { flags: "--dry-run", description: "show the steps and the diff, without changing anything" },
       { flags: "-y, --yes", description: "accept the defaults, and don't ask for confirmation" },
@@ -89,9 +102,9 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     risk: "destroy",
     summary: "remove talos-chatops from the repository, the clusters and the nodes",
     description:
-      "Shows what setup and operations have left, and removes it after you confirm. Keeps backups, and all that it didn't create.",
+      "Lists the resources that talos-chatops created, and removes them after you confirm. Backups and your own resources are kept.",
     options: [
-      { flags: "--skip-unreachable", description: "go on without the clusters that can't be read" },
+      { flags: "--skip-unreachable", description: "skip clusters that are unreachable" },
       ...githubOptions,
       { flags: "--dry-run", description: "show the steps without changing anything" },
       { flags: "-y, --yes", description: "don't ask for confirmation" },
@@ -105,10 +118,11 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
   {
     name: "migrate",
     summary: "convert talhelper or single-document configs for Talos 1.14",
-    description: "Converts the files, and proves that each node keeps its config. Writes nothing if the proof fails.",
+    description:
+      "Converts the files and verifies that each node's rendered config is unchanged. Nothing is written if the verification fails.",
     args: [{ name: "[talconfig]", description: "path of talconfig.yaml (default: the only one in the repository)" }],
     options: [
-      { flags: "--check", description: "run only the proof, and write nothing" },
+      { flags: "--check", description: "verify the conversion without writing files" },
       { flags: "--offline", description: "don't compare with the live nodes" },
       { flags: "--pull-request", description: "convert the default branch on GitHub, and open a pull request" },
       { flags: "--env-file <file>", description: "talhelper's variables (default: talenv*.yaml)", repeatable: true },
@@ -224,9 +238,9 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
   ...operationCommands,
   {
     name: "renew",
-    summary: "renew the talosconfig of the workflows, and your own",
+    summary: "renew the workflows' talosconfig and your local talosconfig",
     description:
-      "Signs a certificate with the Talos CA from the repository's secrets, so it also works after the expiry.\nExit code: 0 on success, 1 for an error, 2 with --dry-run or if a step is left for you.",
+      "Signs a certificate with the Talos CA from the repository's secrets, so it also works after the old certificate has expired.\nExit code: 0 on success, 1 for an error, 2 with --dry-run or if a manual step remains.",
     options: [
       ...githubOptions,
       { flags: "--dry-run", description: "show the steps without changing anything" },
@@ -234,7 +248,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     ],
     examples: [
       { line: "renew", does: "replace the secret TALOSCONFIG in every environment" },
-      { line: "renew --dry-run", does: "only try whether a node accepts a new certificate" },
+      { line: "renew --dry-run", does: "only test whether a node accepts a new certificate" },
     ],
     load: () => import("./commands/renew.ts"),
   },
@@ -247,7 +261,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
       ...githubOptions,
       { flags: "--offline", description: "don't contact the nodes" },
       { flags: "--strict", description: "count warnings as errors" },
-      { flags: "--notify", description: "send a test message to each target under notifications" },
+      { flags: "--notify", description: "send a test notification to each configured target" },
     ],
     examples: [
       { line: "doctor", does: "run every check that your credentials allow" },
@@ -276,7 +290,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     description:
       "Reads the recipes of just, Task, Make and mise without running them. Then renders every node and lists what is missing.\nIf it can't build the configs, it writes only the versions, and reads the nodes from your talosconfig's cluster.",
     options: [
-      { flags: "--force", description: "in existing settings, also replace paths and variables that still fit" },
+      { flags: "--force", description: "overwrite existing paths and variables, even if they are still valid" },
       { flags: "--dry-run", description: "print the file or its diff instead of writing it" },
     ],
     examples: [

@@ -20,24 +20,33 @@ const commands: Habits = [
   [["check"], "Run `talos-chatops health` for the cluster, or `talos-chatops doctor` for the setup."],
   [["events"], "For past operations, run `talos-chatops history`. For a node's events, use talosctl."],
   [["install"], "To set up a repository, run `talos-chatops setup`."],
-  [["suspend"], "To keep all operations from starting, run `talos-chatops lock`."],
+  [["suspend"], "To block new operations, run `talos-chatops lock`."],
   [["resume"], "Run `talos-chatops continue` to resume an operation, or `talos-chatops unlock` to release a lock."],
   [["config"], "Choose a talosconfig with --talosconfig and --context. To edit one, use talosctl."],
-  [["cordon", "uncordon", "drain"], "Use kubectl. Commands such as `reboot` drain and uncordon the node themselves."],
-  [["logs", "dmesg", "dashboard", "service", "services", "containers", "top"], "Use talosctl to look into a node."],
+  [
+    ["cordon", "uncordon", "drain"],
+    "Use kubectl. Commands such as `reboot` drain and uncordon the node automatically.",
+  ],
+  [["logs", "dmesg", "dashboard", "service", "services", "containers", "top"], "Use talosctl to inspect a node."],
 ];
 
 const options: Habits = [
   [["-o", "--output"], "For JSON, use --json. There is no other output format."],
   [["-e", "--endpoints"], "The endpoints come from the talosconfig. Choose one with --talosconfig or --context."],
   [["--file", "--filename", "-p", "--patch", "--config-patch"], "Configs come from the repository. Edit its files."],
-  [["-f"], "Leave it out. Configs come from the repository, and a refusal names the option that overrides it."],
-  [["-A", "--all"], "Where a command takes nodes, the argument `all` selects every node."],
+  [
+    ["-f"],
+    "Remove this option. Configs come from the repository. If a check blocks the command, the error shows how to override it.",
+  ],
+  [["-A", "--all"], "To select every node, pass `all` as the node argument."],
   [["--image"], "Only `upgrade` takes an image. For other commands, change the version in the repository."],
   [["-i", "--insecure"], "For a machine in maintenance mode, run `talos-chatops join <node>`."],
-  [["--to"], "Give the version as an argument, such as `talos-chatops upgrade-k8s v1.35.3`."],
-  [["--force"], "Leave it out. If a check refuses, its hint names the option that overrides it."],
-  [["--wait", "-w", "--watch"], "Leave it out. A command that changes nodes always waits, and shows its progress."],
+  [["--to"], "Pass the version as an argument, such as `talos-chatops upgrade-k8s v1.35.3`."],
+  [["--force"], "Remove this option. If a check blocks the command, the error shows how to override it."],
+  [
+    ["--wait", "-w", "--watch"],
+    "Remove this option. A command that changes nodes always waits, and shows its progress.",
+  ],
   [["-m"], "Use --mode."],
   [["-v", "--debug"], "Use --verbose for more output, or --version for the version."],
 ];
@@ -62,8 +71,8 @@ export function explainOption(word: string, command: CliCommandSpec | undefined)
 
 function explainNodes({ name, args = [] }: CliCommandSpec): string {
   const takesNodes = args.some((arg) => arg.name.includes("node"));
-  if (!takesNodes) return `Leave it out, because ${name} takes no node.`;
-  return `Name the node as an argument: \`talos-chatops ${name} <node>\`.`;
+  if (!takesNodes) return `Remove this option: ${name} doesn't take a node.`;
+  return `Pass the node as an argument: \`talos-chatops ${name} <node>\`.`;
 }
 
 function lookUp(habits: Habits, word: string): string | undefined {

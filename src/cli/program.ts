@@ -6,7 +6,7 @@ import { guessCommand } from "../chatops/guess-command.ts";
 import { translateRecipe } from "../chatops/translate-recipe.ts";
 import { shellLine } from "../report/complete-hint.ts";
 import { UserError } from "../shared/errors.ts";
-import { commandGroups } from "./command-groups.ts";
+import { commandGroups, commonCommands } from "./command-groups.ts";
 import { cliCommandTable, globalOptions } from "./command-table.ts";
 import { explainCommand, explainOption, leadingOptions } from "./explain-habit.ts";
 import { type CliCommandSpec, type CommandCall, commandOptions, type OptionSpec } from "./terminal/command.ts";
@@ -131,41 +131,35 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
       showGlobalOptions: true,
       // Not a real option: commander would also consume it in `upgrade all --version v1.13.9`.
       visibleOptions: (command) => [versionOption, ...new Help().visibleOptions(command)],
-      formatHelp: formatCommandsFirst,
+      formatHelp: formatOverview,
     })
-    .addHelpText("after", "\nSettings: docs/reference/settings.md. Commands: docs/reference/cli.md.");
+    .addHelpText(
+      "after",
+      "\nRun `talos-chatops <command> --help` for details and examples.\nReference: docs/reference/cli.md and docs/reference/settings.md",
+    );
   for (const option of globalOptions) program.addOption(toOption(option));
 
-  for (const [heading, specs] of groupCommands()) {
-    program.commandsGroup(`${heading}:`);
-    for (const spec of specs) program.addCommand(buildCommand(spec, onCall));
-  }
+  for (const spec of cliCommandTable) program.addCommand(buildCommand(spec, onCall));
   return program.helpCommand("help [command]", "show help for a command");
 }
 
-/** commander puts the options before the commands, and has no setting for the order. */
-function formatCommandsFirst(command: Command, help: Help): string {
-  const sections = new Help().formatHelp(command, help).trimEnd().split("\n\n");
-  const isOptions = (section: string) => section.startsWith("Options:");
-  return `${[...sections.filter((section) => !isOptions(section)), ...sections.filter(isOptions)].join("\n\n")}\n`;
-}
+/** Formats the top-level help: the common commands, the names of all other commands, and the global options. */
+function formatOverview(program: Command, help: Help): string {
+  const table = (heading: string, rows: readonly (readonly [term: string, text: string])[]) => {
+    const width = Math.max(...rows.map(([term]) => term.length));
+    return [heading, ...rows.map(([term, text]) => help.formatItem(term, width, text, help))].join("\n");
+  };
+  const common = commonCommands.map((name) => [name, findSpec(name)?.summary ?? ""] as const);
+  const others = Object.entries(commandGroups).map(([group, names]) => [`${group}:`, names.join(", ")] as const);
+  const options = help.visibleOptions(program).map(({ flags, description }) => [flags, description] as const);
 
-function groupCommands(): ReadonlyMap<string, readonly CliCommandSpec[]> {
-  const groups = new Map<string, readonly CliCommandSpec[]>();
-  for (const [heading, names] of Object.entries(commandGroups)) {
-    const specs = names.flatMap((name) => cliCommandTable.filter((spec) => spec.name === name));
-    groups.set(heading, specs);
-  }
-
-  const grouped = [...groups.values()].flat();
-  const others = cliCommandTable.filter((spec) => !grouped.includes(spec));
-  return groups.set("Other commands", others);
+  const sections = [table("Common commands:", common), table("More commands:", others), table("Options:", options)];
+  return `Usage: ${help.commandUsage(program)}\n\n${program.description()}\n\n${sections.join("\n\n")}\n`;
 }
 
 function buildCommand(spec: CliCommandSpec, onCall: (invocation: Invocation) => void): Command {
   const command = new Command(spec.name)
     .aliases(spec.aliases ?? [])
-    .summary(spec.summary)
     .description(spec.description)
     .configureHelp({ showGlobalOptions: true });
 
@@ -184,7 +178,10 @@ function buildCommand(spec: CliCommandSpec, onCall: (invocation: Invocation) => 
 /** `render node-1 -o yaml` would write the config to a file named `yaml`, and print nothing. */
 function refuseFormatAsFile(output: string | undefined): void {
   if (output !== "json" && output !== "yaml") return;
-  throw usageError(`--output takes a path, not the format ${output}`, `Leave it out, or write ./${output} for a path.`);
+  throw usageError(
+    `--output takes a path, not the format ${output}`,
+    `Remove the option, or use ./${output} if you mean a file.`,
+  );
 }
 
 /** Converts an option for commander. */

@@ -6,7 +6,7 @@ describe("talos-chatops", () => {
   test("prints usage on stderr without a command", async () => {
     const { code, stdout, stderr } = await runCli([]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: "" });
-    for (const { name } of cliCommandTable) expect(stderr).toMatch(new RegExp(`^ {2}${name}[ |]`, "m"));
+    for (const { name } of cliCommandTable) expect(stderr).toMatch(new RegExp(`^ {2}${name} |[:,] +${name}(,|$)`, "m"));
   });
 
   test("shows help on stdout", async () => {

@@ -13,7 +13,7 @@ it.each([
   ["upgrade -n node-1", "`talos-chatops upgrade <node>`"],
   ["upgrade --nodes node-1", "`talos-chatops upgrade <node>`"],
   ["-n node-1 -e node-2 reboot", "`talos-chatops reboot <node>`"],
-  ["health -n node-1", "takes no node"],
+  ["health -n node-1", "doesn't take a node"],
   ["status -A", "`all`"],
   ["apply node-1 -f node-1.yaml", "repository"],
   ["apply node-1 --dry-run=client", "--dry-run without a value"],

@@ -3,11 +3,15 @@ import { cliCommandTable } from "../../src/cli/command-table.ts";
 import { callCli } from "../support/call-cli.ts";
 
 describe("talos-chatops", () => {
-  test("groups the commands in its help", async () => {
+  test("describes the common commands first, and then lists every other command by name", async () => {
     const { stdout } = await callCli(["--help"]);
-    expect(stdout).toMatch(/^Change a cluster:\n {2}sync /m);
-    expect(stdout).toMatch(/^Other commands:\n {2}completion .*\n {2}help /m);
-    expect(stdout.match(/^\S.*:$/gm)?.at(-1)).toBe("Options:");
+    const [, , common = "", more = ""] = stdout.split("\n\n");
+    const described = common.match(/(?<=^ {2})\S+(?= +\w)/gm) ?? [];
+    const listed = [...more.matchAll(/: +(.+)/g)].flatMap(([, names = ""]) => names.split(", "));
+
+    expect(stdout.match(/^\S.*:$/gm)).toEqual(["Common commands:", "More commands:", "Options:"]);
+    expect(described.join(" ")).toBe("setup doctor status diff sync apply upgrade reboot continue abort");
+    expect([...described, ...listed].sort()).toEqual([...cliCommandTable.map(({ name }) => name), "help"].sort());
   });
 
   test.each(cliCommandTable)(

@@ -164,7 +164,7 @@ describe("talos-chatops migrate, from talhelper", () => {
       small("patches:\n- '@gone.yaml'\n- '@/etc/passwd'"),
       /no such file .*:7\).*outside the repository .*:8\)/s,
     ],
-    ["Talos 1.14", edited(talenv, "v1.13", "v1.14"), /no released form.*talconfig.yaml:2/],
+    ["Talos 1.14", edited(talenv, "v1.13", "v1.14"), /No talhelper release.*talconfig.yaml:2/],
     ["a template", small("patches:\n- |\n  debug: {{ .ConfigDebug }}"), /this template .*talconfig.yaml:8/],
     ["an invalid config", small("patches:\n- |\n  machine: { sysctl: {} }"), /sysctl.*talconfig.yaml:8/],
     [
@@ -176,7 +176,7 @@ describe("talos-chatops migrate, from talhelper", () => {
     ["a secret as a key", small("patches:\n- |\n  machine: { sysctls: { $DOMAIN: a } }"), /key.*talconfig.yaml:8/],
     ["folded text with indentation", small("domain: >\n  a\n    b"), /adds empty lines.*talconfig.yaml:6/],
     ["a leading empty line", small('controlPlane: { nodeAnnotations: { a: "\\nb" } }'), /drop the empty line.*:6/],
-    ["a number as a key", small("controlPlane: { nodeLabels: { 1.0: a } }"), /respell this key.*:6/],
+    ["a number as a key", small("controlPlane: { nodeLabels: { 1.0: a } }"), /rewrite this key.*:6/],
     ["a file that Git ignores", { ...small(), ".gitignore": "talenv.yaml" }, /Git ignores talos\/talenv.yaml/],
   ])("refuses %s, and writes nothing", async (_, files, message) => {
     const root = await temporaryFolder(files);

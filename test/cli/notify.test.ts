@@ -57,7 +57,7 @@ describe("talos-chatops doctor --notify", () => {
   test("fails without a target", async () => {
     const { doctor } = await open("[]");
 
-    const lines = ["error: The cluster main has no target for a test message"];
+    const lines = ["error: The cluster main has no notification targets to test"];
     expect(await doctor({}, "--offline", "--notify")).toEqual({ code: 1, lines });
   });
 

@@ -51,12 +51,12 @@ test("the rule for a reviewer lets an app's update through, and says what it sto
   expect([setup.code, doctor.code]).toEqual([0, 0]);
   // Both come before the first change.
   const stops = describeStops("main", { reviewsAll: false });
-  const [beforeChanges] = setup.text.split(" done: ");
+  const [beforeChanges] = setup.text.split(" Completed ");
   expect(setup.text).toContain(runnerRoles);
   expect(beforeChanges).toContain(stops);
   expect(beforeChanges).toMatch(/\.github\/, .*bootstrap\/, .*talos\//);
   expect(doctor.text).toContain(stops);
-  expect(beforeChanges).toMatch(/ Note [^.]*merge[^.]*admin/);
+  expect(beforeChanges).toMatch(/ Security [^.]*merge[^.]*control/);
   expect(doctor.text).toContain(mergersAreAdmins.message);
   expect(doctor.text).toContain("(runner_privileged)");
 

@@ -70,13 +70,13 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
     line: string,
     variables: Readonly<Record<string, string>> = {},
     answers?: readonly string[],
-    watch: Watch = { onOutput: browser },
+    watch: Watch = {},
   ) =>
     runCommand(
       `setup --action tools/talos-chatops@${action.branches.get("main")} ${line}`,
       root,
       { ...environment, ...variables },
-      { answers, ...watch },
+      { answers, onOutput: browser, ...watch },
     );
   const cli = (line: string) => runCommand(line, root, environment);
   const doctor = () => cli("doctor");
@@ -97,6 +97,8 @@ interface Watch {
   /** Gets each piece of output. By default, the repository's owner registers and installs each App that `setup` asks for. */
   readonly onOutput?: (text: string) => unknown;
   readonly signal?: AbortSignal;
+  /** The width of the terminal. */
+  readonly columns?: number;
 }
 
 interface Answers {
@@ -108,7 +110,7 @@ async function runCommand(
   line: string,
   directory: string,
   environment: Record<string, string>,
-  { answers, onOutput, signal = calm.signal }: Watch & Answers = {},
+  { answers, onOutput, columns, signal = calm.signal }: Watch & Answers = {},
 ) {
   const invocation = readCommandLine(line.trim().split(" "), 100);
   if (invocation.kind !== "run") throw new Error(invocation.text);
@@ -123,7 +125,7 @@ async function runCommand(
     if (String(chunk).endsWith(": ")) stdin.push(left.length > 0 ? `${left.shift()}\n` : null);
     done();
   };
-  const stdout = Object.assign(new Writable({ write }), { isTTY });
+  const stdout = Object.assign(new Writable({ write }), { isTTY, columns });
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
   const { run } = await invocation.command.load();
   await run({ ...invocation, output, environment, directory, stdin, signal, deferInterrupt: () => calm.signal });

@@ -88,7 +88,7 @@ async function detectPairs(call: CommandCall, revisions: Revisions) {
 
   throw new UserError(`Cannot write ${pairs.length} clusters as one JSON plan`, {
     code: "cluster_unknown",
-    hint: `Name one of ${pairs.map(({ cluster }) => cluster.name).join(", ")} with --cluster.`,
+    hint: `Select one of ${pairs.map(({ cluster }) => cluster.name).join(", ")} with --cluster.`,
   });
 }
 

@@ -40,7 +40,7 @@ async function chooseImage(call: CommandCall): Promise<BootImage> {
   if (images[0] !== undefined && images.length === 1) return images[0];
   throw new UserError(`Cannot choose an image: the nodes use ${images.length} different ones`, {
     code: "input_invalid",
-    hint: `Name a node. Grouped by image: ${images.map(({ nodes }) => shortList(nodes, 3)).join("; ")}.`,
+    hint: `Specify a node. Grouped by image: ${images.map(({ nodes }) => shortList(nodes, 3)).join("; ")}.`,
   });
 }
 

@@ -137,7 +137,7 @@ function showSettings(call: CommandCall, { path, old }: SettingsFile, { text, ne
     if (!isDryRun) output.say(logText(text));
     output.write(isDryRun ? text : `wrote ${path}\n`);
   } else if (old === text) {
-    output.write(`${path} is unchanged. init sees a new file only after git add.\n`);
+    output.write(`${path} is unchanged. To include new files, run git add first.\n`);
   } else {
     showUpdate(call, { path, old, text });
   }

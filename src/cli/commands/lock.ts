@@ -29,7 +29,7 @@ export async function runLock(call: CommandCall): Promise<ExitCode> {
 export async function runUnlock(call: CommandCall): Promise<ExitCode> {
   return withLock(call, "unlock", async (lock, options) => {
     const state = await watchLock(lock, options);
-    if (state.kind === "free") return { text: "It was not locked", data: { locked: false } };
+    if (state.kind === "free") return { text: "The cluster was not locked", data: { locked: false } };
 
     call.output.say(logText(describeLock(state)));
     // No prompt for a running operation: unlock() refuses it anyway.

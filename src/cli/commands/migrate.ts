@@ -136,7 +136,7 @@ async function convert(call: CommandCall, { root, files }: Repository, remarks: 
   if (other !== undefined)
     throw new UserError(`Cannot choose between ${found.join(", ")}`, {
       code: "input_invalid",
-      hint: `Name one, such as: talos-chatops migrate ${file}`,
+      hint: `Specify the file, for example: talos-chatops migrate ${file}`,
     });
 
   const settings = await readSettings(files, { path: settingsPath(call, root) }).catch(ignoreUserError);

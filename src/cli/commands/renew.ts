@@ -9,7 +9,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output } = call;
   const steps = await planRenewal(call, await readSetupState(call, "renew"));
   const { changes = [], todo = [] } = Object.groupBy(steps, ({ apply }) => (apply ? "changes" : "todo"));
-  output.say(formatSteps(call, "renew will:", changes) || "renew can change nothing.\n");
+  output.say(formatSteps(call, "renew will:", changes) || "renew cannot make any changes automatically.\n");
 
   const isDryRun = options.flag("dryRun");
   if (changes.length > 0 && !isDryRun) {
@@ -18,6 +18,6 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   }
 
   if (output.json) output.writeJson({ version: 1, kind: "renew", changes, todo });
-  else output.write(formatSteps(call, "Left for you:", todo));
+  else output.write(formatSteps(call, "Next steps:", todo));
   return isDryRun || todo.length > 0 ? 2 : 0;
 }

@@ -54,12 +54,13 @@ async function checkSetup(
   const findings = [...verified.flat(), ...examined.filter((finding) => finding.severity !== "ok" && !isSaid(finding))];
 
   const problems = findings.filter(({ severity }) => severity !== "ok");
-  if (!output.json) output.write(formatResult(findings, proposed ? "doctor, after the merge" : "doctor", call));
+  if (!output.json)
+    output.write(formatResult(findings, proposed ? "doctor (as if the pull request were merged)" : "doctor", call));
 
-  const fix = problems.length > 0 && { title: "Settle what doctor has found", manual: "See above." };
+  const fix = problems.length > 0 && { title: "Resolve the problems that doctor found (see above)", manual: "" };
   const merge = proposed && {
     title: `Merge ${proposed.url}`,
-    manual: checksRunner ? "A comment there then says whether the runner is ready." : "",
+    manual: checksRunner ? "The first workflow run then comments on whether the runner is ready." : "",
   };
   const confirmBot = access && settings.bot && { title: "Confirm that the bot is running", manual: howToConfirmBot };
   const last = [fix, start && { ...start, manual: "" }, merge, confirmBot].filter((step) => !!step);
@@ -77,6 +78,6 @@ function formatResult(findings: readonly Finding[], heading: string, { output }:
 function report(call: CommandCall, steps: readonly SetupStep[], result: object): 0 {
   const { changes = [], todo = [] } = Object.groupBy(steps, ({ apply }) => (apply ? "changes" : "todo"));
   if (call.output.json) call.output.writeJson({ version: 1, kind: "setup", changes, todo, ...result });
-  else call.output.write(formatSteps(call, "Left for you:", todo));
+  else call.output.write(formatSteps(call, "Next steps:", todo));
   return 0;
 }

@@ -25,11 +25,11 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
   const { kept, unread } = plan;
   const { changes = [], todo = [] } = Object.groupBy(plan.steps, ({ apply }) => (apply ? "changes" : "todo"));
 
-  if (state.remote) output.say(`Repository  ${state.clients.repository}, as ${state.remote.login}\n`);
+  if (state.remote) output.say(`Repository  ${state.clients.repository} (logged in as ${state.remote.login})\n`);
   const sections = [
-    formatSteps(call, "uninstall will:", changes) || "uninstall has found nothing to remove.\n",
-    formatSteps(call, "It keeps:", kept),
-    formatSteps(call, "It couldn't check:", unread),
+    formatSteps(call, "uninstall will:", changes) || "uninstall found nothing to remove.\n",
+    formatSteps(call, "uninstall will keep:", kept),
+    formatSteps(call, "Could not be checked:", unread),
   ];
   output.say(sections.filter(Boolean).join("\n"));
 
@@ -51,7 +51,7 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
       todo: left,
       pullRequest,
     });
-  else output.write(formatSteps(call, "Left for you:", left));
+  else output.write(formatSteps(call, "Next steps:", left));
   return unread.length > 0 ? 2 : 0;
 }
 
@@ -63,7 +63,7 @@ function planMerge(call: CommandCall, pullRequest: string | undefined): readonly
     { title: "Review and merge the pull request", manual: pullRequest },
     {
       title: "After the merge, run uninstall again",
-      manual: "It deletes the branch of the pull request, and whatever had to wait:",
+      manual: "This deletes the pull request's branch and everything that was needed until the merge:",
       command: formatCommandLine(call, "uninstall", ...skips),
     },
   ];

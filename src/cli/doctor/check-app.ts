@@ -12,12 +12,12 @@ const { ok, unknown, warning, error } = findingsOf("app");
 /** The bot stores nothing on GitHub, so only a reply shows that it is running. */
 export const howToConfirmBot = "Comment `/talos help` on a pull request. A running bot replies within seconds.";
 
-export const botUnknown = unknown("bot_unknown", "Cannot tell whether the bot is running", howToConfirmBot);
+export const botUnknown = unknown("bot_unknown", "Cannot determine whether the bot is running", howToConfirmBot);
 
 /** Checks that the App is the one in the settings, has what it needs, and has no further permission. */
 export function* checkApp(app: App, settingsApp: number | undefined, account: Account): Findings {
   if (settingsApp !== undefined && settingsApp !== app.id) {
-    const message = `The settings name App ${settingsApp}, but the key belongs to App ${app.id} (${app.slug}): its bot ignores this repository`;
+    const message = `The settings specify App ${settingsApp}, but the key belongs to App ${app.id} (${app.slug}), so the bot ignores this repository`;
     yield error("app_mismatch", message, `Set \`bot.appId\` to ${app.id} on the default branch, or use the other key.`);
   }
   yield* orElse(checkPermissions(app, account), ok("app_ok", `${app.slug} has the permissions that it needs`));
@@ -27,7 +27,7 @@ function* checkPermissions({ permissions, settingsUrl }: App, account: Account):
   const page = `${settingsUrl}/permissions`;
   for (const { name, access, why } of permissionsFor(permissionNeeds, account)) {
     if (isEnough(permissions[name], access)) continue;
-    const message = `The App lacks the permission ${name}: ${access} (${why})`;
+    const message = `The App is missing the permission ${name}: ${access} (${why})`;
     yield error("app_permission", message, `Add it at ${page}, then accept it for the installation.`);
   }
 
@@ -61,7 +61,11 @@ export function* checkInstallation(lookup: Lookup<Installation>, app: App, repos
   const needs = permissionsFor(permissionNeeds, { isOrganization: !isPersonal });
   const hasUnaccepted = needs.some(({ name }) => app.permissions[name] && permissions[name] !== app.permissions[name]);
   if (hasUnaccepted) {
-    yield error("installation_outdated", "The App's new permissions aren't accepted yet", `Accept them at ${url}`);
+    yield error(
+      "installation_outdated",
+      "The App's new permissions haven't been accepted yet",
+      `Accept them at ${url}`,
+    );
   }
   if (onAll) {
     const message = `${app.slug} is installed on all current and future repositories of the account`;

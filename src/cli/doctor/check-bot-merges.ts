@@ -27,7 +27,7 @@ export async function checkBotMerges(rules: Rules, subject: Subject, options: Ab
 
     const message = `Renovate can't merge updates for the cluster ${cluster.name}: the branch ${subject.defaultBranch} requires a review of the cluster's files`;
     const hint =
-      "Run talos-chatops setup, which removes its own rule if you work alone. Change any other rule in Settings, Rules or Branches.";
+      "Run talos-chatops setup, which removes its own rule if no second reviewer is required. Edit other rules in Settings, Rules or Branches.";
     findings.push(findingsOf("credentials").warning("bot_cannot_merge", message, hint));
   }
   return findings;

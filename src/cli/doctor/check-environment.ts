@@ -43,7 +43,7 @@ function checkReviewers(
   if (reviewers.length > 0) {
     const found = ok(
       "approval_environment",
-      `Changes to the cluster ${name} need approval in ${environment} by: ${reviewers.join(", ")}`,
+      `Changes to the cluster ${name} require approval in ${environment} by: ${reviewers.join(", ")}`,
     );
     if (reviewers.length > 1 || !preventsSelfReview) return [found];
     const message = `${environment} has only one reviewer, who can't approve their own requests`;
@@ -53,8 +53,10 @@ function checkReviewers(
   const message = `Nobody can approve changes to the cluster ${name}: ${environment} has no required reviewers`;
   if (!isPrivate) return [error("reviewers_missing", message, `${page}, and add at least two required reviewers.`)];
   const fix =
-    "Run talos-chatops setup with --reviewers none, or with --reviewers comment so that a second person approves by comment.";
-  return [error("reviewers_unavailable", `${message}. Private repositories need GitHub Enterprise for them`, fix)];
+    "Run talos-chatops setup with --reviewers none, or with --reviewers comment so that a second user approves with a comment.";
+  return [
+    error("reviewers_unavailable", `${message}. In private repositories, this feature requires GitHub Enterprise`, fix),
+  ];
 }
 
 /** Checks that only the default branch can use the environment. */
@@ -78,15 +80,15 @@ export function checkBranches(
     return [error("branches_many", `Workflows on ${others.join(", ")} can also use ${environment}`, fix)];
   }
   if (branches.length === 0) {
-    return [unknown("branches_unknown", `Cannot tell which branches can use ${environment}`, fix)];
+    return [unknown("branches_unknown", `Cannot determine which branches can use ${environment}`, fix)];
   }
   return [ok("branches_limited", `Only the branch ${defaultBranch} can use the environment ${environment}`)];
 }
 
 function checkBypass(environment: string, { adminsBypass }: EnvironmentRules): readonly Finding[] {
-  const fix = `${settingsPage}, ${environment}: turn off "Allow administrators to bypass".`;
+  const fix = `${settingsPage}, ${environment}: disable "Allow administrators to bypass".`;
   if (adminsBypass === undefined) {
-    return [unknown("bypass_unknown", `Cannot tell whether administrators can bypass ${environment}`, fix)];
+    return [unknown("bypass_unknown", `Cannot determine whether administrators can bypass ${environment}`, fix)];
   }
   return adminsBypass ? [warning("bypass_open", `Administrators can bypass the review of ${environment}`, fix)] : [];
 }

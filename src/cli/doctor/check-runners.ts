@@ -7,7 +7,7 @@ const { ok, unknown, warning, error } = findingsOf("runners");
 /** GitHub doesn't register older runners. */
 const minimumVersion = "2.329.0";
 
-/** Checks that each job's labels match a runner that lives for one job, and that no runner is too old. */
+/** Checks that each job's labels match a runner that is ephemeral, and that no runner is too old. */
 export function* checkRunners(lookup: Lookup<Runners>, required: readonly (readonly string[])[]): Findings {
   if (lookup.kind !== "found") {
     const fix = "Use a token with Administration: read, or open Settings, Actions, Runners.";
@@ -28,10 +28,10 @@ export function* checkRunners(lookup: Lookup<Runners>, required: readonly (reado
 
 function* checkLifetime({ name, ephemeral }: RegisteredRunner): Findings {
   const fix =
-    "Use one-job runners (docs/guides/runners.md). Otherwise a branch can leave a program that takes the next job's credentials.";
-  if (ephemeral === false) yield error("runner_persistent", `The runner ${name} outlives its jobs`, fix);
+    "Use ephemeral runners (docs/guides/runners.md). Otherwise a job from any branch can leave a process behind that steals the next job's credentials.";
+  if (ephemeral === false) yield error("runner_persistent", `The runner ${name} is not ephemeral`, fix);
   if (ephemeral === undefined)
-    yield unknown("lifetime_unknown", `Cannot tell whether the runner ${name} lives for one job`, fix);
+    yield unknown("lifetime_unknown", `Cannot determine whether the runner ${name} is ephemeral`, fix);
 }
 
 function checkLabels(labels: string, runners: readonly RegisteredRunner[], complete: boolean): Finding {
@@ -41,10 +41,14 @@ function checkLabels(labels: string, runners: readonly RegisteredRunner[], compl
     return ok("runner_online", `Online with the labels ${labels}: ${online.map(({ name }) => name).join(", ")}`);
   }
 
-  const fix = `Register one with the labels ${labels}, or change the labels in the workflow.`;
+  const fix = `Register a runner with the labels ${labels}, or change the labels in the workflow.`;
   if (matching.length > 0 && !matching.some(({ ephemeral }) => ephemeral)) {
     const names = matching.map(({ name }) => name).join(", ");
-    return error("runner_offline", `No runner with the labels ${labels} is online: ${names}`, "Start its service.");
+    return error(
+      "runner_offline",
+      `No runner with the labels ${labels} is online: ${names}`,
+      "Start the runner's service.",
+    );
   }
   if (matching.length === 0 && /\bself-hosted\b/i.test(labels)) {
     const message = `Found no runner with the labels ${labels}, and scale sets don't have the label self-hosted`;
@@ -78,9 +82,12 @@ export function checkForkApproval(policy: Lookup<string>): Finding {
   if (policy.kind !== "found")
     return unknown(
       "forks_unknown",
-      withReason(`${risk}. This token can't see whether that needs approval`, policy),
+      withReason(`${risk}. This token can't see whether such workflows require approval`, policy),
       hint,
     );
   if (policy.value !== "all_external_contributors") return error("forks_unapproved", `${risk}, without approval`, hint);
-  return ok("forks_need_approval", "Workflows from forks need approval. Read them first: they can use your runners");
+  return ok(
+    "forks_need_approval",
+    "Workflows from forks require approval. Review them first, because they can use your runners",
+  );
 }

@@ -40,18 +40,18 @@ function* checkApprovals({ name, approvals, environment }: Cluster): Findings {
     const fix = `Add \`environment: talos-${name}\` to the cluster, or set its \`approvals\` to \`comment\`.`;
     yield error(
       "environment_unnamed",
-      `The cluster ${name} needs approval by environment reviewers, but has no environment`,
+      `The cluster ${name} requires approval from environment reviewers, but has no environment`,
       fix,
     );
   }
   if (isSolo({ approvals })) {
     yield ok(
       "approval_solo",
-      `Changes to the cluster ${name} need no approval. Destructive commands run only from the CLI`,
+      `Changes to the cluster ${name} don't require approval. Destructive commands run only from the CLI`,
     );
   } else if (approvals.change === "none") {
     const fix = "Set `approvals.change` to `environment` or `comment`.";
-    yield warning("approval_none", `Changes to the cluster ${name} need no approval`, fix);
+    yield warning("approval_none", `Changes to the cluster ${name} don't require approval`, fix);
   }
 }
 
@@ -63,8 +63,9 @@ function* checkSyncRules(cluster: Cluster): Findings {
   const decision = decidePermission({ name: "sync" }, unlistedWriter, cluster.permissions, ["controlplane", "worker"]);
   if (decision.kind === "allowed") return;
 
-  const message = `\`permissions\` limit who may run sync on the cluster ${cluster.name}, but don't apply to pushes and merges. Anyone who can write to the default branch controls the nodes, bots included`;
-  const fix = "Add a reviewer, or set `onMerge: ask`. If you trust every writer, let them all run sync.";
+  const message = `\`permissions\` limit who may run sync on the cluster ${cluster.name}, but don't apply to pushes and merges. Anyone who can push to the default branch, including bots, controls the nodes`;
+  const fix =
+    "Add a reviewer, or set `onMerge: ask`. If you trust everyone with write access, allow them all to run sync.";
   yield warning("permissions_bypassed", message, fix);
 }
 
@@ -82,7 +83,7 @@ export function* checkPeople(named: readonly NamedPeople[]): Findings {
   }
   for (const { kind, login } of named.filter(({ found }) => found === "unknown")) {
     const fix = "Use a token that can read the organization's members (`read:org`, or Members: read).";
-    yield unknown(`${kind}_unknown`, `Cannot tell whether the ${kind} ${login} in \`permissions\` exists`, fix);
+    yield unknown(`${kind}_unknown`, `Cannot determine whether the ${kind} ${login} in \`permissions\` exists`, fix);
   }
   if (named.length > 0 && named.every(({ found }) => found === true)) {
     yield ok("people_found", `All users and teams in \`permissions\` exist (${named.length})`);

@@ -37,7 +37,7 @@ export function checkWorkflows(
 
 export const diffsOnly = ok(
   "diffs_only",
-  "The workflows show only diffs. They need no environment, runner or talosconfig",
+  "The workflows only show diffs, so they don't require an environment, runner or talosconfig",
 );
 
 /** Checks whether there are workflows that use talos-chatops, and all of them are offline. */
@@ -80,7 +80,7 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
   const title = runName.replaceAll(requestInput, "");
   const namesRequest = title !== runName && /\brequest\b/.test(title);
   if (!namesRequest) {
-    const message = `The action will refuse the bot's requests: the run titles of ${path} lack the request ID`;
+    const message = `The action will refuse the bot's requests: the run titles of ${path} don't include the request ID`;
     yield error("run_name_missing", message, copy("run-name"));
   }
   if (!uses.some(isOurs)) yield error("action_missing", `${path} doesn't use talos-chatops`, copy("jobs"));
@@ -103,17 +103,17 @@ function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: bool
     yield error("pull_request_runner", message, "Delete it, and run talos-chatops setup.");
   }
   if (hasBot && triggers.includes("issue_comment")) {
-    const message = `Both ${path} and the bot answer comments: every command would start two workflow runs`;
+    const message = `Both ${path} and the bot respond to comments: every command would start two workflow runs`;
     yield error("workflow_conflict", message, "Remove the workflow or its `issue_comment` trigger.");
   }
 }
 
 function* checkJobs({ path, version, shortJobs, setsPermissions }: Workflow): Findings {
   if (version !== undefined && version < workflowVersion) {
-    yield warning("workflow_outdated", `${path} was written for an older talos-chatops`, runSetup);
+    yield warning("workflow_outdated", `${path} was written for an older version of talos-chatops`, runSetup);
   }
   for (const job of shortJobs) {
-    const message = `GitHub can end the job ${job} in ${path} while it changes a node: its time limit is lower than the action expects`;
+    const message = `GitHub may cancel the job ${job} in ${path} while it changes a node: its time limit is lower than the action expects`;
     yield error("timeout_short", message, "Give the job and the action's input the same `timeout-minutes`.");
   }
   if (!setsPermissions) {
@@ -133,8 +133,8 @@ export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
     );
   }
 
-  if (lookup.value.writes) yield warning("defaults_write", "Workflows get write access by default", fix);
-  else yield ok("defaults_read", "Workflows get read-only access by default");
+  if (lookup.value.writes) yield warning("defaults_write", "Workflows have write access by default", fix);
+  else yield ok("defaults_read", "Workflows have read-only access by default");
 }
 
 /** Reports our workflows that GitHub no longer starts. */
@@ -147,7 +147,7 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
     );
   }
 
-  const fix = "Enable it under Actions. In a public repository, GitHub disables schedules after 60 idle days.";
+  const fix = "Enable it under Actions. In a public repository, GitHub disables schedules after 60 days of inactivity.";
   for (const { path, uses } of workflows) {
     if (uses.some(isOurs) && disabled.value.includes(path))
       yield error("workflow_disabled", `${path} is disabled`, fix);
@@ -164,7 +164,7 @@ export function* checkSchedules(workflows: readonly Workflow[], clusters: readon
 
   yield warning(
     "schedule_outdated",
-    "The schedule doesn't fit the settings, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
+    "The schedule doesn't match the settings, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
     runSetup,
   );
 }

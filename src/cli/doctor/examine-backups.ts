@@ -42,7 +42,7 @@ export async function examineBackups(
   ];
   if (s3 && call.options.flag("offline")) return unchecked("--offline skips the bucket");
   if (directory && !existsSync(resolve(repository.root, directory)))
-    return unchecked("This machine lacks their folder");
+    return unchecked("The backup folder doesn't exist on this machine");
 
   try {
     const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
@@ -66,7 +66,8 @@ export function checkStored(
     .filter(({ signed }) => signed)
     .map(({ takenAt = "" }) => Date.parse(takenAt))
     .filter((time) => time <= now);
-  const hint = "Check the runs of the schedule workflow, and who can delete snapshots. Run it with the mode snapshot.";
+  const hint =
+    "Check the schedule workflow's recent runs, and who can delete snapshots. To take a snapshot now, run that workflow in snapshot mode.";
 
   const [newest] = times;
   if (newest === undefined)

@@ -36,26 +36,26 @@ const runSetup = "Run talos-chatops setup.";
 export const writersAreAdmins = {
   message:
     "Everyone with write access is a cluster admin: your GitHub plan has no environments or branch rules for private repositories, so any branch can read the secrets",
-  hint: "Give write access only to people and Apps that may own the cluster. Or upgrade to GitHub Pro or Team, and run setup again.",
+  hint: "Grant write access only to users and Apps that you trust with the cluster, or upgrade to GitHub Pro or Team, and run setup again.",
 };
 
 /** What `doctor` says about a default branch without a rule, if no command needs a second person. */
 function pushersAreAdmins(branch: string): Finding {
-  const message = `Anyone who can push to the branch ${branch} is a cluster admin, bots included`;
+  const message = `Anyone who can push to the branch ${branch}, including bots, is a cluster admin`;
   return ok("pushers_are_admins", message);
 }
 
 /** What `doctor` always says. It is no warning, because no setting changes it. */
 export const mergersAreAdmins = ok(
   "mergers_are_admins",
-  "Anyone who can merge an app is a cluster admin through Flux or Argo CD, with or without approvals",
+  "Anyone who can merge Kubernetes manifests is a cluster admin through Flux or Argo CD, with or without approvals",
 );
 
 /** Says what the rule for a branch stops. */
 export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
-  const stops = `The rule stops direct pushes to the branch ${branch}`;
+  const stops = `The rule blocks direct pushes to the branch ${branch}`;
   if (reviewsAll) return `${stops} and all of Renovate's automerge, because every pull request needs a review`;
-  return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests that change no file with a code owner need no review`;
+  return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests require a review only if they change a file that has a code owner`;
 }
 
 /** Reads the branch rules, the environments and the names of the secrets. */
@@ -119,7 +119,7 @@ function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: 
   if (rules.exempt.length > 0) {
     return warning(
       "branch_exempt",
-      `These can change the branch ${branch} alone, so they are cluster admins: ${rules.exempt.join(", ")}`,
+      `The following can change the branch ${branch} without a review, so they are cluster admins: ${rules.exempt.join(", ")}`,
       page,
     );
   }
@@ -128,10 +128,10 @@ function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: 
 }
 
 function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
-  const risk = `so writers can add a workflow to the branch ${branch} that reads the credentials`;
+  const risk = `so anyone with write access can add a workflow to the branch ${branch} that reads the credentials`;
   if (classic !== undefined && classic !== "unknown") {
-    const message = `The branch protection lacks ${classic.join(", ")}, ${risk}`;
-    return error("branch_unprotected", message, `${runSetup} Or add that in Settings, Branches.`);
+    const message = `The branch protection is missing ${classic.join(", ")}, ${risk}`;
+    return error("branch_unprotected", message, `${runSetup} Alternatively, edit the rule in Settings, Branches.`);
   }
 
   const message = `No ruleset requires a review by code owners and dismisses stale approvals, ${risk}`;
@@ -151,7 +151,8 @@ function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Wor
   const exposed = listed.value.filter((name) => credentials.includes(name));
   if (exposed.length === 0) return ok("secrets_scoped", "No credential is a repository or organization secret");
 
-  const fix = "Let setup store them in the environments. Then remove them in Settings, Secrets and variables, Actions.";
+  const fix =
+    "Run setup to store them in the environments. Then remove them in Settings, Secrets and variables, Actions.";
   return error(
     "secrets_exposed",
     `Any branch can read these repository or organization secrets: ${exposed.join(", ")}`,
@@ -183,7 +184,11 @@ function* checkUnset(listed: Lookup<readonly string[]>, place: string, { cluster
   const needed = new Set(["SOPS_AGE_KEY", ...clusters.flatMap(credentialsOf)]);
   const unset = [...needed].filter((name) => passed.includes(name) && !listed.value.includes(name));
   if (unset.length > 0)
-    yield warning("secret_unset", `The workflows use secrets that ${place} lacks: ${unset.join(", ")}`, runSetup);
+    yield warning(
+      "secret_unset",
+      `The workflows use secrets that are missing from ${place}: ${unset.join(", ")}`,
+      runSetup,
+    );
 }
 
 /**
@@ -199,6 +204,6 @@ export function checkOidc({ clusters }: Settings, branch: string, unreviewed: re
   const claims = [`ref=refs/heads/${branch}`];
   if (unreviewed.length > 0) claims.push(`environment=${[...environments].join()}`);
 
-  const fix = `Make its role require your repository, and also ${claims.join(" and ")}.`;
-  return [unknown("oidc_unknown", "Cannot tell whether Akeyless accepts logins from other branches", fix)];
+  const fix = `Restrict the Akeyless role to your repository, and also require ${claims.join(" and ")}.`;
+  return [unknown("oidc_unknown", "Cannot determine whether Akeyless accepts logins from other branches", fix)];
 }

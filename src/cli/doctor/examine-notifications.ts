@@ -20,7 +20,9 @@ export async function examineNotifications(
   const sends = call.options.flag("notify");
   if (notifications.length === 0) {
     const hint = "Add notifications to the settings. See docs/guides/notifications.md.";
-    return sends ? [error("notification_missing", `The cluster ${name} has no target for a test message`, hint)] : [];
+    return sends
+      ? [error("notification_missing", `The cluster ${name} has no notification targets to test`, hint)]
+      : [];
   }
 
   if (sends)
@@ -63,7 +65,7 @@ export async function testUrl(
 }
 
 function testNotice({ name }: Cluster): Notice {
-  const text = "You get a message like this one when an operation needs a person.";
+  const text = "This is a test. You will be notified here when action is required.";
   return { event: "test", topic: "operation", cluster: name, title: `Test for ${name}`, text };
 }
 
@@ -74,7 +76,7 @@ function toFinding({ target, problem }: NoticeDelivery, hint: string): Finding {
 }
 
 function advise({ address }: NoticeDelivery["target"], { environment }: CommandCall): string {
-  if ("service" in address) return "Check the namespace and the name under service, and that Alertmanager runs.";
+  if ("service" in address) return "Check the namespace and the name under service, and that Alertmanager is running.";
   if (environment[address.secret]?.trim()) return `Check the URL in $${address.secret}, and that the service works.`;
-  return `Set $${address.secret} in this shell to the URL that the GitHub secret has.`;
+  return `Set $${address.secret} in this shell to the same URL as the GitHub secret.`;
 }

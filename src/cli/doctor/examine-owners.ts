@@ -107,11 +107,11 @@ export function listUnowned({ needed, rules }: Ownership): readonly string[] {
 /** Reports the paths that a writer can change without a person who may approve. */
 export function* checkOwners(ownership: Ownership): Findings {
   const { path, rules, rejected, needed, owners, outsiders } = ownership;
-  const fix = `Run talos-chatops setup, or name the approvers at the end of ${path}.`;
+  const fix = `Run talos-chatops setup, or list the approvers at the end of ${path}.`;
 
   const unowned = listUnowned(ownership);
   if (unowned.length > 0) {
-    const message = `Any writer can become a cluster admin through files without a code owner in ${unowned.join(", ")}`;
+    const message = `Anyone with write access can become a cluster admin through files without a code owner in ${unowned.join(", ")}`;
     const rejection = `GitHub rejects line ${rejected.join(", ")} of ${path}. Check that each owner has write access.`;
     return yield error("owners_missing", message, rejected.length > 0 ? rejection : fix);
   }
@@ -125,8 +125,8 @@ export function* checkOwners(ownership: Ownership): Findings {
   // GitHub doesn't document this. It asks for no review if the author is the only owner of the changed files.
   const [alone] = needed.flatMap((each) => ownersOf(each, rules)).find(isOnePerson) ?? [];
   if (alone !== undefined) {
-    const message = `${alone} is the only code owner of some files, so a writer can push to a pull request of ${alone} and merge it without a review`;
-    yield warning("owner_alone", message, `Name a second owner in ${path}.`);
+    const message = `${alone} is the only code owner of some files, so anyone with write access can push to a pull request by ${alone} and merge it without a review`;
+    yield warning("owner_alone", message, `Add a second owner in ${path}.`);
   }
 }
 

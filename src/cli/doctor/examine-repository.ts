@@ -143,10 +143,8 @@ function checkBackups(cluster: Cluster): readonly Finding[] {
   }
   if (hasBackups(cluster)) return [];
 
-  const message = `The cluster ${cluster.name} has no backup: its etcd snapshots go away with the job`;
-  return [
-    warning("backup_missing", message, "Run talos-chatops setup --backups with a bucket's URL, or with artifact."),
-  ];
+  const message = `The cluster ${cluster.name} has no backup: its etcd snapshots are deleted when the job ends`;
+  return [warning("backup_missing", message, "Run talos-chatops setup --backups with a bucket URL, or with artifact.")];
 }
 
 function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] {

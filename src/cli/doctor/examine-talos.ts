@@ -81,7 +81,8 @@ function checkRole(cluster: string, context: string, roles: readonly string[]): 
 const dueDays = 7;
 
 function checkExpiry(cluster: string, { daysLeft, shortLived = false }: TalosAccess): readonly Finding[] {
-  if (shortLived) return [ok("certificate_renewed", `The certificate for ${cluster} is short-lived and renewed`)];
+  if (shortLived)
+    return [ok("certificate_renewed", `The certificate for ${cluster} is short-lived and renewed automatically`)];
 
   const message = `The certificate for ${cluster} expires in ${daysLeft} days`;
   const fix = `Run ${renewCommand}.`;

@@ -12,6 +12,6 @@ export async function askForAddresses(proposal: Proposal, context: RenderContext
   const names = nodes.flatMap(({ name, hasUnreadAddress }) => (hasUnreadAddress ? name : []));
   if (names.length === 0) return proposal;
 
-  const question = `Cannot read the address of ${names.join(", ")} in ${cluster.config.base}, so each is contacted by its name. If that name doesn't lead to the node, list all nodes under nodes, and set address.`;
+  const question = `Cannot read the address of ${names.join(", ")} in ${cluster.config.base}, so the node name is used instead. If the name doesn't resolve to the node, list all nodes under nodes, and set address.`;
   return { ...proposal, config: { ...proposal.config, todo: [...(proposal.config.todo ?? []), question] } };
 }

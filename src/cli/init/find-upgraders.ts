@@ -22,7 +22,8 @@ const upgraders = [
 const omniNote = {
   code: "other_upgrader",
   severity: "warning",
-  message: "Omni seems to manage this cluster. It sets the nodes' configs and versions, and would undo our changes",
+  message:
+    "Omni seems to manage this cluster. It sets the nodes' configs and versions, and would undo changes made by talos-chatops",
   hint: "Commands that change a node are refused while Omni manages it. Offline diffs work.",
 } as const;
 
@@ -55,7 +56,7 @@ function noteControllers(texts: Texts): readonly UpgraderNote[] {
     if (name === "Omni") return [{ ...omniNote, location: { file } }];
 
     const message = `${name} also upgrades nodes (${file}). It ignores the lock, so two nodes can go down at once`;
-    const hint = `Turn off the upgrades of ${name} before talos-chatops changes a node. Diffs are safe.`;
+    const hint = `Disable upgrades in ${name} before talos-chatops changes a node. Diffs are safe.`;
     return [{ code: "other_upgrader", severity: "warning", message, hint, controller: name }];
   });
 }

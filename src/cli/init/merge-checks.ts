@@ -28,12 +28,12 @@ export function mergeChecks(lists: readonly CheckList[]) {
   const files = new Set(
     lists.filter((list) => list.checks.some((check) => hasCheck(checks, check))).map(({ file }) => file),
   );
-  const sources = [...files].map((file) => `Checks come from ${file}.`);
+  const sources = [...files].map((file) => `Health checks were imported from ${file}.`);
   const scope = checks.some(({ guards }) => guards === undefined) ? [widerScope] : [];
   return { checks, remarks: [...sources, ...scope, ...lists.flatMap((list) => describeDifferences(list, checks))] };
 }
 
-const widerScope = "Unlike in tuppr, a check also holds back config changes, unless it has `guards: reboots`.";
+const widerScope = "Unlike in tuppr, a check also blocks config changes, unless it has `guards: reboots`.";
 
 function describeDifferences({ file, kind, checks: own }: CheckList, merged: readonly HealthCheck[]) {
   const lost = own.filter((check) => !hasCheck(merged, check));
@@ -43,7 +43,7 @@ function describeDifferences({ file, kind, checks: own }: CheckList, merged: rea
   const remarks: string[] = [];
   if (lost.length > 0) {
     remarks.push(
-      `Not carried over: the check of ${listKinds(lost)} in ${file}. It differs from the TalosUpgrade's check, which ${upgrades} now use too.`,
+      `Not imported: the check of ${listKinds(lost)} in ${file}. It differs from the TalosUpgrade's check, which ${upgrades} now use too.`,
     );
   }
   if (gained.length > 0)

@@ -20,7 +20,7 @@ export function noteRetiredInstaller(texts: Texts): readonly Note[] {
     filesWith((text) => [...text.matchAll(lookup)].some(([, found]) => found === name));
 
   const annotated = following("installer");
-  if (annotated.length > 0) return [warn(annotated, `Follow the releases instead: ${renovateComments.Talos}`)];
+  if (annotated.length > 0) return [warn(annotated, `Track the GitHub releases instead: ${renovateComments.Talos}`)];
 
   const hasOnlyTags = [...texts.keys()].some(isRenovateConfig) && following("talos").length === 0;
   const tagged = hasOnlyTags ? filesWith((text) => taggedImage.test(text)) : [];
@@ -29,6 +29,6 @@ export function noteRetiredInstaller(texts: Texts): readonly Note[] {
 }
 
 function warn(files: readonly string[], hint: string): Note {
-  const message = `Renovate won't offer Talos 1.14 or later in ${shortList(files, 3)}, because ghcr.io/siderolabs/installer ends with Talos 1.13`;
+  const message = `Renovate won't offer Talos 1.14 or later in ${shortList(files, 3)}, because ghcr.io/siderolabs/installer isn't published after Talos 1.13`;
   return { code: "installer_retired", severity: "warning", message, hint };
 }

@@ -45,7 +45,7 @@ export async function withBootstrap(proposal: Proposal, texts: Texts, context: R
   ];
   return {
     ...proposal,
-    remarks: [...proposal.remarks, ...losses.map((loss) => `Not carried over: ${loss}`)],
+    remarks: [...proposal.remarks, ...losses.map((loss) => `Not imported: ${loss}`)],
     bootstrap: resources || known ? { resources, variables: known && Object.fromEntries(known) } : undefined,
   };
 }

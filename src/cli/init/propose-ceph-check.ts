@@ -23,6 +23,6 @@ export function proposeCephCheck(texts: Texts, checks: readonly HealthCheck[]) {
   const [file] = [...texts].find(([, text]) => rookCluster.test(withoutComments(text))) ?? [];
   if (file === undefined || checks.some(({ kind }) => kind === cephIsHealthy.kind)) return { checks: [], remarks: [] };
 
-  const remark = `${file} installs Ceph, so reboots wait for Ceph. If this cluster doesn't run it, delete that check.`;
+  const remark = `${file} installs Ceph, so reboots wait until Ceph is healthy. If this cluster doesn't run Ceph, remove the check.`;
   return { checks: [cephIsHealthy], remarks: [remark] };
 }

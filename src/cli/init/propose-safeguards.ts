@@ -30,9 +30,9 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const ceph = proposeCephCheck(texts, merged.checks);
 
   const remarks = [...proposal.remarks];
-  if (powercycleFile) remarks.push(`The reboot mode comes from ${powercycleFile}.`);
+  if (powercycleFile) remarks.push(`The reboot mode was imported from ${powercycleFile}.`);
   remarks.push(...merged.remarks, ...ceph.remarks);
-  for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not carried over: ${loss}`));
+  for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not imported: ${loss}`));
 
   return {
     ...proposal,
@@ -154,5 +154,7 @@ function listCheckLosses(entry: InlineValue, name: string): readonly string[] {
 
   const isSkipped = entriesAt(entry).some(([field, value]) => field === skipField && value === true);
   if (!isSkipped) return [];
-  return [`${skipField} of ${name}. The check also runs between nodes, so let it accept what your jobs change.`];
+  return [
+    `${skipField} of ${name}. The check also runs between nodes, so it must tolerate the changes that your jobs make.`,
+  ];
 }

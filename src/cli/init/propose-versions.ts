@@ -39,8 +39,11 @@ export function proposeVersions(given: KnownCluster): VersionsProposal {
   const [talos, kubernetes] = [chooseSource("Talos", known), chooseSource("Kubernetes", known)];
   const nodes = known.nodes.length > 0 ? known.nodes : (live?.nodes ?? []);
 
-  const remarks = ["A cluster with `versions` leaves each node's config as it is. See docs/guides/layouts.md."];
-  if (live?.nodes === nodes) remarks.push(`Its nodes are those of the context ${live.context} in your talosconfig.`);
+  const remarks = [
+    "With `versions`, only upgrades are managed, and each node keeps its current config. See docs/guides/layouts.md.",
+  ];
+  if (live?.nodes === nodes)
+    remarks.push(`The nodes were discovered through the context ${live.context} in your talosconfig.`);
   remarks.push(...[talos, kubernetes].flatMap(({ remark }) => remark ?? []));
 
   const todo = [...(nodes.length === 0 ? [askForNodes] : []), ...[talos, kubernetes].flatMap(({ todo }) => todo ?? [])];
@@ -83,7 +86,7 @@ function chooseSource(product: Product, { mentions: all, live, newFile, kept }: 
 
   const key = `${product.toLowerCase()}Version`;
   const others = shortList([...new Set(mentions.map(({ file }) => file))], 3);
-  const remark = `The nodes follow the ${product} version in ${newFile}, not the one in ${others}.`;
+  const remark = `The desired ${product} version is read from ${newFile}, not from ${others}.`;
   return {
     source: { file: newFile, key },
     lines: `${renovateComments[product]}\n${key}: ${running ?? "TODO"}\n`,
@@ -105,10 +108,12 @@ function doubtSource(chosen: VersionMention, mentions: readonly VersionMention[]
   if (chosen.version === running) return undefined;
 
   const check = `Check that ${chosen.file} has the ${chosen.product} version that the nodes should run.`;
-  if (running !== undefined) return `${check} It has ${chosen.version}, but they run ${running}.`;
+  if (running !== undefined) return `${check} The file specifies ${chosen.version}, but the nodes run ${running}.`;
 
   const rivals = mentions.filter(({ version }) => version !== chosen.version);
-  return chosen.owner !== "other" || rivals.length === 0 ? undefined : `${check} Git also has ${listMentions(rivals)}.`;
+  return chosen.owner !== "other" || rivals.length === 0
+    ? undefined
+    : `${check} The repository also contains ${listMentions(rivals)}.`;
 }
 
 function listMentions(mentions: readonly VersionMention[]): string {

@@ -45,7 +45,7 @@ export async function issueContext(
   const problems = answers.map(({ node, problem }) => `${node} (${problem})`).join(", ");
   throw new UserError(`Nothing was changed: no node of ${cluster.name} accepted the new certificate: ${problems}`, {
     code: "unreachable",
-    hint: `Check that this machine reaches ${entry.endpoints.join(", ")}, and that machine.ca in the repository is the CA of the nodes.`,
+    hint: `Check that this machine can reach ${entry.endpoints.join(", ")}, and that machine.ca in the repository is the CA of the nodes.`,
   });
 }
 

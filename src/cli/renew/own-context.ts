@@ -34,7 +34,7 @@ export async function findOwnContext(
     if (trusts(context, authority)) return { path, context, certificate: readCertificate(context, new Date()) };
 
     call.output.say(
-      `note: The context ${context.name} of ${path} isn't used: it trusts another CA than ${cluster.name}.`,
+      `note: The context ${context.name} of ${path} isn't used: it trusts a different CA than ${cluster.name}.`,
     );
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

@@ -41,7 +41,8 @@ export async function planRenewal(call: CommandCall, state: SetupState): Promise
   const settings = await readSettings(state.files, { signal: call.signal });
   const { clusters } = settings;
   const hint = whyNoContexts(call, clusters, "renew");
-  if (hint) throw new UserError("Cannot tell which context belongs to which cluster", { code: "input_invalid", hint });
+  if (hint)
+    throw new UserError("Cannot determine which context belongs to which cluster", { code: "input_invalid", hint });
 
   const renewals: Renewal[] = [];
   for (const cluster of clusters) {

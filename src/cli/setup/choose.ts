@@ -38,19 +38,23 @@ interface KnownRunners {
 
 /** Chooses the runner's label, the name of its scale set, or `tailscale`. Returns undefined for diffs only. */
 export async function chooseRunner(dialog: Dialog, known: KnownRunners) {
+  // `--compose` answers the question, and overrides an earlier choice of diffs only.
+  const usesCompose = dialog.call.options.flag("compose");
+  if (usesCompose && dialog.state.answers.get("runner") === "none") dialog.state.answers.delete("runner");
+
   const answer = await choose(dialog, {
     flag: "runner",
-    question: "Which runner reaches your nodes?",
+    question: usesCompose ? undefined : "Which runner should the workflows use to reach your nodes?",
     menu: [
-      ...known.scaleSets.map((name) => [name, "Your scale set."] as const),
-      [defaultRunner, "Your own, with any label."],
-      ["tailscale", "GitHub's, through Tailscale."],
-      ["none", "Diffs only."],
+      ...known.scaleSets.map((name) => [name, "The runner scale set found in this repository."] as const),
+      [defaultRunner, "A self-hosted runner with this label. You can enter another label."],
+      ["tailscale", "GitHub-hosted runners, connected through Tailscale."],
+      ["none", "No cluster access. Pull requests only show offline diffs."],
     ],
     label: "Runner",
     preset: presetRunner(dialog, known),
     parse: (text) => (/^(tailscale|none)$/i.test(text) ? text.toLowerCase() : /^\w[\w.-]*$/.exec(text)?.[0]),
-    hint: "Use one label, such as talos. Or use tailscale or none.",
+    hint: "Use a single runner label (such as talos), tailscale or none.",
   });
   return answer === "none" ? undefined : answer;
 }
@@ -76,12 +80,12 @@ export function chooseApprovers(dialog: Dialog, cluster: string, preset: string)
   return choose(dialog, {
     flag: "reviewers",
     cluster,
-    question: `Who approves changes to the cluster ${cluster}?`,
+    question: `Who should approve changes to the cluster ${cluster}?`,
     menu: [
-      ["none", "You work alone."],
-      [you, "You, with a click."],
-      ["ann,bob", "These people or teams."],
-      ["comment", "A second person, also in private repositories."],
+      ["none", "Changes don't require approval."],
+      [you, "You approve each change on GitHub."],
+      ["ann,bob", "One of these users or teams approves each change."],
+      ["comment", "A second user approves with a comment (works in private repositories)."],
     ],
     label: "Reviewers",
     preset,
@@ -104,13 +108,13 @@ const mergeAnswers = { sync: "yes", ask: "ask", plan: "no" } as const;
 export function chooseOnMerge(dialog: Dialog, branch: string, preset: Cluster["onMerge"]) {
   return choose(dialog, {
     flag: "on-merge",
-    question: `Should the nodes follow the branch ${branch}?`,
+    question: `Should changes on the ${branch} branch be applied to the nodes automatically?`,
     menu: [
-      ["yes", "Pushes can change and reboot them."],
-      ["ask", "Pushes wait for approval."],
-      ["no", "Only commands change them."],
+      ["yes", "Sync after every push. This can reboot nodes."],
+      ["ask", "Plan a sync after every push, and wait for confirmation."],
+      ["no", "Change nodes only when you run a command."],
     ],
-    label: "Follow",
+    label: "Automatic sync",
     preset: mergeAnswers[preset],
     parse: (text) =>
       (["sync", "ask", "plan"] as const).find((value) => [value, mergeAnswers[value]].some((word) => word === text)),
@@ -123,9 +127,13 @@ export function chooseWindows(dialog: Dialog) {
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   return choose(dialog, {
     flag: "window",
-    question: "When may nodes reboot unattended?",
-    menu: [["Examples:", `02:00-05:00, or sat,sun 02:00-05:00 ${timeZone}`]],
-    label: "Window",
+    question: "When is an automatic sync allowed to reboot nodes?",
+    menu: [
+      ["any", "At any time."],
+      ["02:00-05:00", `Daily, in your time zone (${timeZone}).`],
+      ["sat,sun 02:00-05:00 UTC", "On specific days, in a specific time zone."],
+    ],
+    label: "Maintenance window",
     preset: "any",
     parse: (text) => (text === "any" ? [] : parseWindow(text, timeZone)),
     hint: "Use any, or days, hours and a time zone such as sat,sun 02:00-05:00 Europe/Berlin.",
@@ -137,10 +145,10 @@ export async function chooseDowntime(dialog: Dialog, cluster: string): Promise<b
   return choose(dialog, {
     flag: "downtime",
     cluster,
-    question: `The cluster ${cluster} has one control plane node. May that node reboot unattended?`,
+    question: `The cluster ${cluster} has only one control plane node. Allow automatic reboots of this node?`,
     menu: [
-      ["yes", "The Kubernetes API and the node's apps are down until the node is back."],
-      ["no", "Each reboot waits for your command."],
+      ["yes", "The Kubernetes API and the node's workloads are down during each reboot."],
+      ["no", "Each reboot requires a manual command."],
     ],
     label: "Downtime",
     preset: "no",
@@ -158,9 +166,9 @@ export function chooseRenovate(dialog: Dialog, preset: RenovateAnswer): Promise<
     flag: "renovate",
     question: "How should Renovate update Talos and Kubernetes?",
     menu: [
-      ["merge", "It merges only patch releases."],
-      ["propose", "You merge."],
-      ["none", "No rules."],
+      ["merge", "Open pull requests, and merge patch releases automatically."],
+      ["propose", "Open pull requests for you to merge."],
+      ["none", "Don't add Renovate rules."],
     ],
     label: "Renovate",
     preset,
@@ -173,28 +181,34 @@ export function chooseRenovate(dialog: Dialog, preset: RenovateAnswer): Promise<
 export function choosePhone(dialog: Dialog): Promise<string> {
   return choose(dialog, {
     flag: "phone",
-    question: "Where should alerts go, besides GitHub: ntfy, discord, slack or none?",
-    label: "Phone",
+    question: "Where should notifications be sent, in addition to GitHub?",
+    menu: [
+      ["ntfy", "An ntfy topic."],
+      ["discord", "A Discord webhook."],
+      ["slack", "A Slack webhook."],
+      ["none", "GitHub notifications only."],
+    ],
+    label: "Notifications",
     preset: "none",
     parse: (text) => /^(ntfy|discord|slack|none)$/.exec(text)?.[0],
     hint: "Use ntfy, discord, slack or none.",
   });
 }
 
-/** Chooses the backups for clusters without any: a bucket's URL, `artifact` or `none`. */
+/** Chooses the backups for clusters without any: a bucket URL, `artifact` or `none`. */
 export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Promise<string> {
   return choose(dialog, {
     flag: "backups",
-    question: "Where should nightly etcd backups go?",
+    question: "Where should nightly etcd backups be stored?",
     menu: [
-      ["https://…", "An S3 bucket (recommended)."],
+      ["https://…", "The URL of an S3 bucket (recommended)."],
       ["artifact", `Workflow artifacts${describeQuota(dialog.state)}.`],
-      ["none", "Nothing to restore."],
+      ["none", "Don't keep backups."],
     ],
     label: "Backups",
     preset,
     parse: (text) => /^(artifact|none|https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?)$/.exec(text)?.[0],
-    hint: "Use a bucket's URL such as https://s3.example.com/backups, artifact or none.",
+    hint: "Use a bucket URL such as https://s3.example.com/backups, artifact or none.",
   });
 }
 

@@ -1,4 +1,4 @@
-import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { hasBackups } from "../../desired/cluster/runner-needs.ts";
 import { checkTitle } from "../../health/gates/run-checks.ts";
@@ -20,47 +20,60 @@ interface Merge {
 /** Says in Markdown what merging the pull request of `setup` turns on. */
 export function describeMerge({ clusters, branch, checksRunner, renovate = "none", warnings }: Merge): string {
   const alerts = warnings.map(({ message, hint = "" }) => alertBlock("WARNING", escapeMarkdown(`${message}. ${hint}`)));
-  const diffs = "After you merge this, each push and pull request that changes a machine config gets a diff.";
-  const lists = clusters.map((cluster) => {
-    const items = [
-      describeCommands(cluster),
-      ...describeSync(cluster, branch),
-      ...cluster.checks.map((check) => `Each reboot waits for the ${escapeMarkdown(checkTitle(check))}.`),
-      describeNights(cluster),
-      describeMessages(cluster),
-    ];
-    return `For the cluster \`${cluster.name}\`:\n\n${items.map((item) => `- ${item}`).join("\n")}`;
-  });
-  const firstRun = checksRunner ? ["The first run checks the runner, and says here whether it is ready."] : [];
-  return [...alerts, diffs, ...firstRun, ...lists, ...updates[renovate]].join("\n\n");
+  const features = [
+    "**Diffs:** Pushes and pull requests that change a machine config show a diff for each node.",
+    ...updates[renovate],
+  ];
+  const steps = [
+    `Check that \`${defaultSettingsPath}\` covers every patch that your nodes use.`,
+    "Merge this pull request.",
+    ...(checksRunner ? ["Wait for the first workflow run, which comments here on whether the runner is ready."] : []),
+  ];
+  return [
+    ...alerts,
+    section("What this enables", features),
+    ...clusters.map((cluster) => section(`Cluster \`${cluster.name}\``, describeCluster(cluster, branch))),
+    section("Next steps", steps, "1."),
+  ].join("\n\n");
+}
+
+function section(heading: string, items: readonly string[], bullet = "-"): string {
+  return `### ${heading}\n\n${items.map((item) => `${bullet} ${item}`).join("\n")}`;
 }
 
 const updates: Readonly<Record<RenovateAnswer, readonly string[]>> = {
-  merge: ["**Renovate merges patch releases of Talos and Kubernetes by itself.** You merge minor releases."],
-  propose: ["Renovate opens a pull request for each release of Talos and Kubernetes. You merge it."],
+  merge: [
+    "**Renovate:** Patch releases of Talos and Kubernetes are **merged automatically**. You merge minor releases.",
+  ],
+  propose: ["**Renovate:** Each Talos and Kubernetes release is proposed in a pull request for you to merge."],
   none: [],
 };
 
-function describeCommands({ approvals }: Cluster): string {
-  const approval = approvals.change === "none" ? "without an approval" : "after an approval";
-  return `Commands such as \`/talos upgrade\` change the nodes ${approval}.`;
+function describeCluster(cluster: Cluster, branch: string): readonly string[] {
+  const { approvals, checks, notifications = [] } = cluster;
+  const approval = approvals.change === "none" ? "run without approval" : "require approval";
+  const services = new Set(["GitHub", ...notifications.map(({ type }) => type)]);
+  return [
+    `**Commands:** \`/talos upgrade\` and other commands that change nodes ${approval}.`,
+    `**Automatic sync:** ${describeSync(cluster, branch)}`,
+    ...checks.map((check) => `**Health check:** Each reboot waits for the ${escapeMarkdown(checkTitle(check))}.`),
+    "**Drift check:** The nodes are compared with Git every night.",
+    ...(hasBackups(cluster) ? ["**Backups:** etcd is backed up every night."] : []),
+    `**Notifications:** You are notified on ${[...services].join(" and ")} when action is required.`,
+  ];
 }
 
-function describeSync(cluster: Cluster, branch: string): readonly string[] {
-  if (cluster.onMerge === "plan") return ["A merge alone changes no node."];
-  if (cluster.onMerge === "ask") return [`A merge into \`${branch}\` asks you whether to sync the nodes.`];
+function describeSync(cluster: Cluster, branch: string): string {
+  if (cluster.onMerge === "plan") return "Disabled. Merging a pull request doesn't change the nodes.";
+  if (cluster.onMerge === "ask") return `Requires confirmation after each merge into \`${branch}\`.`;
 
   const downtime = cluster.acceptDowntime
-    ? ["A reboot of the only control plane node takes the Kubernetes API down."]
-    : [];
-  const who = isBranchApproval(cluster)
-    ? "Anyone who can write to that branch controls the nodes, bots included."
+    ? " The Kubernetes API is down while the only control plane node reboots."
+    : "";
+  const access = isBranchApproval(cluster)
+    ? `Anyone who can push to \`${branch}\`, including bots, controls the nodes.`
     : "A merge approves only the plan that its reviewer saw.";
-  return [
-    `**The nodes follow \`${branch}\`, and can reboot unattended ${describeWindows(cluster)}.**`,
-    ...downtime,
-    who,
-  ];
+  return `Changes on \`${branch}\` are applied automatically, and **nodes can reboot unattended ${describeWindows(cluster)}**.${downtime} ${access}`;
 }
 
 /** Says when a sync may reboot the nodes: `on sat, sun from 02:00 to 05:00 (Europe/Berlin)`. */
@@ -69,13 +82,4 @@ export function describeWindows({ windows }: Cluster): string {
     ({ days, from, to, timezone }) => `${days ? `on ${days.join(", ")}` : "daily"} from ${from} to ${to} (${timezone})`,
   );
   return texts.join(" and ") || "at any time of day";
-}
-
-function describeMessages({ notifications = [] }: Cluster): string {
-  const places = new Set(["GitHub", ...notifications.map(({ type }) => type)]);
-  return `When you are needed, you get a message on ${[...places].join(" and ")}.`;
-}
-
-function describeNights(cluster: Cluster): string {
-  return `Each night, the nodes are compared with Git${hasBackups(cluster) ? ", and etcd is backed up" : ""}.`;
 }

@@ -14,7 +14,7 @@ import { hasEnvironments, type SetupState } from "./setup-state.ts";
 
 type Row = readonly [label: string, text: string];
 
-const labelWidth = "Repository".length + 2;
+const labelWidth = "  Automatic sync".length + 2;
 
 /** Formats the part of the summary that comes before the steps. */
 export function describeSetup(call: CommandCall, state: SetupState, plan: SetupPlan): string {
@@ -23,7 +23,7 @@ export function describeSetup(call: CommandCall, state: SetupState, plan: SetupP
     ["Repository", describeRepository(state)],
     ["Action", `${action.owner}/talos-chatops@${action.commit}`],
     ["Runner", describeRunner(access)],
-    ...settings.clusters.map((cluster): Row => ["Cluster", describeCluster(cluster, state, access)]),
+    ...settings.clusters.flatMap((cluster) => describeCluster(cluster, state, access)),
     ...(access ? [...describeBackups(settings.clusters, state), ...listRisks(state, plan, access)] : []),
   ];
 
@@ -32,47 +32,53 @@ export function describeSetup(call: CommandCall, state: SetupState, plan: SetupP
 }
 
 function describeRunner(access: NodeAccess | undefined): string {
-  if (access === undefined) return "none, so pull requests only get a diff";
-  return access.runner.kind === "tailscale" ? "GitHub's own, through your Tailscale network" : access.runner.label;
+  if (access === undefined) return "none (offline diffs only)";
+  return access.runner.kind === "tailscale" ? "GitHub-hosted, connected through Tailscale" : access.runner.label;
 }
 
 function describeRepository({ clients: { repository }, remote }: SetupState): string {
-  if (repository === undefined) return "unknown; to let setup change GitHub, pass --repository";
-  if (remote) return `${repository}, as ${remote.login}`;
-  return `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
+  if (repository === undefined) return "unknown (pass --repository so that setup can configure GitHub)";
+  if (remote) return `${repository} (logged in as ${remote.login})`;
+  return `${repository} (not logged in; run gh auth login or set GITHUB_TOKEN so that setup can configure GitHub)`;
 }
 
-function describeCluster(cluster: Cluster, { defaultBranch }: SetupState, access: NodeAccess | undefined): string {
-  const name = `${cluster.name}, with ${plural(cluster.nodes.length, "node")}`;
-  if (access === undefined) return name;
+function describeCluster(
+  cluster: Cluster,
+  { defaultBranch }: SetupState,
+  access: NodeAccess | undefined,
+): readonly Row[] {
+  const heading: Row = ["Cluster", `${cluster.name} (${plural(cluster.nodes.length, "node")})`];
+  if (access === undefined) return [heading];
 
-  const merges = {
-    sync: `They follow the branch ${defaultBranch}, and can reboot ${describeWindows(cluster)}`,
-    ask: `A merge into the branch ${defaultBranch} asks for a sync`,
-    plan: "Only commands change the nodes",
+  const sync = {
+    sync: `enabled for the ${defaultBranch} branch; nodes can reboot ${describeWindows(cluster)}`,
+    ask: `requires confirmation after each merge into ${defaultBranch}`,
+    plan: "disabled",
   };
-  return `${name}. ${merges[cluster.onMerge]}. ${describeApproval(cluster, access)}.`;
+  return [heading, ["  Reviewers", describeReviewers(cluster, access)], ["  Automatic sync", sync[cluster.onMerge]]];
 }
 
-function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
-  const { approvals, environment = "" } = cluster;
-  if (approvals.change === "comment") return "A second person approves by comment";
-  if (approvals.change === "environment") return `Reviewers: ${reviews.get(environment)?.reviewers.join(", ")}`;
-  return "Changes need no approval";
+function describeReviewers({ approvals, environment = "" }: Cluster, { reviews }: NodeAccess): string {
+  if (approvals.change === "comment") return "a second user, who approves with a comment";
+  if (approvals.change === "environment") return reviews.get(environment)?.reviewers.join(", ") ?? "";
+  return "none (changes don't require approval)";
 }
 
 /** A bucket or a folder needs no remark, and `doctor` warns of a cluster without backups. */
 function describeBackups(clusters: readonly Cluster[], state: SetupState): readonly Row[] {
   if (!clusters.some(({ snapshots }) => snapshots.artifact)) return [];
-  return [["Backups", `artifacts${describeQuota(state)}, which any writer can delete`]];
+  return [["Backups", `workflow artifacts${describeQuota(state)}, which anyone with write access can delete`]];
 }
 
 /** Says who can take over the cluster. What you can do about a risk is in the last list instead. */
 function listRisks(state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess): readonly Row[] {
   const isOpen = !needsSecondPerson(settings, reviews) || settings.clusters.some(isBranchApproval);
-  const pushers = isOpen ? `push to the branch ${state.defaultBranch} or ` : "";
-  const despite = needsApproval(settings) ? ", even without an approval" : "";
-  const admins: Row = ["Note", `Any person or bot that can ${pushers}merge an app is a cluster admin${despite}.`];
+  const access = isOpen ? `push or merge to ${state.defaultBranch}` : "merge Kubernetes manifests";
+  const bypass = needsApproval(settings) ? "bypass approval and " : "";
+  const admins: Row = [
+    "Security",
+    `Anyone who can ${access}, including bots such as Renovate, can ${bypass}control the cluster.`,
+  ];
 
   const { message, hint } = writersAreAdmins;
   return hasEnvironments(state) ? [admins] : [admins, ["Warning", `${message}. ${hint}`]];

@@ -75,7 +75,7 @@ function planNewApp(setup: AppSetup): AppPlan {
     await waitForInstallation(setup, app, app.url);
   };
 
-  const title = `Register the ${kind.role}'s GitHub App, with its key in ${path}`;
+  const title = `Register the ${kind.role}'s GitHub App and save its key to ${path}`;
   return { steps: [{ title, details: setup.details, manual, apply }], path, appId: () => app?.appId };
 }
 
@@ -126,7 +126,7 @@ async function planSavedApp(setup: AppSetup, saved: AppCredentials): Promise<rea
 function planEnablingWebhook({ kind, path }: AppSetup, { slug, settingsUrl }: App, url: string): SetupStep {
   const events = kind.events.map(({ name }) => name.replaceAll("_", " ")).join(" and ");
   return {
-    title: `Enable the webhook of ${slug}, which GitHub's API can't do`,
+    title: `Enable the webhook of ${slug} manually (GitHub has no API for this)`,
     details: [
       `Generate a secret with \`openssl rand -hex 32\`, set it as WEBHOOK_SECRET in ${path}, and restart the bot.`,
       `Open ${settingsUrl} and select Active under Webhook. Enter the URL ${url} and the secret, and save.`,

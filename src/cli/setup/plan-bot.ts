@@ -29,7 +29,10 @@ export async function planBot(call: CommandCall, state: SetupState, preset: numb
     });
   }
 
-  const details = [`Its ID replaces ${pendingAppId} in the settings.`, describeEvents(webhookUrl)];
+  const details = [
+    `The App ID will replace the placeholder ${pendingAppId} in the settings.`,
+    describeEvents(webhookUrl),
+  ];
   const app = await planApp(call, state, { kind: botApp, webhookUrl, details });
   const complete = (text: string) => text.replace(`appId: ${pendingAppId}`, `appId: ${app.appId()}`);
   return { appId: app.appId() ?? pendingAppId, app, complete };
@@ -58,6 +61,6 @@ async function hasKey(call: CommandCall, state: SetupState, appId: number | unde
 }
 
 function describeEvents(webhookUrl: string | undefined): string {
-  if (webhookUrl === undefined) return "The bot polls GitHub, so it needs no public address.";
+  if (webhookUrl === undefined) return "The bot polls GitHub, so it doesn't need a public address.";
   return `GitHub sends its events to ${new URL(webhookUrl).host}.`;
 }

@@ -22,7 +22,7 @@ export async function planEnabling(call: CommandCall, { remote, files }: SetupSt
 
   for (const path of paths) {
     if (disabled.kind === "found" && disabled.value.includes(path)) {
-      steps.push({ title: `Turn on the workflow ${path}`, manual, apply: () => enableWorkflow(github, path, call) });
+      steps.push({ title: `Enable the workflow ${path}`, manual, apply: () => enableWorkflow(github, path, call) });
     } else if ((await files.read(path, call)) === undefined) {
       isReturning ||= (await findCommitBeforeDeletion(github, { sha: branch.sha, path }, call)) !== undefined;
     }
@@ -32,5 +32,5 @@ export async function planEnabling(call: CommandCall, { remote, files }: SetupSt
 
 const afterMerge: SetupStep = {
   title: "Run setup again after the merge",
-  manual: "It turns on the workflows that uninstall has turned off.",
+  manual: "This enables the workflows that uninstall disabled.",
 };

@@ -58,7 +58,7 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
     title: `Create the environment ${name}${isReviewed ? " with required reviewers" : ""}`,
     manual,
   };
-  const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
+  const limit = { title: `Restrict ${name} to the branch ${defaultBranch}`, manual };
 
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
   if (remote === undefined || found?.kind === "forbidden") {
@@ -139,7 +139,7 @@ async function findReviewer(call: CommandCall, { github }: RemoteState, name: st
 function reviewersUnavailable(name: string, reason = "the repository is private"): UserError {
   return new UserError(`Cannot set the reviewers of ${name}: ${reason}`, {
     code: "approval_unavailable",
-    hint: "Required reviewers in a private repository need GitHub Enterprise. If you work alone, use --reviewers none. For a second person, use --reviewers comment.",
+    hint: "Required reviewers in a private repository are only available with GitHub Enterprise. Use --reviewers comment to have a second user approve with a comment, or --reviewers none to disable approval.",
   });
 }
 

@@ -23,6 +23,6 @@ export async function planLabelFile(
   const missing = names.filter((name) => !words.has(name));
   if (lists.length === 0 || missing.length === 0) return [];
 
-  const title = `Add our labels to ${lists.map(([path]) => path).join(" or ")}, or your label sync may delete them`;
+  const title = `Add the missing labels to ${lists.map(([path]) => path).join(" or ")}, or your label sync may delete them`;
   return [{ title, manual: `Add an entry with the color ${labelColor} for each of: ${missing.join(", ")}.` }];
 }

@@ -47,11 +47,11 @@ export async function planProtection(
 
   const details = [
     `${describeStops(defaultBranch, { reviewsAll: found.needed.includes("/") || ownsEverything(ownership) })}.`,
-    `Renovate can't merge changes to these by itself: ${found.needed.join(", ")}`,
-    `Admins can bypass the rule. Until you merge ${found.path}, any writer can still merge a workflow that reads the secrets.`,
+    `Renovate can't automerge changes to these paths: ${found.needed.join(", ")}`,
+    `Admins can bypass the rule. Until you merge ${found.path}, anyone with write access can still merge a workflow that reads the secrets.`,
   ];
   if (ownership.text !== found.text)
-    details.push(`The line for all files in ${found.path} becomes a comment, because it would stop all automerge.`);
+    details.push(`The catch-all rule in ${found.path} will be commented out, because it would block all automerge.`);
 
   const creates = [`ruleset ${rulesetName}` as const];
   const step = { title, details, manual, creates, apply: () => protectDefaultBranch(remote.github, call) };

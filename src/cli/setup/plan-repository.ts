@@ -68,8 +68,8 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
   if (policy?.kind === "found" && policy.value === "all_external_contributors") return [];
 
   const step = {
-    title: 'Turn on "Require approval for all external contributors"',
-    details: ["Read a fork's workflows first: they can use your runner."],
+    title: 'Enable "Require approval for all external contributors"',
+    details: ["Review workflows from forks before you approve them, because they can use your runner."],
     manual: "Open Settings, Actions, General.",
   };
   if (remote === undefined || policy?.kind !== "found") return [step];
@@ -104,7 +104,7 @@ const checkTailscale: SetupStep = {
 };
 
 const addTunnel: SetupStep = {
-  title: "Add your tunnel's step to each job that gets the talosconfig",
+  title: "Add your tunnel's step to each job that uses the talosconfig",
   manual: "See docs/guides/runners.md.",
 };
 

@@ -17,8 +17,8 @@ export function planRunnerNeeds(clusters: readonly Cluster[], { workflows }: Set
 
 function planProgram(program: string): SetupStep {
   return {
-    title: `Give the jobs ${renderingJobs} the program ${program}, and its credentials`,
-    manual: "Unless your runner has it, put this step first (docs/guides/secrets.md):",
+    title: `Make ${program} and its credentials available to the jobs ${renderingJobs}`,
+    manual: "If it isn't installed on your runner, add this as the first step (docs/guides/secrets.md):",
     command: installStep(program),
   };
 }
@@ -26,8 +26,8 @@ function planProgram(program: string): SetupStep {
 function planVariables(names: readonly string[]): SetupStep {
   const [name] = names;
   return {
-    title: `Give the jobs ${renderingJobs} the variables ${names.join(", ")}`,
-    manual: "Store each as a secret beside TALOSCONFIG, and add it under env in the step of talos-chatops:",
+    title: `Pass the variables ${names.join(", ")} to the jobs ${renderingJobs}`,
+    manual: "Store each as a secret next to TALOSCONFIG, and add it under env in the talos-chatops step:",
     command: `${name}: \${{ secrets.${name} }}`,
   };
 }

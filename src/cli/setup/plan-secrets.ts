@@ -85,7 +85,7 @@ function credentialOf({ name }: MissingSecret): string {
 
 /** Returns the step that is left to you, in place of one that would store a secret where a writer can read it. */
 export function planGuarding({ reason, hint }: Exposure): SetupStep {
-  return { title: `Guard the secrets first, because ${reason}`, manual: hint };
+  return { title: `Protect the secrets first, because ${reason}`, manual: hint };
 }
 
 /** Lists the places for secrets, with the names of the secrets that each has. */
@@ -168,14 +168,15 @@ function planSecret(
     return { ...left, verify: async () => [finding] };
   }
 
-  const facts = [sources[name] && `from ${sources[name]}`, result?.kind === "works" && `renders ${result.node}`].filter(
-    Boolean,
-  );
+  const facts = [
+    sources[name] && `from ${sources[name]}`,
+    result?.kind === "works" && `tested for ${result.node}`,
+  ].filter(Boolean);
   return {
     ...step,
     brief: [`Create secrets in ${where}`, facts.length > 0 ? `${name} (${facts.join(", ")})` : name],
     details: result?.reason
-      ? [`${name} ${result.kind === "untried" ? "is untried" : "isn't enough"}: ${result.reason}.`]
+      ? [`${name} ${result.kind === "untried" ? "was not tested" : "can't read every secret"}: ${result.reason}.`]
       : [],
     apply: () => store(value),
     verify: () => testUrl({ ...call, environment: { ...call.environment, [name]: value } }, name, layout.clusters),
@@ -200,7 +201,7 @@ async function planTalosconfig(
 
   try {
     const issuers = await Promise.all(clusters.map((cluster) => findIssuer(call, local, cluster)));
-    const brief = [`Create secrets in ${where}`, "TALOSCONFIG (os:admin, for one year)"] as const;
+    const brief = [`Create secrets in ${where}`, "TALOSCONFIG (os:admin, valid for one year)"] as const;
     const apply = async () => store(formatContexts(await Promise.all(issuers.map((issue) => issue()))));
     return { ...step, brief, apply };
   } catch (error) {

@@ -8,13 +8,23 @@ import type { DesiredState } from "../../desired/config/desired-node.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { logLine } from "../../report/text/terminal.ts";
-import { UserError } from "../../shared/errors.ts";
+import { formatLocation, type Note, UserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { listVersionFiles } from "../init/find-versions.ts";
 import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
-import { checkCluster, describeFinding, formatFinding, listBuilt } from "../terminal/check-cluster.ts";
+import {
+  checkCluster,
+  formatFinding,
+  hasFailed,
+  listBuilt,
+  notesOf,
+  type ValidationFinding,
+} from "../terminal/check-cluster.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { Repository } from "../terminal/open-repository.ts";
 import { readLiveCluster } from "../terminal/read-live-cluster.ts";
+import { showNotes } from "../terminal/show-error.ts";
+import { noteNewerTuppr } from "./note-newer-tuppr.ts";
 import type { SetupState } from "./setup-state.ts";
 
 export interface SetupLayout extends ProposedSettings {
@@ -53,10 +63,10 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(planned, used) });
     nodes.set(cluster.name, listBuilt(finding));
-    if (describeFinding(finding).nodes.every(({ ok }) => ok)) continue;
-
-    output.say(formatFinding(finding, output.color.stderr).trimEnd());
-    if (existing === undefined) throw incomplete();
+    const isInvalid = finding.nodes.some(hasFailed);
+    if (isInvalid) output.say(formatFinding(finding, output.color.stderr).trimEnd());
+    showNotes(await noteNewerTuppr(cluster, listBuilt(finding), local.files, call.signal), output);
+    if (isInvalid && existing === undefined) throw explainFailure(finding);
   }
 
   // topf also reads patch folders that don't exist yet.
@@ -85,6 +95,23 @@ async function detectSettings(call: CommandCall, local: Repository): Promise<Pro
     repositoryName: await readRepositoryName(local.root),
   });
   return { text, newFiles };
+}
+
+/** Returns the error that ends `setup`. It points to the repository's own files, unless the settings need a value. */
+function explainFailure({ nodes }: ValidationFinding): UserError {
+  const errors = nodes.flatMap<Pick<Note, "code" | "location">>((node) =>
+    node.kind === "failed" ? node.error : notesOf(node).filter(({ severity }) => severity === "error"),
+  );
+  const isInSettings = errors.some(({ code, location }) =>
+    location ? location.file === defaultSettingsPath : code === "settings_invalid",
+  );
+  if (isInSettings) return incomplete();
+
+  const places = new Set(errors.flatMap(({ location }) => (location ? formatLocation(location) : [])));
+  return new UserError(`Nothing was changed: found errors in ${shortList([...places], 3) || "the machine configs"}`, {
+    code: "layout_unknown",
+    hint: "Fix the errors above, then run setup again.",
+  });
 }
 
 function incomplete(): UserError {

@@ -190,6 +190,6 @@ async function planAccess(
 function planRemedy({ message, hint = "", controller }: Problem & Pick<UpgraderNote, "controller">): SetupStep {
   if (controller === undefined) return { title: message, manual: hint };
 
-  const manual = controller === "tuppr" ? "See docs/guides/from-tuppr.md." : "Turn off its upgrades.";
-  return { title: `Stop ${controller}, or two nodes can go down at once`, manual };
+  const manual = controller === "tuppr" ? "See docs/guides/from-tuppr.md." : "Disable its upgrades.";
+  return { title: `Stop ${controller} to prevent two nodes from going down at once`, manual };
 }

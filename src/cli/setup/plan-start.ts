@@ -32,14 +32,14 @@ export async function planStart(
     const title =
       bot.appId() === undefined
         ? "Start the bot, and keep it running"
-        : "Start the bot, unless it already runs somewhere";
+        : "Start the bot, unless it is already running elsewhere";
     return { steps: bot.steps, start: { title, command } };
   }
 
   const runner = await planApp(call, state, {
     kind: runnerApp,
     variables: { REPOSITORY: state.clients.repository ?? "", LABEL: label },
-    details: ["It may administer the repository, to register runners."],
+    details: ["This App requires admin access to the repository to register runners."],
   });
   const steps = [...(bot?.steps ?? []), ...runner.steps, ...(await planLabel(runner.path, label))];
 

@@ -55,11 +55,11 @@ export function withReceipt(
 
   const write = (title: string, lines: readonly string[]): SetupStep => ({
     title,
-    manual: "You can leave this out.",
+    manual: "This step is optional.",
     apply: () => writeReceipt(call, remote, lines),
   });
   const all = [...known, ...created.filter((line) => !known.includes(line))];
-  const note = write(`Set the variable ${receiptVariable}, for uninstall`, all);
+  const note = write(`Set the variable ${receiptVariable}, which tells uninstall what setup created`, all);
   const forget = write(
     `Update the variable ${receiptVariable}`,
     all.filter((line) => !removed.includes(line)),

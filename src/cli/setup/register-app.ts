@@ -53,7 +53,7 @@ export async function registerApp(app: NewApp, options: RegisterOptions): Promis
 
     const form = { kind, action: createUrl(home, state), manifest, target: home.owner };
     options.say(`Open ${origin}/ in a browser.`);
-    options.say(`From another machine: ssh -L ${port}:127.0.0.1:${port} <host>`);
+    options.say(`If the browser is on another machine, first run: ssh -L ${port}:127.0.0.1:${port} <host>`);
     return await serve(server, { ...app, ...options, port, state, form });
   } finally {
     server.closeAllConnections();

@@ -65,9 +65,11 @@ export async function applySteps(call: CommandCall, command: string, steps: read
       await apply?.();
     } catch (error) {
       const rest = steps.slice(index).map(({ title, manual, command }) => ({ title, manual, command }));
-      call.output.say(formatSteps(call, `Not done. Run ${command} again, or do it by hand:`, rest));
+      call.output.say(
+        formatSteps(call, `These steps were not completed. Run ${command} again, or complete them manually:`, rest),
+      );
       throw error;
     }
   }
-  call.output.say(`done: ${plural(joinAlike(steps).length, "step")}`);
+  call.output.say(`Completed ${plural(joinAlike(steps).length, "step")}.`);
 }

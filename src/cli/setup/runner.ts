@@ -50,10 +50,10 @@ export async function findRunner(
   }
 
   if (call.options.flag("compose")) {
-    const message = `Cannot use --compose with the runner ${label}: GitHub starts that runner`;
+    const message = `Cannot use --compose with the runner ${label}: it is hosted by GitHub`;
     throw new UserError(message, {
       code: "input_invalid",
-      hint: "Remove --compose. To move to your own runner, keep it and pass --runner talos.",
+      hint: "Remove --compose, or add --runner talos to switch to a self-hosted runner.",
     });
   }
   return label === "tailscale" ? throughTailscale(call, state, layout) : { kind: "hosted", label };
@@ -83,7 +83,7 @@ export async function noteHostNames(
   const [name] = hosts.filter((ofCluster) => !ofCluster.some(isIpAddress)).flat();
   if (name === undefined) return [];
 
-  const message = `GitHub's runner may not find ${name}, because it doesn't ask the DNS server of your network`;
+  const message = `GitHub-hosted runners may not resolve ${name}, because they don't use your network's DNS server`;
   const hint = "Use IP addresses as the endpoints of the talosconfig.";
   return [{ code: "unreachable", severity: "warning", message, hint }];
 }

@@ -29,7 +29,7 @@ export async function prepareSnapshotKey(call: CommandCall, { local, remote }: S
   const recipient = await identityToRecipient(identity);
   const path = join(folder, `${prefix}${recipient.slice(0, 16)}.txt`);
   const step = {
-    title: `Save a backup key in ${folder}`,
+    title: `Save an encryption key for backups in ${folder}`,
     manual: "See docs/guides/snapshots.md.",
     apply: () => writeFileAtomically(path, `${identity}\n`, { replace: false, mode: 0o600 }),
   };
@@ -39,7 +39,7 @@ export async function prepareSnapshotKey(call: CommandCall, { local, remote }: S
 function planCopy(path: string): SetupStep {
   return {
     title: `Copy ${path} to your password manager`,
-    manual: "Only this key opens your backups.",
+    manual: "You can't decrypt your backups without this key.",
   };
 }
 

@@ -34,7 +34,7 @@ export function whyUnguarded(place: SecretPlace, branch: BranchGuard): Exposure 
   if (place.kind === "repository") {
     if (branch.trustsWriters) return undefined;
     return {
-      reason: "any branch can read the secrets of the repository, so a writer could skip the approval",
+      reason: "any branch can read the secrets of the repository, so anyone with write access could bypass approval",
       hint: "Upgrade to GitHub Pro or Team and run setup again, or run setup with --reviewers none.",
     };
   }
@@ -42,14 +42,14 @@ export function whyUnguarded(place: SecretPlace, branch: BranchGuard): Exposure 
   const { name, branches } = place;
   if (typeof branches === "string" || branches.some((pattern) => pattern !== branch.name)) {
     return {
-      reason: `other branches than ${branch.name} can use the environment ${name}`,
+      reason: `branches other than ${branch.name} can use the environment ${name}`,
       hint: `Open Settings, Environments, ${name}. Under "Deployment branches and tags", select only ${branch.name}.`,
     };
   }
 
   if (branch.isReviewed || branch.trustsWriters) return undefined;
   return {
-    reason: `a writer can change the branch ${branch.name} without a code owner's review, and so read the secrets in ${name}`,
+    reason: `anyone with write access can change the branch ${branch.name} without a code owner's review, and so read the secrets in ${name}`,
     hint: "Run talos-chatops setup, and merge its pull request.",
   };
 }

@@ -19,7 +19,7 @@ export interface Question {
  */
 export async function confirm(call: CommandCall, { name, hint, showDiff }: Question): Promise<void> {
   if (!canAsk(call)) {
-    throw new UserError("Nothing was changed: there is no terminal to confirm on", {
+    throw new UserError("Nothing was changed: confirmation requires an interactive terminal", {
       code: "confirmation_missing",
       hint: hint ?? (name === undefined ? "Add --yes." : `Add --yes --confirm ${name}.`),
     });
@@ -42,7 +42,7 @@ export function canAsk({ stdin, output }: CommandCall): boolean {
 }
 
 function notConfirmed(): UserError {
-  return new UserError("Nothing was changed: it was not confirmed", { code: "confirmation_missing" });
+  return new UserError("Nothing was changed: the command was not confirmed", { code: "confirmation_missing" });
 }
 
 /**

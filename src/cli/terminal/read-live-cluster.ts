@@ -22,7 +22,7 @@ export async function readLiveCluster(call: CommandCall, repository: Repository)
     return await askKubernetes({ ...call, signal }, repository);
   } catch (error) {
     call.signal.throwIfAborted();
-    if (signal.aborted) return warn(call, { message: `It didn't answer within ${timeoutMs / 1000} seconds` });
+    if (signal.aborted) return warn(call, { message: `The request timed out after ${timeoutMs / 1000} seconds` });
     if (error instanceof UserError) return warn(call, error);
     throw error;
   }

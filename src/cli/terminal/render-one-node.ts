@@ -16,7 +16,7 @@ export async function renderOneNode(call: CommandCall, selector: string) {
   if (nodes.length !== 1) {
     throw new UserError(`Cannot render ${nodes.length} nodes at once`, {
       code: "input_invalid",
-      hint: `Name one of ${nodes.map((node) => node.name).join(", ")}.`,
+      hint: `Specify one of ${nodes.map((node) => node.name).join(", ")}.`,
     });
   }
 

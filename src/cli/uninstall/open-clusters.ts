@@ -50,7 +50,7 @@ export async function openClusters(call: CommandCall, state: UninstallState): Pr
   if (settings === undefined) {
     const manual =
       "If you have changed a cluster with the CLI, put its settings into this clone, and run uninstall again.";
-    return { clusters, unread: [{ title: "The clusters: there are no settings that name them", manual }], close };
+    return { clusters, unread: [{ title: "The clusters: no settings file was found", manual }], close };
   }
   if (settings instanceof UserError) return { clusters, unread: [skip(call, "The clusters", settings)], close };
 
@@ -101,7 +101,7 @@ async function openOne(call: CommandCall, state: UninstallState, given: Cluster)
 function skip(call: CommandCall, subject: string, error: unknown): SetupStep {
   if (!(error instanceof UserError)) throw error;
   if (call.options.flag("skipUnreachable")) {
-    const manual = "Unless it is gone, run uninstall again when you can reach it.";
+    const manual = "If the cluster still exists, run uninstall again when it is reachable.";
     return { title: subject, details: [`${error.message}.`], manual };
   }
 
@@ -111,7 +111,7 @@ function skip(call: CommandCall, subject: string, error: unknown): SetupStep {
     {
       code: error.code,
       location: error.location,
-      hint: `${error.hint ?? ""} If the cluster is gone, remove the rest with: ${command}`.trim(),
+      hint: `${error.hint ?? ""} If the cluster no longer exists, remove everything else with: ${command}`.trim(),
       cause: error,
     },
   );

@@ -81,10 +81,10 @@ function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly 
     .filter(usesAction)
     .map(({ nodeRunner }) => nodeRunner)
     .find(Boolean);
-  const stopBot = { title: "Stop the bot", manual: "End its process, or remove its Helm release and its Secret." };
+  const stopBot = { title: "Stop the bot", manual: "Stop its process, or remove its Helm release and its Secret." };
   const stopRunner = {
     title: `Stop the runner with the label ${label}, unless other workflows use it`,
-    manual: "Then remove it under Settings, Actions, Runners, and take away any access to Talos that you gave it.",
+    manual: "Then remove it under Settings, Actions, Runners, and revoke any Talos access that you granted it.",
   };
   const revoke = { title: "Revoke the OAuth client with tag:talos-chatops", manual: "Open Tailscale's admin console." };
   return [
@@ -110,6 +110,6 @@ function planOtherBot(state: UninstallState, saved: readonly SavedApp[], page: s
   const isInUse = state.activeWorkflows.some(usesAction);
   if (appId === undefined || !isInUse || saved.some((app) => app.appId === appId)) return [];
 
-  const manual = `Open ${page}. If other repositories use the bot, only take this one out of the App's installation.`;
+  const manual = `Open ${page}. If other repositories use the bot, only remove this repository from the App's installation.`;
   return [{ title: `Stop the bot, and delete its App with the ID ${appId}`, manual }];
 }

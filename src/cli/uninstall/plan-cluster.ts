@@ -71,7 +71,11 @@ function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning:
     const reason = reading.kind === "maintenance" ? "It is in maintenance mode" : reading.problem.message;
     return {
       unread: [
-        { title: `The node ${subject}`, details: [`${reason}.`], manual: "Run uninstall again when it is back." },
+        {
+          title: `The node ${subject}`,
+          details: [`${reason}.`],
+          manual: "Run uninstall again when the node is reachable.",
+        },
       ],
     };
   }
@@ -120,12 +124,12 @@ function planObjects({ call, access, cluster, leftovers, requireLock }: Planning
     },
   }));
 
-  const manual = "Kubernetes is still deleting it. If it stays, look at its finalizers.";
+  const manual = "Kubernetes is still deleting it. If the deletion is stuck, check its finalizers.";
   return { steps, kept: leftovers.terminating.map((object) => ({ title: `The ${titleOf(object)}`, manual })) };
 }
 
 function planUnidentified({ cluster, unidentified }: Planning): Removal {
-  const manual = "Its files don't give its role and address. To see why, run talos-chatops validate.";
+  const manual = "The node's role and address can't be read from its files. To see why, run talos-chatops validate.";
   return { unread: unidentified.map((name) => ({ title: `The node ${cluster.name}/${name}`, manual })) };
 }
 

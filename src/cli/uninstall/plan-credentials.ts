@@ -111,7 +111,7 @@ function planEnvironment(environment: Environment, planning: Planning): Removal 
   const { name, secrets } = environment;
   const reason = whyEnvironmentStays(environment, planning);
   if (reason === undefined) {
-    const details = secrets.length > 0 ? [`With its secrets: ${secrets.join(", ")}.`] : [];
+    const details = secrets.length > 0 ? [`This also deletes its secrets: ${secrets.join(", ")}.`] : [];
     const apply = () => deleteEnvironment(remote.github, name, call);
     return {
       steps: [{ title: `Delete the environment ${name}`, details, manual: "Open Settings, Environments.", apply }],
@@ -152,7 +152,7 @@ function whySecretStays(name: string, environment: string | undefined, { receipt
   if (name === snapshotKey) return "It decrypts your backups. Delete it only if you have another copy.";
   if (!receipt.includes(secretCreation(name, environment))) {
     return name === talosconfig
-      ? `${notCreated} Delete it yourself, because it gives access to your nodes.`
+      ? `${notCreated} Delete it manually, because it grants access to your nodes.`
       : notCreated;
   }
 
@@ -174,5 +174,5 @@ function usesEnvironment({ text }: Workflow, name: string): boolean {
 
 function describeUse(workflow: Workflow): string {
   if (!isMaintained(workflow)) return `${workflow.path} can use it.`;
-  return `${workflow.path} stays on for your own jobs, and uses it until you merge the pull request.`;
+  return `${workflow.path} stays enabled for your own jobs, and uses it until you merge the pull request.`;
 }

@@ -34,7 +34,7 @@ function planWorkflowFiles({ workflows }: UninstallState): readonly FileChange[]
     const remaining = removeJobs(workflow);
     const steps = (remaining?.detached ?? []).map((job) => ({
       title: `Check your job ${job} in ${workflow.path} before you merge`,
-      manual: "It needed a job of talos-chatops, and will now run without it.",
+      manual: "It depended on a talos-chatops job, and will now run without that dependency.",
     }));
     return { file: [workflow.path, remaining?.text], steps };
   });
@@ -45,7 +45,7 @@ async function planSettings(call: CommandCall, { files, receipt, workflows }: Un
 
   const stillOurs = receipt.filter((line) => line === `file ${defaultSettingsPath}`);
   const keep = (manual: string) => ({ kept: [{ title: `The file ${defaultSettingsPath}`, manual }], stillOurs });
-  if (stillOurs.length === 0) return keep(`${notCreated} Delete it last, unless you go on using the CLI.`);
+  if (stillOurs.length === 0) return keep(`${notCreated} Delete it last, unless you still use the CLI.`);
 
   const user = workflows.find((workflow) => !isMaintained(workflow));
   return user ? keep(`${user.path} needs it.`) : { file: [defaultSettingsPath, undefined] };
@@ -58,6 +58,6 @@ async function planOwners(call: CommandCall, { files }: UninstallState, keepsOwn
   if (!keepsOwners) return { file: [path, restored] };
 
   const manual =
-    "Without them, a writer could add a workflow that reads the secrets. When those are gone, run uninstall again.";
-  return { kept: [{ title: `The lines of talos-chatops in ${path}`, manual }] };
+    "Without them, anyone with write access could add a workflow that reads the secrets. After you delete the secrets, run uninstall again.";
+  return { kept: [{ title: `The talos-chatops entries in ${path}`, manual }] };
 }

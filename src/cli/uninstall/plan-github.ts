@@ -19,7 +19,7 @@ export async function planGitHub(call: CommandCall, state: UninstallState): Prom
   if (remote === undefined) {
     const manual =
       "Run gh auth login or set GITHUB_TOKEN, pass --repository unless it is your remote origin, and run uninstall again.";
-    const unread = [{ title: "GitHub: there is no token, or no repository", manual }];
+    const unread = [{ title: "GitHub: the token or the repository is unknown", manual }];
     return { ...(await planFileRemoval(call, state, { keepsOwners: true })), unread };
   }
 
@@ -59,7 +59,7 @@ async function planExposed(
   const steps = inUse
     .flatMap((place) => whyUnguarded(place, branch) ?? [])
     .map(({ reason }) => ({
-      title: `Delete the secrets that stay, because ${reason}`,
+      title: `Delete the remaining secrets, because ${reason}`,
       manual: "Open Settings, Environments.",
     }));
   return { steps };
@@ -81,7 +81,9 @@ export async function planRuleset(
   if (stillOurs.length === 0) return keep(notCreated);
   if (ruleset.hasOtherRules) return keep("It has rules that setup didn't add. Edit it under Settings, Rules.");
   if (environmentInUse)
-    return keep(`It protects the secrets that stay in ${environmentInUse}. When they are gone, run uninstall again.`);
+    return keep(
+      `It protects the remaining secrets in ${environmentInUse}. After you delete them, run uninstall again.`,
+    );
 
   const apply = () => deleteRuleset(github, ruleset.id, call);
   return { steps: [{ title: `Delete the ${subject}`, manual: "Open Settings, Rules.", apply }] };
@@ -122,9 +124,11 @@ async function planBranches(call: CommandCall, { github }: RemoteState): Promise
 
   const parts = [...ofSetup, ...ofUninstall].map(({ name, pull, isDisposable }): Removal => {
     if (!isDisposable)
-      return { kept: [{ title: `The branch ${name}`, manual: "It has commits that no pull request has." }] };
+      return {
+        kept: [{ title: `The branch ${name}`, manual: "It has commits that aren't part of any pull request." }],
+      };
 
-    const details = pull?.isOpen ? [`That closes ${pull.url}.`] : [];
+    const details = pull?.isOpen ? [`This closes ${pull.url}.`] : [];
     const apply = () => deleteBranch(github, name, call);
     return { steps: [{ title: `Delete the branch ${name}`, details, manual: "Open Code, Branches.", apply }] };
   });
@@ -138,7 +142,7 @@ async function planRequiredChecks(call: CommandCall, { github, branch }: RemoteS
   const steps = [...ours].map((name) => ({
     title: `Stop requiring the check "${name}" for ${branch.name}`,
     manual:
-      "Every pull request would wait for it, also the one that removes the files. Open Settings, Rules or Branches.",
+      "Every pull request would wait for this check, including the one that removes the files. Open Settings, Rules or Branches.",
   }));
   return { steps };
 }
@@ -147,7 +151,7 @@ function planForkApproval({ receipt }: UninstallState): Removal {
   if (!receipt.includes("fork approval")) return {};
 
   const title = 'The setting "Require approval for all external contributors"';
-  const manual = "It keeps forks off your runners. To turn it off, open Settings, Actions, General.";
+  const manual = "It protects your runners from forks. To disable it, open Settings, Actions, General.";
   return { kept: [{ title, manual }] };
 }
 

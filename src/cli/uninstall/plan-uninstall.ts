@@ -44,7 +44,7 @@ export async function planUninstall(
 function planUpgraders({ activeWorkflows }: UninstallState): Removal {
   if (!activeWorkflows.some((workflow) => usesAction(workflow) && !workflow.isOffline)) return {};
 
-  const title = "Turn on tuppr or another upgrader again, if you turned it off for talos-chatops";
+  const title = "Re-enable tuppr or any other upgrade controller that you disabled for talos-chatops";
   return { steps: [{ title, manual: "First set its versions to those that your nodes run now." }] };
 }
 
@@ -52,9 +52,9 @@ function planUpgraders({ activeWorkflows }: UninstallState): Removal {
 function planAlerts({ name, notifications = [] }: Cluster): Removal {
   if (!notifications.some(({ type }) => type === "alertmanager")) return {};
 
-  const title = `Our alerts in the Alertmanager of ${name}, if one is firing`;
+  const title = `Any talos-chatops alerts that are firing in the Alertmanager of ${name}`;
   const details = ["They are TalosOperationFailed, TalosOperationPaused and TalosTaskFailed, and last 30 days."];
-  return { kept: [{ title, details, manual: "Silence them, or restart Alertmanager, which then forgets them." }] };
+  return { kept: [{ title, details, manual: "Silence them, or restart Alertmanager to clear them." }] };
 }
 
 function planBackups(cluster: Cluster): Removal {
@@ -71,7 +71,7 @@ function planBackups(cluster: Cluster): Removal {
       {
         title: `The etcd backups of the cluster ${cluster.name} in ${places}`,
         details,
-        manual: "talos-chatops takes no new backups.",
+        manual: "talos-chatops will no longer create backups.",
       },
     ],
   };

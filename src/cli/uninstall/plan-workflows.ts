@@ -32,7 +32,7 @@ export async function planWorkflows(call: CommandCall, { remote, activeWorkflows
   const steps = activeWorkflows
     .filter((workflow) => isOnlyOurs(workflow) && !workflow.isOffline && !isOff(workflow.path))
     .map(({ path }) => ({
-      title: `Turn off the workflow ${path}`,
+      title: `Disable the workflow ${path}`,
       manual: "Open Actions, select the workflow, and choose Disable workflow.",
       apply: () => disableWorkflow(remote.github, path, call),
     }));
@@ -53,7 +53,7 @@ export async function refuseActiveRuns(call: CommandCall, { remote, clients, act
 
     throw new UserError(`Nothing was changed: the workflow run ${run.url} is in progress`, {
       code: "lock_held",
-      hint: `Wait until it has ended: gh run watch ${run.id} --repo ${clients.repository}`,
+      hint: `Wait for it to finish: gh run watch ${run.id} --repo ${clients.repository}`,
     });
   }
 }

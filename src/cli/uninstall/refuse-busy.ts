@@ -23,7 +23,7 @@ export function refuseBusy(
     throw refuse(
       "lock_held",
       `${lock.holder.name} has locked ${cluster.name}`,
-      `Ask them, then run: ${line("unlock")}`,
+      `Check with them, then run: ${line("unlock")}`,
     );
   }
   if (lock.kind === "operation" && !lock.expired) {
@@ -41,16 +41,16 @@ export function refuseBusy(
   if (cordoned.length > 0) {
     const byHand = `kubectl uncordon ${cordoned.map(quoteIfNeeded).join(" ")}`;
     const hint = record
-      ? `Finish it with: ${line("continue")}\nOr repair the node yourself, and run: ${byHand}`
+      ? `Finish it with: ${line("continue")}\nOr repair the node manually, and run: ${byHand}`
       : `Check the node, then run: ${byHand}`;
-    throw refuse("operation_refused", `an unfinished operation has left ${cordoned.join(", ")} cordoned`, hint);
+    throw refuse("operation_refused", `an unfinished operation left ${cordoned.join(", ")} cordoned`, hint);
   }
   if (record?.carryover.afterJobsDue) {
     const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its final Jobs`;
     throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
   }
   if (record && !isStopped(record)) {
-    const hint = `Finish it with: ${line("continue")}\nOr cancel it with: ${line("abort")}`;
+    const hint = `Finish it with: ${line("continue")}\nOr abort it with: ${line("abort")}`;
     throw refuse("operation_refused", `the operation "${record.command}" on ${cluster.name} is unfinished`, hint);
   }
 }

@@ -173,8 +173,8 @@ describe("talos-chatops doctor", () => {
   test.each([
     { protection: { reviews }, finding: /^ok Only admins/ },
     { protection: { reviews, exempt: [{ id: 9, login: "carol", type: "User" }] }, finding: /^warning .*admins: carol/ },
-    { protection: { reviews, allowsForcePushes: true }, finding: /^error .*lacks a ban on force pushes, so/ },
-    { protection: {}, finding: /^error .*lacks review by code owners, the dismissal of stale approvals, so/ },
+    { protection: { reviews, allowsForcePushes: true }, finding: /^error .*is missing a ban on force pushes, so/ },
+    { protection: {}, finding: /^error .*is missing review by code owners, the dismissal of stale approvals, so/ },
     { protection: undefined, finding: /^error No ruleset.*setup\.$/ },
     { protection: { reviews }, scopes: {}, finding: /^error No ruleset.*can't read it/ },
   ])("judges classic branch protection: $finding", async ({ protection, scopes, finding }) => {

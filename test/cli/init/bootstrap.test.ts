@@ -41,7 +41,7 @@ describe("proposeSettings() reads the bootstrap recipe", () => {
   ])("and lists the variable after %s", async (recipe) => {
     const { text, bootstrap } = await propose(recipe);
     expect(bootstrap).toBeUndefined();
-    expect(text).toContain("Not carried over: ZONE, which bootstrap/helmfile/door.gotmpl uses");
+    expect(text).toContain("Not imported: ZONE, which bootstrap/helmfile/door.gotmpl uses");
   });
 
   test.for([
@@ -87,6 +87,6 @@ describe("proposeSettings() reads the bootstrap recipe", () => {
     const { text } = await propose("kustomize build kustomize/site | OP_ACCOUNT=other op inject | kubectl apply -f -", {
       "bootstrap/kustomize/site/kustomization.yaml": "resources: []",
     });
-    expect(text).toContain("Not carried over: OP_ACCOUNT, which the recipe sets only for bootstrap/kustomize/site");
+    expect(text).toContain("Not imported: OP_ACCOUNT, which the recipe sets only for bootstrap/kustomize/site");
   });
 });

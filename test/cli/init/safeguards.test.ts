@@ -23,7 +23,7 @@ async function propose(texts: Record<string, string>, base = configs("talos")) {
   const files = memoryFiles({ ...base, ...texts });
   const text = await proposeConfigs(await openRenderContext(files, { signal }));
   const clusters = await readProposed(text, files);
-  return { text, clusters, cluster: clusters[0], losses: text.match(/(?<=# Not carried over: ).*/g) ?? [] };
+  return { text, clusters, cluster: clusters[0], losses: text.match(/(?<=# Not imported: ).*/g) ?? [] };
 }
 
 describe("proposeSettings() keeps the owner's safeguards", () => {

@@ -58,7 +58,7 @@ describe("proposeSettings() without configs", () => {
     const { newFiles, text } = await propose(terraformFiles());
 
     expect(newFiles.map((file) => parse(file.text))).toEqual([{ talosVersion: "TODO" }]);
-    expect(text).toContain("not the one in infra/variables.tf");
+    expect(text).toContain("not from infra/variables.tf");
   });
 
   it("keeps its own file, also among Terraform's files", async () => {

@@ -11,7 +11,7 @@ const rulesIn = (texts: Record<string, string>) => parse(texts[settings] ?? "").
 test.each(["none", "me"])("--reviewers %s gets no rule and no code owners", async (reviewers) => {
   const { repository, text, doctor, output } = await setUp({}, `--reviewers ${reviewers}`);
 
-  expect(output).toMatch(/^Note .*bot.*push/m);
+  expect(output).toMatch(/^Security .*push.*bot/m);
   expect([repository.rulesets, text]).toEqual([[], ""]);
   expect(await doctor()).not.toContain("branch_unprotected");
 });
@@ -52,9 +52,9 @@ test("setup writes no permissions, and says who controls the nodes", async () =>
   const [pullRequest] = repository.issues.values();
 
   expect(rulesIn(merge())).toBeUndefined();
-  expect(output).toMatch(/^Note .*bot.*push/m);
+  expect(output).toMatch(/^Security .*push.*bot/m);
   expect(pullRequest?.body).toContain("reboot unattended at any time");
-  expect(pullRequest?.body).toContain("bots included");
+  expect(pullRequest?.body).toContain("including bots");
 });
 
 test("the owner's permissions stay, with a warning that they don't limit pushes", async () => {

@@ -30,9 +30,9 @@ describe("the code owners", () => {
   test.each([
     {
       edit: (text: string) => `${text}/kubernetes/apps/media/\n/*.md @carol\n`,
-      says: /^(?!.*\(owner).*need no review/,
+      says: /^(?!.*\(owner).*review only if/,
     },
-    { edit: (text: string) => text.replace("/talos/", "/talos/**"), says: /^(?!.*\(owner).*need no review/ },
+    { edit: (text: string) => text.replace("/talos/", "/talos/**"), says: /^(?!.*\(owner).*review only if/ },
     { edit: (text: string) => text.replace("/talos/", "/talos/*"), says: /owner in talos\/ \(owners_missing/ },
     { edit: () => "* @bob @alice", says: /all of Renovate.*have code owners: bob, alice/ },
     { edit: () => "* @Bob", says: /bob is the only code owner.*\(owner_alone/ },
@@ -61,7 +61,7 @@ test("setup keeps an owner of all files if a rule of yours may depend on that li
     bypass_actors: [{ actor_type: "RepositoryRole", actor_id: 5 }],
   });
 
-  expect(await setup("--reviewers bob --yes")).toMatch(/setup will:.*every\s+pull\s+request.*done:/s);
+  expect(await setup("--reviewers bob --yes")).toMatch(/setup will:.*every\s+pull\s+request.*Completed/s);
   expect(merge()[owners]).toBe("* @bob @alice\n");
 });
 

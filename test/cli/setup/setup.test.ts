@@ -23,7 +23,7 @@ describe("talos-chatops setup", () => {
     const text = await setup("", {}, ["nas", "me!", "me", "yes", "", "", "", "", "", "", "diff", "yes"]);
     expect(text).toContain("ann,acme/platform");
     expect(text).toMatch(/fork.* your runner/);
-    expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
+    expect(text).toMatch(/Next steps:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
     expect(repository.environments.get("talos-main")).toMatchObject({
       reviewers: [{ login: "alice" }],
       preventsSelfReview: false,
@@ -196,7 +196,7 @@ describe("talos-chatops setup", () => {
     const { setup, merge, server } = await start();
     const text = await setup("--reviewers none --backups none --yes");
 
-    const [, path = ""] = /Left for you:.*\s(\S+-snapshots-\S+)/s.exec(text) ?? [];
+    const [, path = ""] = /Next steps:.*\s(\S+-snapshots-\S+)/s.exec(text) ?? [];
     const identity = readFileSync(path, "utf8").trim();
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(merge()[settings]).toContain(await identityToRecipient(identity));
@@ -218,7 +218,7 @@ describe("talos-chatops setup", () => {
     const own = "name: Mine\non: pull_request\njobs:\n  a:\n    runs-on: ubuntu-latest\n    steps:\n      - uses: ";
     const { setup, merge, action } = await start({ [diff]: `${own}tools/talos-chatops@v0 # old\n` });
 
-    expect(await setup("--reviewers none --yes")).toContain("only the pins");
+    expect(await setup("--reviewers none --yes")).toContain("only the pinned");
     expect(merge()[diff]).toBe(`${own}tools/talos-chatops@${action.branches.get("main")} # main\n`);
     expect(parse(merge()[chatops] ?? "").on.workflow_run.workflows).toEqual(["Mine"]);
   });
@@ -236,7 +236,7 @@ describe("talos-chatops setup", () => {
     const renamed = readFileSync("examples/workflows/chatops.yaml", "utf8").replace("  operate:", "  change:");
     const { setup, writes } = await start({ [chatops]: renamed });
 
-    await expect(setup("--yes")).rejects.toThrow(/job change .* job operate/);
+    await expect(setup("--yes")).rejects.toThrow(/job operate .* to change/);
     expect(writes()).toEqual([]);
   });
 
@@ -400,7 +400,7 @@ describe("talos-chatops setup", () => {
     const { setup, server, root, action } = await start();
     const text = await setup("--reviewers me --yes", { GITHUB_TOKEN: "" });
     expect(text).toMatch(
-      /Left for you:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open \w+ pull request/s,
+      /Next steps:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open \w+ pull request/s,
     );
     expect(readFileSync(join(root, chatops), "utf8")).toContain(
       `talos-chatops@${action.branches.get("main")} # main\n`,
@@ -451,7 +451,7 @@ describe("talos-chatops setup", () => {
       hint: undefined,
     });
     expect(listsIn(await setup("--reviewers me --yes"))[0]).toEqual([
-      expect.stringContaining("backup key"),
+      expect.stringContaining("encryption key"),
       expect.stringMatching(/Open .*pull request/),
     ]);
   });

@@ -32,5 +32,5 @@ test("removeJobs() keeps the owner's jobs valid without ours", () => {
   });
   expect(remaining?.detached).toEqual(["notify", "tidy"]);
   expect(remaining?.text).toContain("# Mine.");
-  expect(remaining?.text).not.toMatch(/talos-chatops setup|Keeps strangers/);
+  expect(remaining?.text).not.toMatch(/talos-chatops setup|unauthorized users/);
 });

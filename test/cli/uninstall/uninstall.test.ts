@@ -44,9 +44,9 @@ test("a cluster that can't be read stops it, and the hint removes the rest witho
   expect(writes()).toHaveLength(length);
 
   const flags = `${error.hint.split("talos-chatops uninstall ")[1]} --yes`;
-  expect(await uninstall(flags)).toMatch(/It couldn't check:\s+1\. The cluster main/);
+  expect(await uninstall(flags)).toMatch(/not be checked:\s+1\. The cluster main/);
   merge();
-  expect(await uninstall(flags)).toContain("It couldn't check:");
+  expect(await uninstall(flags)).toContain("not be checked:");
   expect(left()).toEqual([...disabled(chatops, schedule), ...named]);
 });
 
@@ -88,7 +88,7 @@ test("it names the alerts that may be firing, because nothing resolves them afte
   const target = "  main:\n    notifications: [{ type: alertmanager, service: observability/alertmanager }]\n";
   world.push(repository, "main", { [path]: textsOf(repository)[path]?.replace("  main:\n", target) ?? "" });
 
-  expect(await uninstall(withoutCluster)).toMatch(/It keeps:.*Alertmanager of main/s);
+  expect(await uninstall(withoutCluster)).toMatch(/will keep:.*Alertmanager of main/s);
 });
 
 test("it closes a pull request of setup that nobody has merged", async () => {
@@ -156,7 +156,7 @@ test("it says that a secret which stays is unguarded, if the code owners were ne
   const { uninstall, addSecret } = await install({ isMerged: false });
   addSecret("VAULT_TOKEN");
 
-  expect(await uninstall(withoutCluster)).toMatch(/Left for you:.*Delete the secrets/s);
+  expect(await uninstall(withoutCluster)).toMatch(/Next steps:.*Delete the remaining/s);
 });
 
 test.each([
@@ -167,7 +167,7 @@ test.each([
   addSecret("VAULT_TOKEN");
   append(".github/talos-chatops.yaml", "unknown: 1\n");
 
-  expect((await uninstall(withoutCluster)).includes("Delete the secrets")).toBe(warns);
+  expect((await uninstall(withoutCluster)).includes("Delete the remaining")).toBe(warns);
 });
 
 test("it overwrites what a writer has pushed to its pull request", async () => {
@@ -242,6 +242,6 @@ test("without a token, it removes the workflows from the working tree, and says 
   await setup("--reviewers none --yes", { GITHUB_TOKEN: "" });
   expect(existsSync(join(root, chatops))).toBe(true);
 
-  expect(await uninstall(withoutCluster, { GITHUB_TOKEN: "" })).toMatch(/It couldn't check:\s+1\. GitHub/);
+  expect(await uninstall(withoutCluster, { GITHUB_TOKEN: "" })).toMatch(/not be checked:\s+1\. GitHub/);
   expect(existsSync(join(root, chatops))).toBe(false);
 });

@@ -78,7 +78,7 @@ async function findUntracked(text: string, { paths, workTree }: Survey): Promise
 }
 
 function refuseAliases(file: string): never {
-  throw new UserError(`Cannot update ${file}: a value that has to go is shared through a YAML anchor`, {
+  throw new UserError(`Cannot update ${file}: a value that must be removed is shared through a YAML anchor`, {
     code: "settings_invalid",
     hint: "Replace the aliases under config with their values, and run init again.",
     location: { file },
@@ -110,10 +110,13 @@ function isSameTool(own: RawCluster, detected: RawCluster): boolean {
 
 function filesLost(name: string, own: RawCluster, { detected }: Update): UserError {
   const found = detected.map(({ settings }) => sourceOf(settings)).join(", ") || "no configs";
-  return new UserError(`Cannot tell where the files of ${name} are: ${sourceOf(own)} is gone, and Git has ${found}`, {
-    code: "layout_unknown",
-    hint: "If Git doesn't track the new files yet, run git add. Otherwise, correct this one path in the settings, and run init again.",
-  });
+  return new UserError(
+    `Cannot determine where the files of ${name} are: ${sourceOf(own)} no longer exists, and the repository contains ${found}`,
+    {
+      code: "layout_unknown",
+      hint: "If Git doesn't track the new files yet, run git add. Otherwise, correct this path in the settings, and run init again.",
+    },
+  );
 }
 
 function mergeCluster(
@@ -174,8 +177,8 @@ async function findUndefinedNames(cluster: Cluster, source: RenderContext): Prom
 function noteDropped(own: RawCluster, merged: RawCluster, paths: readonly string[]): readonly Note[] {
   const stillMissing = listMissing(merged, paths);
   const dropped = listMissing(own, paths).filter((path) => !stillMissing.includes(path));
-  const message = `The settings no longer name ${dropped.join(", ")}, because Git has no such files`;
-  const hint = "Before you push, check with `talos-chatops diff` that the nodes lose nothing.";
+  const message = `Removed ${dropped.join(", ")} from the settings, because Git doesn't track these files`;
+  const hint = "Before you push, run `talos-chatops diff` to check that no config would be removed from the nodes.";
   return dropped.length === 0 ? [] : [{ code: "path_dropped", severity: "warning", message, hint }];
 }
 
@@ -186,7 +189,7 @@ function noteDifferences(name: string, { config: kept }: RawCluster, { config: f
   const note: Note = {
     code: "layout_differs",
     severity: "info",
-    message: `For ${name}, init detects other values of ${keys.join(", ")}. Yours stay, because their files still exist`,
+    message: `For ${name}, init detected different values for ${keys.join(", ")}. Your values were kept, because their files still exist`,
     hint: "To see the detected values, run `talos-chatops init --force --dry-run`.",
   };
   return keys.length === 0 ? [] : [note];

@@ -108,7 +108,7 @@ async function tryMove(
 function nextSteps(versions: readonly string[]): readonly string[] {
   const steps = ["Review the files, then run talos-chatops sync."];
   if (!versions.every((version) => hasFeature(version, "kubernetes-documents"))) {
-    steps.push("After the upgrade to Talos 1.14, run migrate again. That version has more documents.");
+    steps.push("After the upgrade to Talos 1.14, run migrate again. That version supports more document types.");
   }
   return steps;
 }

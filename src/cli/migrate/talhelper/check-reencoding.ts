@@ -17,7 +17,7 @@ export function checkSource(source: string, file: string, remarks: Remarks): voi
             refusal(place, "talhelper adds empty lines to this folded text", "Start it with | instead of >."),
           );
         if (position === "key" && typeof value !== "string" && String(value) !== written)
-          remarks.refuse(refusal(place, "talhelper may respell this key", "Put it in quotes."));
+          remarks.refuse(refusal(place, "talhelper may rewrite this key", "Put it in quotes."));
       },
     });
   }

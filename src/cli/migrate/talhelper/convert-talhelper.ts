@@ -103,7 +103,7 @@ async function readSource(request: TalhelperRequest, files: RepositoryFiles, rem
   if (hasFeature(version.text, "kubernetes-documents"))
     throw refusal(
       version,
-      "talhelper has no released form of the config for Talos 1.14",
+      "No talhelper release generates configs for Talos 1.14",
       "Set talosVersion to the version that you last generated the configs for. Raise it again after the migration.",
     );
 
@@ -123,7 +123,7 @@ function checkInexact({ remarks, computed }: Talconfig): void {
 async function refuseExisting(paths: Iterable<string>, files: RepositoryFiles): Promise<void> {
   for (const file of paths) {
     const exists = (await files.read(file)) !== undefined;
-    if (exists) throw refusal({ origin: { file } }, `Cannot write ${file}: it exists`, "Rename it.");
+    if (exists) throw refusal({ origin: { file } }, `Cannot write ${file}: it already exists`, "Rename it.");
   }
 }
 

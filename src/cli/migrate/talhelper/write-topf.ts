@@ -10,8 +10,8 @@ import { mapScalars, type ScalarNode, scalarAt, withText } from "../../../talos/
 import { type ConvertedNode, imageSettings, type Source } from "./convert-node.ts";
 import { placePatches, topfRole } from "./place-patches.ts";
 
-const contractComment = `# talos-chatops generates the config in the form of this version, which the patches are written for.
-# Keep it when you raise talosVersion: newer versions of Talos accept this form. topf itself ignores it.
+const contractComment = `# talos-chatops generates the config in the format of this version, which the patches are written for.
+# Keep it when you raise talosVersion: newer versions of Talos accept this format. topf itself ignores it.
 `;
 
 /** Returns the texts of topf.yaml, its patches and its schematics, by their paths from the repository root. */

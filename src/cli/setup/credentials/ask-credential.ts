@@ -12,7 +12,7 @@ export interface Credential {
   readonly result: CredentialResult | undefined;
 }
 
-const sopsKey = "the key that sops uses";
+const sopsKey = "your local SOPS key";
 
 /**
  * Gets the parts of a credential from the variables of the same names, or else asks for them. Then it tries the credential.
@@ -56,13 +56,13 @@ function asks(call: CommandCall): boolean {
 
 async function askForValue(call: CommandCall, name: string, offered: string | undefined): Promise<string | undefined> {
   const prompt = offered
-    ? `Paste ${name} (hidden; Enter takes ${sopsKey}; "none" skips): `
+    ? `Paste ${name} (hidden; Enter uses ${sopsKey}; "none" skips): `
     : `Paste ${name} (hidden; Enter skips): `;
   for (;;) {
     const value = await askSecret(call, prompt);
     if (value === "") return offered;
     if (value === "none") return undefined;
     if (!name.endsWith("_URL") || /^https?:\/\/./.test(value)) return value;
-    call.output.say("Paste the whole URL, with https:// in front.");
+    call.output.say("Paste the full URL, including https://.");
   }
 }

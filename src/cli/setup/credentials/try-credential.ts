@@ -72,7 +72,7 @@ async function tryInCluster(
   const nodes = listReferences(cluster, scheme, context.layout);
   const hasFailedNodes = context.layout.nodes.get(cluster.name)?.length !== cluster.nodes.length;
   if (nodes.length === 0)
-    return hasFailedNodes ? { kind: "untried", reason: "no node that uses it renders" } : undefined;
+    return hasFailedNodes ? { kind: "untried", reason: "none of the nodes that use it could be rendered" } : undefined;
 
   const obstacle = await whyUntried(cluster, scheme, values, context);
   if (obstacle !== undefined) return { kind: "untried", reason: obstacle };
@@ -99,7 +99,8 @@ function listReferences(cluster: Cluster, scheme: string, { nodes }: SetupLayout
 async function whyUntried(cluster: Cluster, scheme: string, values: SecretValues, { state }: CredentialContext) {
   const lacking = credentialsOf(cluster).find((name) => schemes.get(name) === scheme && !(name in values));
   if (lacking !== undefined) return `$${lacking} isn't set`;
-  if (scheme === "ak" && cluster.secrets.akeyless?.accessType === "github") return "only a job can log in with OIDC";
+  if (scheme === "ak" && cluster.secrets.akeyless?.accessType === "github")
+    return "OIDC login only works in a workflow job";
 
   const goesToHost = scheme === "ak" || "OP_CONNECT_TOKEN" in values;
   return goesToHost && (await areOnlyOnBranch(state))

@@ -42,7 +42,7 @@ function noteLost(lost: readonly VersionPattern[]): Note {
   return {
     code: "renovate_outdated",
     severity: "warning",
-    message: `Renovate misses updates of ${products}, because a pattern from setup finds nothing in ${files}`,
-    hint: "When every node renders, run `talos-chatops init`, and push. If this warning stays, run `talos-chatops setup`.",
+    message: `Renovate misses updates of ${products}, because a pattern that setup added no longer matches ${files}`,
+    hint: "When every node renders, run `talos-chatops init`, and push. If this warning persists, run `talos-chatops setup`.",
   };
 }

@@ -19,7 +19,7 @@ const packages: Readonly<Record<Product, string[]>> = {
 const kubernetesPackages = ["registry.k8s.io/kube-*", "kubernetes/kubernetes"];
 
 const ownUpdates: Entry = {
-  description: `${marker}never merge these actions unread, because they have admin access to the nodes`,
+  description: `${marker}never automerge these actions, because they have admin access to the nodes`,
   matchManagers: ["github-actions"],
   matchPackageNames: ["*/talos-chatops", "tailscale/github-action", "1password/install-cli-action"],
   groupName: "talos-chatops",
@@ -29,7 +29,7 @@ const ownUpdates: Entry = {
 
 /** Our groups take members from the owner's. What stays there, such as talosctl, could never reach the group's minimum. */
 const smallerGroups: Entry = {
-  description: `${marker}don't let your groups wait for the nodes' versions, which have their own pull requests`,
+  description: `${marker}don't hold other update groups for the node versions, which have their own pull requests`,
   matchPackageNames: [...Object.values(packages).flat(), ...kubernetesPackages, "/(talosctl|kubectl)$/"],
   minimumGroupSize: 1,
 };
@@ -73,7 +73,7 @@ function findIn(product: Product, versions: readonly VersionPattern[]): readonly
 
 function propose(product: Product, versions: readonly VersionPattern[]): Entry {
   return {
-    description: `${marker}propose each minor and patch release of ${product} by itself`,
+    description: `${marker}propose each minor and patch release of ${product} separately`,
     matchFileNames: filesOf(versions),
     matchPackageNames: packages[product],
     // The name makes the branch. If an owner's group "talos" shared it, their files would turn automerge off.
@@ -91,7 +91,7 @@ function propose(product: Product, versions: readonly VersionPattern[]): Entry {
 /** The owner's managers would update four of the five images before the kubelet's image is published. */
 function awaitKubelet(versions: readonly VersionPattern[]): readonly Entry[] {
   const rule = {
-    description: `${marker}let all Kubernetes images follow the kubelet, which is published last`,
+    description: `${marker}update all Kubernetes images with the kubelet image, which is published last`,
     matchFileNames: filesOf(versions.filter(({ product }) => product === "Kubernetes")),
     matchPackageNames: kubernetesPackages,
     enabled: false,
