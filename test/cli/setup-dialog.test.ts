@@ -95,6 +95,16 @@ test.each([
   expect({ error, warns: output.includes("tuppr is already set") }).toEqual({ error: undefined, warns });
 });
 
+test("shows the file and line of a missing patch that breaks every config", async () => {
+  const { output } = await tryWithoutSettings(smallTalhelper('patches: ["@./missing.yaml"]\n'));
+  expect(output).toMatch(/talos\/talconfig\.yaml:15.*only enable version upgrades/s);
+});
+
+test("reports the file and line of invalid YAML", async () => {
+  const { error } = await tryWithoutSettings(smallTalhelper("domain: a: b\n"));
+  expect(error).toMatchObject({ location: { file: "talos/talconfig.yaml", line: 15 } });
+});
+
 test("refers to the settings if they need a value for a template", async () => {
   const { error, output } = await tryWithoutSettings({
     "talos/machineconfig.yaml.j2":

@@ -90,11 +90,29 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
 
 async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {
   const context = await openRenderContext(await onlyTracked(local.root, local.files), { signal: call.signal });
-  const { text, newFiles } = await proposeSettings(context, () => readLiveCluster(call, local), {
+  const { text, newFiles, alternative } = await proposeSettings(context, () => readLiveCluster(call, local), {
     workTree: local.files,
     repositoryName: await readRepositoryName(local.root),
   });
+  if (alternative) await explainVersionsOnly(call, alternative, local);
   return { text, newFiles };
+}
+
+/** Shows why no config of the detected layout can be built, because the cause may be a mistake in one file. */
+async function explainVersionsOnly(call: CommandCall, draft: ProposedSettings, local: Repository): Promise<void> {
+  const { output } = call;
+  try {
+    for (const cluster of await readProposed(draft.text, local.files)) {
+      output.say(formatFinding(await checkCluster(call, cluster, local), output.color.stderr).trimEnd());
+    }
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { code, message, hint, location } = error;
+    showNotes([{ code, severity: "warning", message, hint, location }], output);
+  }
+  output.say(
+    "note: No machine config can be built, so setup will only enable version upgrades. To manage configs too, cancel, fix the problems above, and run setup again.",
+  );
 }
 
 /** Returns the error that ends `setup`. It points to the repository's own files, unless the settings need a value. */
