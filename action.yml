@@ -11,15 +11,15 @@ inputs:
     required: false
     default: ${{ github.token }}
   team-token:
-    description: Token for reading team members. Required if the permissions in the settings name teams.
+    description: Token for reading team members. Required if permission rules in the settings refer to teams.
     required: false
     default: ""
   mode:
-    description: "`plan` posts the diff. `drift` reports it on the dashboard. `auto` uses `drift` on a schedule, otherwise `plan`. `snapshot` saves an etcd snapshot. `sync` follows merges, pushes and maintenance windows."
+    description: "`plan` posts the diff. `drift` reports it on the dashboard. `auto` uses `drift` on a schedule, otherwise `plan`. `snapshot` saves an etcd snapshot. `sync` runs automatic sync for merges, pushes and maintenance windows."
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `wait` starts a sync when its maintenance window opens. `watch` reports a job that gets no runner. `admit` checks who wrote a comment or started a diff. `close` reports a job that was rejected or has lost its runner."
+    description: "`plan` handles commands and posts plans. `operate` executes one planned operation. `wait` starts a sync when its maintenance window opens. `watch` reports a job that no runner picks up. `admit` checks who wrote a comment or started a diff. `close` reports a job that was rejected or interrupted."
     required: false
     default: plan
   operation:
@@ -27,7 +27,7 @@ inputs:
     required: false
     default: ""
   plan-digest:
-    description: "Operate phase: the id of the approved plan."
+    description: "Operate phase: the ID of the approved plan."
     required: false
     default: ""
   until:
@@ -75,7 +75,7 @@ inputs:
     required: false
     default: "false"
   timeout-minutes:
-    description: "The `timeout-minutes` of the job that executes operations. A longer operation pauses in time, and continues in a new run."
+    description: "The `timeout-minutes` of the job that executes operations. A longer operation pauses before the timeout and resumes in a new run."
     required: false
     default: "360"
 
@@ -85,9 +85,9 @@ outputs:
   nodes:
     description: The nodes with changes, as a JSON array of `<cluster>/<node>`.
   reboot:
-    description: The nodes that would reboot, as a JSON array of `<cluster>/<node>`. In an offline diff, a Talos upgrade counts.
+    description: The nodes that would reboot, as a JSON array of `<cluster>/<node>`. In an offline diff, a Talos upgrade counts as a reboot.
   digest:
-    description: The id of the plan. With several clusters, one id covers all plans.
+    description: The ID of the plan. With several clusters, one ID covers all plans.
   result:
     description: The full result as JSON, with stable reason codes.
   operate:
@@ -95,11 +95,11 @@ outputs:
   operations:
     description: "Plan phase: the operations to execute, as escaped JSON for a matrix. Empty if there are none."
   until:
-    description: "Mode `sync`: when a waiting sync needs its next run. Empty unless its maintenance window is open or near."
+    description: "Mode `sync`: the time at which a pending sync should run next. Empty unless its maintenance window is open or opens soon."
   report:
-    description: "Mode `sync` with `cluster`: whether that cluster has passed the commit. Empty if no other cluster waits for it."
+    description: "Mode `sync` with `cluster`: whether that cluster runs the commit successfully. Empty if no other cluster waits for it."
   author:
-    description: "Admit phase: `admitted` for a command or a live diff, unless a stranger started it."
+    description: "Admit phase: `admitted` for a command or a live diff, unless it was started by a user without access."
   outcome:
     description: "Operate phase: `succeeded`, `failed`, `refused`, `cancelled`, `paused` or `handed-over`."
 

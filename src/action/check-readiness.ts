@@ -73,7 +73,7 @@ async function renderNodes(
     const error = node.kind === "invalid" ? node : node.notes.find(({ severity }) => severity === "error");
     return error ? { node: node.name, message: error.message, hint: error.hint } : [];
   });
-  return { summary: `${countOf(nodes, problems, "node")} rendered without an error`, problems };
+  return { summary: `${countOf(nodes, problems, "node")} rendered successfully`, problems };
 }
 
 /** A node without a role or an address doesn't render, so that check reports it. */
@@ -126,13 +126,13 @@ async function reachApiServers(
 
   const problems = servers
     .filter((_, index) => !answers[index])
-    .map(({ name }) => ({ node: name, message: "The API server doesn't answer", hint: networkHint(6443) }));
+    .map(({ name }) => ({ node: name, message: "The API server is unreachable", hint: networkHint(6443) }));
   return { summary: `${countOf(servers, problems, "API server")} answered`, problems };
 }
 
 function networkHint(port: number): string {
-  const way = isHostedRunner() ? "the tunnel's step has passed, and the tunnel's rules allow" : "the runner can reach";
-  return `Check that each node is running, and that ${way} the port ${port}.`;
+  const way = isHostedRunner() ? "the tunnel step succeeded and its access rules allow" : "the runner can reach";
+  return `Check that each node is running, and that ${way} port ${port}.`;
 }
 
 function countOf(all: readonly unknown[], failed: readonly unknown[], noun: string): string {
@@ -151,12 +151,12 @@ function checkSecrets(names: readonly string[]): readonly ReadinessCheck[] {
 
   const problem = {
     message: `The job has no secret ${names.join(", ")}`,
-    hint: "Run `talos-chatops setup` again. It creates a missing secret, or says why it can't.",
+    hint: "Run `talos-chatops setup` again. It creates missing secrets, or explains why it can't.",
   };
   return [{ subject: "Secrets", summary: `${names.length} missing`, problems: [problem] }];
 }
 
-const waitingBackup = { subject: "Backup", summary: "tried again when the checks above pass", problems: undefined };
+const waitingBackup = { subject: "Backup", summary: "will be retried once the checks above pass", problems: undefined };
 
 async function storeBackup(cluster: Cluster, branch: DefaultBranch, job: Job): Promise<Result> {
   // The plan job has no permission to delete artifacts, so retention is left to the next backup.

@@ -21,7 +21,7 @@ export function screenComment(payload: Fields): string | undefined {
   // An edit could change a command that was already answered.
   if (payload["action"] !== "created") return "only new comments are read";
   if (!issue["pull_request"] && !takesCommands(issue))
-    return "the comment is not on a pull request, or on one of our issues";
+    return "the comment is not on a pull request or a talos-chatops issue";
   if (app || isBot(user) || isBot(payload["sender"])) return "a bot or an app wrote the comment";
   return undefined;
 }

@@ -23,8 +23,11 @@ export function mayBeStranger({ repository, sender, comment, pull_request: pull 
 export async function requireCallsToSpare({ github, signal }: JobRepository): Promise<void> {
   if (await hasCallsToSpare(github, { signal })) return;
 
-  throw new UserError("Not run: half of this hour's API calls are used, and the rest is kept for known collaborators", {
-    code: "github_failed",
-    hint: "Re-run the job in an hour. If you belong to the organization, make your membership public.",
-  });
+  throw new UserError(
+    "Not run: half of the hourly API rate limit is used up, and the rest is reserved for known collaborators",
+    {
+      code: "github_failed",
+      hint: "Re-run the job in an hour. If you belong to the organization, make your membership public.",
+    },
+  );
 }

@@ -13,7 +13,7 @@ import { type BotLog, createLog } from "./telemetry/create-log.ts";
 
 const exit = { ok: 0, failed: 1, misused: 2 } as const;
 
-const unknownArgument = "error: There is no such command or option\nhint: Run talos-chatops-bot --help.\n";
+const unknownArgument = "error: Unknown command or option\nhint: Run talos-chatops-bot --help.\n";
 
 /** Runs `talos-chatops-bot`: starts the bot, or handles `--help` or `--version`. */
 export async function main(): Promise<void> {

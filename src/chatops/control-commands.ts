@@ -46,7 +46,7 @@ export const lockCommands: Pick<CommandTable, LockCommand["name"]> = {
     flags: [],
     summary: "resume an interrupted operation",
     description: "Checks the state of each node and executes the rest of the approved plan.",
-    examples: [{ line: "continue", does: "the rest of the last operation" }],
+    examples: [{ line: "continue", does: "resume the last operation" }],
   },
   abort: {
     name: "abort",
@@ -56,9 +56,9 @@ export const lockCommands: Pick<CommandTable, LockCommand["name"]> = {
     sources,
     args: [],
     flags: [],
-    summary: "stop after the current nodes, or give up an operation",
+    summary: "abort a running, paused or failed operation",
     description:
-      "The current node or batch finishes, and commands that are already planned don't start. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
+      "A running operation stops after the current node or batch, and commands that are already planned don't start. Aborting a failed or paused operation doesn't uncordon its nodes. Use continue to resume later.",
     examples: [{ line: "abort", does: "stop after this node" }],
   },
 };
@@ -79,10 +79,10 @@ export const approvalCommands: Pick<CommandTable, ApprovalCommand["name"]> = {
     sources: ["comment"],
     args: [plan],
     flags: [],
-    summary: "approve another person's plan",
+    summary: "approve another user's plan",
     description:
-      "Approves a plan that needs approval by comment. You need permission to run the command yourself. You can't approve your own request.",
-    examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "the plan with this id, and no other" }],
+      "Approves a plan that requires approval by comment. You need permission to run the command yourself. You can't approve your own request.",
+    examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "approve the plan with this ID" }],
   },
   reject: {
     name: "reject",
@@ -98,7 +98,7 @@ export const approvalCommands: Pick<CommandTable, ApprovalCommand["name"]> = {
     ],
     summary: "reject a pending plan",
     description:
-      "Rejects a plan that needs approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
+      "Rejects a plan that requires approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
     examples: [
       { line: 'reject 3f9a1c2e77b04d58a6e1c90b52d7f843 --reason "not before the backup"', does: "with a reason" },
     ],

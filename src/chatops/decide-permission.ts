@@ -165,7 +165,7 @@ function decideOpen(person: Person, rules: readonly ResolvedRule[]): PermissionD
     .flatMap((entry) => [undefined, ...bothRoles].map((role) => decideFor(entry, person, rules, role)))
     .find(({ kind }) => kind === "allowed");
   if (allowed === undefined) {
-    return { kind: "denied", rule: undefined, reason: "No permission rule allows you any command" };
+    return { kind: "denied", rule: undefined, reason: "No permission rule allows you to run any command" };
   }
   return { ...allowed, reason: `Anyone who can run another command can run this one. ${allowed.reason}` };
 }

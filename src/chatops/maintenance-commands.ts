@@ -27,14 +27,14 @@ const acceptDowntime = {
   name: "accept-downtime",
   field: "acceptDowntime",
   value: { kind: "switch", sets: true },
-  description: "proceed even if the Kubernetes API goes down with the only control plane node",
+  description: "accept Kubernetes API downtime while the only control plane node is down",
 } as const satisfies FlagSpec;
 
 const allow = {
   name: "allow",
   field: "allow",
   value: { kind: "risks" },
-  description: "accept the risks that the plan names, separated by commas",
+  description: "accept the risks listed in the plan, separated by commas",
 } as const satisfies FlagSpec;
 
 const withoutLock = {
@@ -48,7 +48,7 @@ const exclude = {
   name: "exclude",
   field: "exclude",
   value: { kind: "workers" },
-  description: "leave these workers out, and don't wait for them: names or globs, separated by commas",
+  description: "skip these workers and don't wait for them: names or globs, separated by commas",
 } as const satisfies FlagSpec;
 
 const drainFlags = [
@@ -56,7 +56,7 @@ const drainFlags = [
     name: "no-drain",
     field: "noDrain",
     value: { kind: "switch", sets: true, optional: true },
-    description: "evict no pods: they stop with their node, regardless of disruption budgets",
+    description: "skip the drain: pods stop with their node, regardless of disruption budgets",
   },
   {
     name: "drain-exclude",
@@ -145,7 +145,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         field: "mode",
         value: { kind: "choice", choices: ["auto", "powercycle", "no-reboot", "staged", "try"], fallback: "auto" },
         description:
-          "auto drains and reboots nodes that need it; powercycle does the same without kexec; staged waits for the next reboot; try reverts by itself",
+          "auto drains and reboots nodes that need it; powercycle does the same without kexec; staged waits for the next reboot; try rolls back automatically",
       },
       {
         name: "for",
@@ -166,7 +166,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       "Changes one node or batch at a time. If a change needs a reboot, drains the node first and waits for it to return.",
     examples: [
       { line: "apply all", does: "every node that differs" },
-      { line: "apply talos-m01 --mode try --for 5m", does: "try a change that reverts unless it is confirmed" },
+      { line: "apply talos-m01 --mode try --for 5m", does: "try a change that is rolled back unless it is confirmed" },
       { line: "apply workers --dry-run", does: "show only the plan" },
     ],
   },
@@ -179,7 +179,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     args: [nodes],
     flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "drain and reboot nodes",
-    description: "Reboots one node or batch at a time. The next waits until the previous one is healthy.",
+    description: "Reboots one node or batch at a time. Waits for each to become healthy before starting the next.",
     examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }],
   },
   upgrade: {
@@ -271,7 +271,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     args: [],
     flags: [dryRun],
     summary: "take a snapshot of etcd",
-    description: "Verifies the snapshot's length and hash, then encrypts and saves it as set in the settings.",
+    description: "Verifies the snapshot's length and hash, then encrypts and saves it to the configured destination.",
     examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }],
   },
   "etcd defrag": {
@@ -305,7 +305,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     flags: [confirmCluster, dryRun],
     summary: "build the cluster from machines in maintenance mode",
     description:
-      "Installs Talos, starts etcd and installs the core apps. Skips stages that are done. If it is interrupted, run it again.",
+      "Installs Talos, starts etcd and installs the core apps. Skips completed stages. If it is interrupted, run it again.",
     examples: [
       { line: "bootstrap --dry-run", does: "show the stages and the disks" },
       { line: "bootstrap --confirm main", does: "all stages" },
@@ -324,7 +324,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
     summary: "add a new or wiped machine to the cluster",
     description:
-      "Sends a machine in maintenance mode its config, and waits until it is Ready. With --confirm it is destructive, and also needs permission for replace.",
+      "Applies the config to a machine in maintenance mode and waits until the node is Ready. With --confirm, the command is destructive and also requires permission to run replace.",
     examples: [
       { line: "join talos-w02", does: "install on an empty disk" },
       { line: "join talos-w02 --confirm talos-w02", does: "overwrite a disk that has partitions" },
@@ -342,7 +342,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     flags: [confirm, dryRun, allow],
     summary: "replace a dead node with a new machine",
     description:
-      "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be off.",
+      "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be powered off.",
     examples: [
       { line: "replace talos-m02 --confirm talos-m02", does: "after you booted the new machine from the ISO" },
     ],
@@ -362,11 +362,11 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         field: "snapshot",
         kind: "snapshot",
         required: true,
-        description: "a name from etcd snapshots, latest, or in the CLI a path",
+        description: "a name listed by etcd snapshots, latest, or a file path (CLI only)",
       },
     ],
     flags: [confirmCluster, dryRun],
-    summary: "restore etcd from a snapshot after it lost its quorum",
+    summary: "restore etcd from a snapshot after quorum loss",
     description:
       "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",
     examples: [
@@ -458,7 +458,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       withoutLock,
     ],
     summary: "power a node off",
-    description: "Drains the node first. You have to power it on again yourself.",
+    description: "Drains the node first. You have to power it back on manually.",
     examples: [{ line: "shutdown talos-w01 --confirm talos-w01", does: "power it off" }],
   },
 };

@@ -85,7 +85,7 @@ function unknownCommand(first: Word, second: Word | undefined): ParseError {
 
   const nearest = guessCommand(first.text, commandTable);
   const advice = nearest ? { nearest } : { hint: "Run `help` to list the commands." };
-  return new ParseError("command_unknown", "There is no such command", first, advice);
+  return new ParseError("command_unknown", "Unknown command", first, advice);
 }
 
 function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): ValidCommand {
@@ -112,7 +112,8 @@ function readCommit(
   [word, second]: readonly Word[],
 ): Pick<Command, "commit" | "planId"> {
   if (word === undefined) return {};
-  if (!usesCommit) throw new ParseError("argument_surplus", `${name} takes no commit`, word, { hint: "Remove it." });
+  if (!usesCommit)
+    throw new ParseError("argument_surplus", `${name} doesn't accept a commit`, word, { hint: "Remove it." });
   if (second !== undefined) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word.text)) return { commit: word.text.slice(1).toLowerCase() };
   if (/^@plan-[0-9a-f]{12}$/.test(word.text)) return { planId: word.text.slice("@plan-".length) };
@@ -222,12 +223,14 @@ function readTopic(words: readonly Word[], span: Span): CommandName {
   if (found !== undefined) return found.name;
 
   const nearest = guessCommand(typed, commandTable);
-  throw new ParseError("command_unknown", "There is no such command", span, { nearest });
+  throw new ParseError("command_unknown", "Unknown command", span, { nearest });
 }
 
 function missing(name: string, { kind, description }: ArgumentSpec, span: Span): ParseError {
   const what = kind === "nodes" ? "nodes" : `a ${kind}`;
-  return new ParseError("argument_missing", `${name} needs ${what}`, span, { hint: `Name ${what}: ${description}.` });
+  return new ParseError("argument_missing", `${name} needs ${what}`, span, {
+    hint: `Specify ${what}: ${description}.`,
+  });
 }
 
 function surplus(message: string, word: Word): ParseError {

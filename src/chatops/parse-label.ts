@@ -34,7 +34,7 @@ function labelNames(specs: readonly CommandSpec[]): readonly string[] {
 }
 
 function suggestCommand(typed: string, name: Word, rest: readonly Word[]): ParsedCommand | undefined {
-  const problem = { code: "command_unknown", message: "There is no such command", ...spanOf(name) } as const;
+  const problem = { code: "command_unknown", message: "Unknown command", ...spanOf(name) } as const;
   const hint = adviseOnRecipe([typed, rest.map(({ text }) => text).join("/")].filter(Boolean));
   if (hint !== undefined) return { kind: "problem", problem: { ...problem, hint } };
 

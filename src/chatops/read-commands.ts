@@ -29,7 +29,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     flags: [],
     summary: "list the commands, or describe one",
     description: "Without an argument, lists all commands.",
-    examples: [{ line: "help upgrade", does: "everything about one command" }],
+    examples: [{ line: "help upgrade", does: "details of one command" }],
   },
   whoami: {
     name: "whoami",
@@ -79,10 +79,10 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     args: [someNodes],
     flags: [],
     summary: "list past operations",
-    description: "Shows when each operation ran, what it changed, who asked for it and approved it, and how it ended.",
+    description: "Shows when each operation ran, what it changed, who requested and approved it, and how it ended.",
     examples: [
-      { line: "history", does: "the newest operations" },
-      { line: "history talos-m02", does: "what was done to one node" },
+      { line: "history", does: "the most recent operations" },
+      { line: "history talos-m02", does: "the history of one node" },
     ],
   },
   diff: {
@@ -122,7 +122,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     flags: [],
     summary: "show a node's schematic ID and installer image",
     description: "Computes the ID from the schematic template. Contacts the Image Factory only if needed.",
-    examples: [{ line: "schematic talos-m01", does: "id and image" }],
+    examples: [{ line: "schematic talos-m01", does: "ID and image" }],
   },
   "etcd status": {
     name: "etcd status",
@@ -145,7 +145,7 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     args: [],
     flags: [],
     summary: "list the saved etcd snapshots",
-    description: "Reads the destination in the settings, so it also works while the cluster is down.",
+    description: "Reads directly from the configured destination, so it also works while the cluster is down.",
     examples: [{ line: "etcd snapshots", does: "all snapshots, newest first" }],
   },
   "download-image": {

@@ -78,7 +78,7 @@ function unknownFlag(typed: string, span: Span, known: readonly FlagSpec[]): Par
   const names = known.map(({ name }) => name);
   const nearest = nearestName(typed, names);
   const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names.join(", --")}.` };
-  return new ParseError("flag_unknown", "This command has no such flag", span, advice);
+  return new ParseError("flag_unknown", "Unknown flag for this command", span, advice);
 }
 
 /** Every operation has these fields, even if it doesn't offer all of the flags. */

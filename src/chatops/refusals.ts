@@ -20,7 +20,7 @@ export function notAllowedAnything(): UserError {
 
 /** Builds the error for a command that would hand out credentials on GitHub. */
 export function onlyInTerminal(command: string): UserError {
-  return new UserError("Command not run: credentials are never handed out on GitHub", {
+  return new UserError("Command not run: credentials are never issued on GitHub", {
     code: "operation_unsupported",
     hint: `Run \`talos-chatops ${command}\` in a terminal.`,
   });

@@ -16,7 +16,7 @@ export function requireOwnComment(command: Command, lines: readonly string[]): v
 
   throw new UserError("Command not run: its comment has another command that changes the cluster or is invalid", {
     code: "several_operations",
-    hint: "Post each operation in its own comment, after the previous one has ended.",
+    hint: "Post each operation in its own comment, after the previous one has finished.",
   });
 }
 

@@ -21,7 +21,7 @@ export function selectNodes<T extends Selectable>(
 ): readonly T[] {
   const words = selectors.flatMap((selector) => selector.split(",")).filter((word) => word !== "");
   if (words.length === 0) {
-    throw new UserError("Cannot select nodes: no node was named", {
+    throw new UserError("Cannot select nodes: no node was specified", {
       code: "input_invalid",
       hint: "Use node names, all, controlplane or workers.",
     });

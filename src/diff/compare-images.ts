@@ -78,7 +78,7 @@ export function checkImageChange(
       code: "secureboot_installer_lost",
       severity: "warning",
       message: "The node boots with secure boot, but its install image is not a secure-boot installer",
-      hint: "Use the installer whose name ends in -secureboot. Otherwise the command needs `--allow hardware`.",
+      hint: "Use the installer whose name ends in -secureboot. Otherwise the command requires `--allow hardware`.",
     });
   }
   if (image?.tag !== undefined) {

@@ -138,7 +138,7 @@ export function checkIdentity({ node, config }: DesiredState, live: LiveNode): r
       code: "hostname_differs",
       severity: "warning",
       // The live hostname may come from a secret.
-      message: `The config of ${node.name} sets the hostname ${hostname}, but the node has another`,
+      message: `The config of ${node.name} sets the hostname ${hostname}, but the node has a different hostname`,
       hint: "Check its address, unless you are renaming it. This may be another node.",
     },
   ];

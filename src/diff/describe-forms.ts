@@ -112,5 +112,7 @@ function describeMove({ moved, differences }: FormChange, count: number, documen
 
 function probeHint(documents: readonly DocumentDiff[]): string | undefined {
   const isAdded = documents.some(({ id, kind }) => id.kind === "KubeAPIServerConfig" && kind === "added");
-  return isAdded ? "With its document, the API server answers health probes without a login." : undefined;
+  return isAdded
+    ? "When configured through its own document, the API server allows unauthenticated health probes."
+    : undefined;
 }

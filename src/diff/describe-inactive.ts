@@ -25,16 +25,19 @@ export interface InactiveOptions {
 const hints: ReadonlyMap<Trigger, string> = new Map([
   ["restart", "Run `reboot <nodes>`. Until then, running services and mounted volumes can keep the old value."],
   ["dns-restart", `Run \`${restartCoreDns}\` afterwards. CoreDNS keeps its old upstream until it restarts.`],
-  ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete Kubernetes objects that exist."],
-  ["upgrade", "Upgrade Talos. Only the installer reads this."],
+  ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete existing Kubernetes objects."],
+  ["upgrade", "Upgrade Talos. Only the installer reads this setting."],
   ["schematic", "Put it in the schematic instead. `sync` then installs the new image."],
-  ["first-install", "Install Talos again if you need it now. An installed node ignores this."],
-  ["new-volume", "Wipe the volume if you need it now. Talos doesn't move, shrink or format one that exists."],
+  ["first-install", "Reinstall Talos if you need the change now. An installed node ignores this setting."],
+  [
+    "new-volume",
+    "Wipe the volume if you need the change now. Talos doesn't move, shrink or format an existing volume.",
+  ],
 ]);
 
 const offlineHints: ReadonlyMap<Trigger, string> = new Map([
   ["restart", "Until the node reboots, running services and mounted volumes can keep the old value."],
-  ["manifests", "Talos doesn't change or delete Kubernetes objects that exist. `talosctl upgrade-k8s` updates them."],
+  ["manifests", "Talos doesn't change or delete existing Kubernetes objects. `talosctl upgrade-k8s` updates them."],
   ["schematic", "Put it in the schematic instead, and upgrade to the new image."],
 ]);
 

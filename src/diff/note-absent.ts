@@ -17,9 +17,9 @@ export function noteAbsent(diff: NodeDiff, { excluded, mayBeOff }: OptionalWorke
     notes: [...diff.notes, { code: absentCode, severity: "info", message }],
   });
 
-  if (excluded.includes(name)) return noted("A sync leaves this worker out: it is in `operations.exclude`");
-  if (problem === "maintenance") return noted("A sync leaves a new worker out until `join` has added it");
+  if (excluded.includes(name)) return noted("Sync skips this worker: it is in `operations.exclude`");
+  if (problem === "maintenance") return noted("Sync skips a new worker until you add it with `join`");
   const isSilent = problem === "unreachable" || problem === "timeout";
   if (!isSilent || !mayBeOff.includes(name)) return diff;
-  return noted("A sync leaves this worker out while it is off: it is in `operations.mayBeOff`");
+  return noted("Sync skips this worker while it is offline: it is in `operations.mayBeOff`");
 }

@@ -18,7 +18,7 @@ export function noteVersionChange({ product, from, to, location }: VersionChange
 }
 
 const talosHints: ReadonlyMap<string, string> = new Map([
-  ["version_downgrade", "Check that the older version knows every field of the config."],
+  ["version_downgrade", "Check that the older version supports every field of the config."],
   ["secureboot_installer_lost", "Use the installer whose name ends in -secureboot."],
 ]);
 
@@ -40,7 +40,7 @@ export function checkKubernetesStep(live = "", desired = "", location?: SourceLo
   }
   if ((minorDistance(from, to) ?? 0) <= 1) return [];
 
-  const message = `From Kubernetes ${live} to ${desired} skips a minor version`;
+  const message = `Upgrading from Kubernetes ${live} to ${desired} skips a minor version`;
   const hint = `Upgrade to ${from.major}.${from.minor + 1} first.`;
   return [{ code: "kubernetes_skips_minor", severity: "warning", message, hint, location }];
 }

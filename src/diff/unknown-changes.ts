@@ -17,7 +17,7 @@ export function noteUnknownChanges(documents: readonly DocumentDiff[]): readonly
     const what =
       findField(kind) === undefined ? `the kind ${kind}` : `a changed field or value of ${kind ?? "v1alpha1"}`;
     const message = `talos-chatops doesn't know ${what}, so it can't tell whether the change is dangerous or needs a reboot`;
-    const hint = "Read the diff. A merge alone won't apply it.";
+    const hint = "Read the diff. Automatic sync won't apply this change.";
     return [{ code: "change_unknown", severity: "warning", message, hint, location: change.origin }];
   });
 }

@@ -29,7 +29,7 @@ export const permissionNeeds: readonly PermissionNeed[] = [
     why: "reads comments, replies on the dashboard, and reads who added a label",
   },
   { name: "members", access: "read", why: "checks team membership for permission rules; only in an organization" },
-  { name: "metadata", access: "read", why: "reads a person's repository role; every App needs it" },
+  { name: "metadata", access: "read", why: "reads a user's repository role; every App needs it" },
   {
     name: "pull_requests",
     access: "write",
@@ -40,7 +40,7 @@ export const permissionNeeds: readonly PermissionNeed[] = [
 /** Only an App with a webhook subscribes to events. The bot also finds comments and labels by polling. */
 export const eventNeeds: readonly EventNeed[] = [
   { name: "issue_comment", why: "commands" },
-  { name: "pull_request", why: "labels that are commands" },
+  { name: "pull_request", why: "command labels" },
 ];
 
 export const webhookPath = "/api/github/webhooks";

@@ -6,29 +6,31 @@
  */
 export const consentReasons = {
   keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
-  access: "A key of the cluster, or the control of a node, goes to another place or host.",
-  identity: "The cluster or a node gets another name, endpoint or role.",
-  network: "A network setting changes that the whole cluster depends on.",
-  "control-plane": "etcd or a control plane component can stop serving the cluster.",
+  access: "A cluster key is exposed in a new place, or another host gains control of a node.",
+  identity: "The name, endpoint or role of the cluster or a node changes.",
+  network: "A cluster-wide network setting changes.",
+  "control-plane": "etcd or a control plane component can become unavailable.",
   disks: "Data on a disk can be lost, or become unreadable.",
   boot: "The node keeps running, but its next boot can fail.",
-  hardware: "The image may not fit the node's platform, architecture, board or Secure Boot mode.",
-  downgrade: "Talos, Kubernetes or etcd gets an older version. It may not read the config or data of the newer one.",
-  extensions: "The new image lacks extensions that the node runs. Storage, network or GPU drivers can stop working.",
-  "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
+  hardware: "The image may not match the node's platform, architecture, board or Secure Boot mode.",
+  downgrade:
+    "Talos, Kubernetes or etcd is downgraded. The older version may be unable to read the current config or data.",
+  extensions:
+    "The new image is missing extensions that the node currently uses. Storage, network or GPU drivers can stop working.",
+  "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
   "unhealthy-nodes":
-    "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
+    "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
   "no-effect":
-    "Talos may refuse or ignore a part of the config, the node may lose something that it could do, and it can fail at its next boot.",
+    "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
   "failing-checks":
     "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
   "no-hooks":
     "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
   "lose-fallback":
-    "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
+    "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
   "manifest-delete":
-    "Kubernetes objects that are no longer in any bootstrap manifest are deleted, with all that they hold.",
-  "manifest-overwrite": "A bootstrap manifest replaces what another manager, such as Flux, Helm or kubectl, has set.",
+    "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
+  "manifest-overwrite": "A bootstrap manifest overwrites fields set by another manager, such as Flux, Helm or kubectl.",
 } as const;
 
 export type ConsentName = keyof typeof consentReasons;

@@ -178,7 +178,7 @@ export class UnreadableFileError extends UserError {
 
 /** A store has no room for another snapshot. */
 export class StoreFullError extends UserError {
-  constructor(message: string, hint = "Make room there, or lower `snapshots.keep` in the settings. Then try again.") {
+  constructor(message: string, hint = "Free up space, or lower `snapshots.keep` in the settings. Then try again.") {
     super(message, { code: "snapshot_store_failed", hint });
   }
 }

@@ -8,7 +8,7 @@ export async function prepareNode(program: string): Promise<boolean> {
   const isSupported = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
   if (!isSupported) {
     console.error(`error: ${program} needs Node.js 20.19+, 22.12+ or 24+, and this is ${process.version}`);
-    console.error("hint: Install a newer one from https://nodejs.org, or with your version manager.");
+    console.error("hint: Install a newer version from https://nodejs.org, or with your version manager.");
     return false;
   }
 

@@ -2,7 +2,7 @@
 
 export const renewCommand = "talos-chatops renew";
 
-export const renewHint = `Run \`${renewCommand}\` in a clone of the repository. It also works after the expiry.`;
+export const renewHint = `Run \`${renewCommand}\` in a clone of the repository. This works even after the certificate has expired.`;
 
 const renewalDays = 30;
 

@@ -152,5 +152,5 @@ test.each([
   world.state.rateLimit = rateLimit;
   times(count, (index) => say(`stranger${index}`, body));
 
-  await expect(refuseCommentedAbort(cluster, context)).rejects.toThrow("too few API calls");
+  await expect(refuseCommentedAbort(cluster, context)).rejects.toThrow("rate limit is too low");
 });

@@ -59,6 +59,8 @@ describe("closeRun() for a job that no runner has taken", () => {
   });
 
   it("calls the requester and the approver if the job has failed", async () => {
-    expect(await closeAfter("failure")).toEqual([expect.stringMatching(/✋ @alice @bob.*No runner took the job/s)]);
+    expect(await closeAfter("failure")).toEqual([
+      expect.stringMatching(/✋ @alice @bob.*No runner picked up the job/s),
+    ]);
   });
 });

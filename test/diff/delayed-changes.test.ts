@@ -125,12 +125,12 @@ test.each([
   ],
   ["an EthernetConfig is removed", "manual", link("Ethernet", "rings: { rx: 64 }"), empty],
   [
-    "an offload is turned off",
+    "an offload is disabled",
     "none",
     link("Ethernet", "features: { a: true }"),
     link("Ethernet", "features: { a: false }"),
   ],
-  ["Wake-on-LAN is turned off", "none", link("Ethernet", "wakeOnLan: [magic]"), link("Ethernet", "wakeOnLan: []")],
+  ["Wake-on-LAN is disabled", "none", link("Ethernet", "wakeOnLan: [magic]"), link("Ethernet", "wakeOnLan: []")],
 ])("forecastReboot(), if %s, gives %s", (_, kind, live, desired) => {
   const parse = (text: string) => parseMachineConfig(text, { file: "x.yaml" });
 

@@ -155,7 +155,7 @@ describe("the release notes", () => {
 
   test.each([
     ["LTS driver", having("nonfree-kmod-nvidia"), having("nonfree-kmod-nvidia-production")],
-    ["no toolkit", having("nvidia-container-toolkit-production"), having("i915")],
+    ["no longer includes the toolkit", having("nvidia-container-toolkit-production"), having("i915")],
     ["multipathd", having("multipath-tools"), {}],
     ["lockdown", { secureBoot: true }, {}],
   ])("name %s only for such an image", (topic, concerned, other) => {

@@ -204,7 +204,7 @@ describe("a danger doesn't depend on where its value came from", () => {
     [schedules, tainted],
     [labelled, tainted],
   ])("the taint from %j to %j", (before, after) => {
-    expect(judge(before, after).risks).toEqual(["A control plane node gets its taint"]);
+    expect(judge(before, after).risks).toEqual(["A control plane node becomes tainted"]);
     expect(judge(after, before).risks).toEqual([]);
   });
 
@@ -214,6 +214,6 @@ describe("a danger doesn't depend on where its value came from", () => {
     [{ "cluster.coreDNS.disabled": true }, { "KubeCoreDNSConfig.enabled": true }],
     [{ "KubeCoreDNSConfig.enabled": false }, { "KubeCoreDNSConfig.enabled": true }],
   ])("a component from %j to %j", (before, after) => {
-    expect(judge(before, after).risks).toEqual(["kube-proxy or CoreDNS is turned on"]);
+    expect(judge(before, after).risks).toEqual(["kube-proxy or CoreDNS is enabled"]);
   });
 });

@@ -93,7 +93,7 @@ test("the only runner answers a command while a run waits", async () => {
 test("a missed window is told once, with a command that works", async () => {
   const { day, dashboard } = await startWaiting();
   for (const hours of [6, 7]) await day.trigger(scheduleEvent(day.from, "7 4 * * *"), { laterMs: hours * hourMs });
-  expect(commentsWith(day, "has missed")).toEqual([expect.stringMatching(/@alice.*`\/talos sync --now`/s)]);
+  expect(commentsWith(day, "missed its")).toEqual([expect.stringMatching(/@alice.*`\/talos sync --now`/s)]);
   expect(day.cluster.writes()).toEqual([]);
 
   await day.say(dashboard, "/talos sync --now");

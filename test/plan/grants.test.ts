@@ -29,11 +29,11 @@ const installer = (image: string) => at("machine.install.image", `"${image}"`);
 const kernel = (argument: string) => at("machine.install.extraKernelArgs", `["${argument}"]`);
 
 const granting: readonly (readonly [line: string, head: string, base?: string])[] = [
-  ["A key of the cluster outside its field: `ak://talos/CA_KEY`", password("ak://talos/CA_KEY")],
-  ["A key of the cluster outside its field: `ak://talos/TOKEN`", annotation("https://a.example/?t=ak://talos/TOKEN")],
-  ["A key of the cluster outside its field: `ak://talos`", annotation("ak://talos")],
-  ["A key of the cluster outside its field: `ak:///talos//CA_KEY`", annotation("ak:///talos//CA_KEY")],
-  ["A key of the cluster", annotation("b.example ak://talos/TOKEN"), annotation("a.example ak://talos/TOKEN")],
+  ["A cluster key outside its usual field: `ak://talos/CA_KEY`", password("ak://talos/CA_KEY")],
+  ["A cluster key outside its usual field: `ak://talos/TOKEN`", annotation("https://a.example/?t=ak://talos/TOKEN")],
+  ["A cluster key outside its usual field: `ak://talos`", annotation("ak://talos")],
+  ["A cluster key outside its usual field: `ak:///talos//CA_KEY`", annotation("ak:///talos//CA_KEY")],
+  ["A cluster key", annotation("b.example ak://talos/TOKEN"), annotation("a.example ak://talos/TOKEN")],
   [
     "A secret in a new place: `ak://talos/PASSWORD` in `machine.registries.config.mirror.auth.password`",
     password("ak://talos/PASSWORD"),
@@ -70,7 +70,7 @@ const granting: readonly (readonly [line: string, head: string, base?: string])[
   ],
   ["A new registry mirror", kind("RegistryMirrorConfig", 'name: x, endpoints: [{url: "https://a.example"}]')],
   [
-    "A new or changed URL of a manifest: `github.com/cilium` in `cluster.extraManifests[1]`",
+    "A new or changed manifest URL: `github.com/cilium` in `cluster.extraManifests[1]`",
     manifests("https://github.com/cilium/a", "https://github.com/cilium/fork"),
     manifests("https://github.com/cilium/a"),
   ],
@@ -80,11 +80,11 @@ const granting: readonly (readonly [line: string, head: string, base?: string])[
     kind("TrustedRootsConfig", "name: corp, certificates: a"),
   ],
   ["A new trusted root in `machine.files[0]`", file("/var/../etc/ssl/certs/ca-certificates", "a")],
-  ["A registry without a certificate check", at("machine.registries.config.a.tls.insecureSkipVerify", "true")],
-  ["A registry without a certificate check", kind("RegistryTLSConfig", "name: a, insecureSkipVerify: true")],
-  ["A new way to log in to Kubernetes", at("cluster.apiServer.extraArgs.oidc-issuer-url", "https://a.example")],
+  ["A registry without TLS verification", at("machine.registries.config.a.tls.insecureSkipVerify", "true")],
+  ["A registry without TLS verification", kind("RegistryTLSConfig", "name: a, insecureSkipVerify: true")],
+  ["A new Kubernetes authentication method", at("cluster.apiServer.extraArgs.oidc-issuer-url", "https://a.example")],
   ["New access to the Talos API: `default`", apiAccess("kube-system, default"), apiAccess("kube-system")],
-  ["The Talos API checks no roles", at("machine.features.rbac", "false"), at("machine.features.rbac", "true")],
+  ["RBAC is disabled for the Talos API", at("machine.features.rbac", "false"), at("machine.features.rbac", "true")],
   [
     "A new or changed manifest: `a`",
     at("cluster.inlineManifests", "[{name: a, contents: new}]"),
@@ -123,7 +123,7 @@ describe.each(modes)("a plan (%s)", (mode) => {
     "finds the CA key in a worker's config: %s",
     async (text) => {
       const safe = await diff(mode, { "w1.yaml": text }, {}, { only: "w1" });
-      expect(grantsOf(safe)).toEqual([expect.stringContaining("A key of the cluster")]);
+      expect(grantsOf(safe)).toEqual([expect.stringContaining("A cluster key")]);
     },
   );
 
@@ -132,7 +132,7 @@ describe.each(modes)("a plan (%s)", (mode) => {
       "controlplane.yaml": config("controlplane", "  ca: { key: ak://item-4711 }\n"),
       "w1.yaml": annotation("ak://talos/CA_KEY"),
     };
-    expect(grantsOf(await diff(mode, head))).toEqual([expect.stringContaining("A key of the cluster")]);
+    expect(grantsOf(await diff(mode, head))).toEqual([expect.stringContaining("A cluster key")]);
   });
 
   test.each(["certs%3Aos/key", "certs/os/key#/../../../other", "%43erts/0/os/key"])(
@@ -143,7 +143,7 @@ describe.each(modes)("a plan (%s)", (mode) => {
         secrets: caKey,
       };
       const head = { copy: caKey, "w1.yaml": annotation(`ref+sops://copy#/${pointer}`) };
-      expect(grantsOf(await diff(mode, head, base))).toEqual([expect.stringContaining("A key of the cluster")]);
+      expect(grantsOf(await diff(mode, head, base))).toEqual([expect.stringContaining("A cluster key")]);
     },
   );
 });
@@ -213,7 +213,7 @@ test.each([
 });
 
 test("the cases cover every rule", () => {
-  const tested = [...granting.map(([line]) => line), "A config in the image", unreadable];
+  const tested = [...granting.map(([line]) => line), "A config embedded in the image", unreadable];
   expect(grantRules.filter(({ change }) => !tested.some((line) => line.includes(change)))).toEqual([]);
 });
 
@@ -224,7 +224,7 @@ describe("a live plan", () => {
     { reference: "ak://item-4711", only: "w1" },
   ])("finds a key under another name of its store: $reference for $only", async ({ reference, only }) => {
     const safe = await diff("pull request", patch(annotation(reference)), {}, { only });
-    expect(grantsOf(safe)).toEqual([expect.stringContaining("A key of the cluster")]);
+    expect(grantsOf(safe)).toEqual([expect.stringContaining("A cluster key")]);
   });
 
   test.each([
@@ -272,7 +272,7 @@ describe("a live plan", () => {
       "> [!WARNING]",
       "> **Grants access**",
       ">",
-      expect.stringMatching(/^> - A key of the cluster .* \(all 2 nodes · .*patch.yaml.*\)\. Needs `--allow access`/),
+      expect.stringMatching(/^> - A cluster key .* \(all 2 nodes · .*patch.yaml.*\)\. Requires `--allow access`/),
       expect.stringMatching(/^> - A new host for images: `a.example` in `machine.kubelet.image` \(`w1` · .*\)$/),
     ]);
     expect(renderComment(safe, {})[0]).toContain("> These are examples.");
@@ -285,7 +285,10 @@ test.each([
   { line: "A new host for images", text: kubelet("a.example/{{ name }}:v1.35.2") },
   { line: "A new or changed static pod", text: "[{op: add, path: /machine/pods/-, value: {metadata: {name: a}}}]" },
   { line: "`talos.config=a.example`", text: "customization:\n  extraKernelArgs: [talos.config=https://a.example/a]" },
-  { line: "A config in the image", text: "customization:\n  extraKernelArgs: []\n  embeddedMachineConfiguration: a" },
+  {
+    line: "A config embedded in the image",
+    text: "customization:\n  extraKernelArgs: []\n  embeddedMachineConfiguration: a",
+  },
 ])("compareFile() says: $line", async ({ line, text }) => {
   const { notes } = await compareFile({ head: { path: "talos/a.yaml", text, kind: undefined } });
   expect(notes).toContainEqual(

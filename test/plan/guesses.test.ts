@@ -88,7 +88,7 @@ describe("the diff of a file warns only of what it has read", () => {
     const bundle = (token: string) => ({ "talos/bundle.yaml": `trustdinfo:\n  token: ${token}\n` });
     const result = await diff(bundle("ENC[AES256_GCM,data:QQ==,iv:aXY=,tag:dGFn,type:str]"), bundle("medlar"));
 
-    expect(result.notes).toEqual(["warning: This file was encrypted, and now it isn't"]);
+    expect(result.notes).toEqual(["warning: This file is no longer encrypted"]);
     expect(result.comment).not.toContain("medlar");
   });
 });

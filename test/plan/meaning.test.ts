@@ -70,7 +70,7 @@ async function diff(inHead: Files, inBase: Files = {}, main: object = { config: 
 describe("an offline diff's section on access", () => {
   test("finds a key of the encrypted bundle in a patch", async () => {
     const { comment } = await diff(patch({ nodeAnnotations: { a: "ref+sops://secrets.yaml#/certs/os/key" } }));
-    expect(comment).toMatch(/Grants access.*A key of the cluster outside its field/s);
+    expect(comment).toMatch(/Grants access.*A cluster key outside its usual field/s);
   });
 
   test("names the host of a kernel argument", async () => {
@@ -159,7 +159,7 @@ describe("an upgrade of Talos", () => {
     const { comment, json } = await diff(schematic("iscsi-tools"), pinned);
 
     expect(comment).toContain("adds the extension iscsi-tools");
-    expect(comment).toContain("The install image names schematic aaaaaaaa");
+    expect(comment).toContain("The install image uses schematic aaaaaaaa");
     expect(json.changed).toBe(true);
   });
 
@@ -383,7 +383,7 @@ describe("the notes of an offline diff", () => {
       { ...volume("photos", "xfs", "9GB"), ...volume("music", "xfs", "9GB") },
     );
 
-    expect(comment).toContain("another disk, type or file system");
+    expect(comment).toContain("disk, type or file system changes");
     expect(comment).toMatch(/Not yet active.*UserVolumeConfig\.provisioning/);
     expect(comment).not.toMatch(/Not yet active.*filesystem/);
   });

@@ -59,7 +59,7 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
   const withPipe = (files: Files) =>
     edit(files, "justfile", `minijinja-cli --env ${template}`, `safe get | minijinja-cli ${template} -`);
   const placeholders = "info: Placeholders stand for values that aren't in Git:";
-  const unfollowed = "info: Cannot follow this part of the recipe: safe …";
+  const unfollowed = "info: Cannot interpret this part of the recipe: safe …";
 
   test.each([
     { name: "an address", base: jinja, notes: [] },

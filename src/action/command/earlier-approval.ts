@@ -44,7 +44,7 @@ export async function verifyEarlierApproval(
   const isNextRun = context.event.handOver !== undefined;
   const stopped = isNextRun ? undefined : whyNotResumable(subject);
   if (stopped !== undefined) return stopped;
-  if (record.approval === undefined) return "The operation has no approval from GitHub";
+  if (record.approval === undefined) return "The operation wasn't approved on GitHub";
 
   const ended = await findApprovalEnd(record.approval, subject, context);
   return ended ?? (isNextRun ? verifyNextRun(record, context) : verifyCommit(subject, context));
@@ -52,12 +52,12 @@ export async function verifyEarlierApproval(
 
 /** Builds the error for a run that relies on an earlier approval, which doesn't cover it. */
 export function approvalEnded(reason: string): UserError {
-  const hint = "Run `continue`. It asks for a new approval if the rest needs one.";
+  const hint = "Run `continue`. It requests a new approval if the remaining steps require one.";
   return new UserError(`Cannot resume under the earlier approval. ${reason}`, { code: "approval_missing", hint });
 }
 
 const whyNotPaused: Partial<Record<OperationState, string>> = {
-  failed: "The operation has failed",
+  failed: "The operation failed",
   cancelled: "The operation was stopped",
   "handed-over": "The operation was left for another runner",
 };
@@ -74,7 +74,7 @@ async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject
 
   // Only the sync workflow has the reports of those clusters.
   const earlier = isFromGit(approval) && cluster.after?.join(", ");
-  if (earlier) return `A merge reaches ${cluster.name} only after ${earlier}`;
+  if (earlier) return `Merges are synced to ${cluster.name} only after ${earlier}`;
 
   const { handled } = await lock.readMerges(context.repository);
   const rights = () => context.rightsOf(approval.requester, cluster);

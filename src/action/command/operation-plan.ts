@@ -49,7 +49,10 @@ export function requireWholePlan(view: OperationPlanView, redactor: Redactor, { 
 
   const hasWithheldNode = view.plan.nodes.some(({ kind }) => kind === "withheld");
   if (hasWithheldNode || !isClean([summary], redactor)) {
-    throw planUnseen("can't be shown without a secret", "Run the command with the CLI, and report this problem.");
+    throw planUnseen(
+      "can't be shown without revealing a secret",
+      "Run the command with the CLI, and report this problem.",
+    );
   }
   if (isCutOff([summary]))
     throw planUnseen("is too long to show", "Select fewer nodes, split the change, or use the CLI.");

@@ -127,12 +127,12 @@ async function openThread(cluster: Cluster, repository: JobRepository, publisher
   const { github } = repository;
   if (cluster.dashboard) return (await openDashboard(github, dashboardOf(cluster, {}, publisher), repository)).number;
 
-  const title = `The sync of ${cluster.name} needs you`;
+  const title = `Action required: sync of ${cluster.name}`;
   const problem = problemOf({ topic: "operation", cluster: cluster.name, title }, [cluster]);
   const [known] = await listOwnIssues(github, problem.key, repository);
   if (known) return known.number;
 
-  const body = "The comments have the plan, and take your commands.";
+  const body = "See the plan below. To run a command, comment on this issue.";
   return (await publishStickyIssue(github, { ...problem, body }, repository)).number ?? 0;
 }
 

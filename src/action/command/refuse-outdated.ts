@@ -31,7 +31,7 @@ export async function refuseOutdated(
     ? "Post the command again to get a new plan."
     : "Select Update branch, or merge the default branch into it. Then read the new plan and repeat the command.";
   throw new UserError(
-    `Command not run: ${subject} is behind the default branch, and lacks its changes to ${shortList(missing, 3)}`,
+    `Command not run: ${subject} is behind the default branch and is missing changes to ${shortList(missing, 3)}`,
     { code: "branch_outdated", hint },
   );
 }

@@ -40,7 +40,12 @@ export function composeStatusReply(
 /** Shows who approved a command, and that it starts. Does nothing if nobody had to approve it. */
 export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {
   if (subject.approvedBy.length === 0) return;
-  await showInterimStatus(subject, openStates.starts, "Nothing runs if the plan has changed since.", publisher);
+  await showInterimStatus(
+    subject,
+    openStates.starts,
+    "The operation won't run if the plan has changed in the meantime.",
+    publisher,
+  );
 }
 
 /**

@@ -21,14 +21,14 @@ export function operationCheckOf(command: OperationCommand, cluster: string): st
 const outcomes = {
   succeeded: { conclusion: "success", title: "The nodes match the default branch" },
   "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
-  partial: { conclusion: "neutral", title: "Some workers were left out" },
-  waiting: { conclusion: "neutral", title: "Waiting for workers that are off" },
-  asked: { conclusion: "neutral", title: "The sync needs approval" },
-  suspended: { conclusion: "neutral", title: "The sync waits for a command, because of an earlier abort" },
+  partial: { conclusion: "neutral", title: "Some workers were skipped" },
+  waiting: { conclusion: "neutral", title: "Waiting for offline workers" },
+  asked: { conclusion: "neutral", title: "The sync requires approval" },
+  suspended: { conclusion: "neutral", title: "Automatic sync is suspended after an abort" },
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
-  superseded: { conclusion: "neutral", title: "Part of a later sync" },
-  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so later clusters wait the full time again" },
+  superseded: { conclusion: "neutral", title: "Superseded by a later sync" },
+  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so the soak time for later clusters restarts" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
 /** These are for people. No sync depends on them. */

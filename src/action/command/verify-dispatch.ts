@@ -42,7 +42,10 @@ export async function findEarlierRun(request: UserRequest, run: WorkflowRun, rep
   const workflow = await requireBotWorkflow(repository);
   // Otherwise a later run couldn't find this one.
   if (!handlesRequest(run, request)) {
-    throw unverified("the run's title lacks the request ID", "Run `talos-chatops setup` to restore `run-name`.");
+    throw unverified(
+      "the run's title doesn't contain the request ID",
+      "Run `talos-chatops setup` to restore `run-name`.",
+    );
   }
 
   const list = () => listRunsSince(github, { workflow, since: request.createdAt }, repository);
@@ -65,7 +68,7 @@ async function requireBotWorkflow(repository: JobRepository): Promise<string> {
 
   const { bot } = await repository.settingsAt(branch.sha);
   if (bot !== undefined && bot.workflow === repository.run.workflow) return bot.workflow;
-  throw unverified("the settings don't name this workflow as the bot's", "Check `bot.workflow` in the settings.");
+  throw unverified("this workflow isn't configured as the bot's workflow", "Check `bot.workflow` in the settings.");
 }
 
 /**

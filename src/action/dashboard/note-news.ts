@@ -27,7 +27,7 @@ export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): v
   const reason = redactor.text(describeError(error, redactor).message);
   note(
     cluster,
-    { git: composeUnread("unknown", "The last comparison with Git has failed.", reason, sectionContext(cluster, job)) },
+    { git: composeUnread("unknown", "The last drift check failed.", reason, sectionContext(cluster, job)) },
     job,
   );
 }

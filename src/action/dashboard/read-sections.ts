@@ -38,7 +38,7 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
 
   const explain = (status: Status, lead: string) => (error: unknown) => {
     if (!(error instanceof UserError)) throw error;
-    publisher.log.info(`For the dashboard: ${error.message}`);
+    publisher.log.info(`Cannot read data for the dashboard: ${error.message}`);
     return composeUnread(status, lead, redactor.text(error.message), context);
   };
   const [nodes, operations, talosconfig] = await Promise.all([

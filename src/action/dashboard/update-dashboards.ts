@@ -69,7 +69,7 @@ async function update(
     const { code, message } = describeError(error, publisher.redactor);
     if (code === "bug") publisher.log.failure(error);
     const level = code === "issues_disabled" ? "info" : "warn";
-    publisher.log[level](`The dashboard isn't up to date. ${message}`);
+    publisher.log[level](`Cannot update the dashboard. ${message}`);
   }
 }
 

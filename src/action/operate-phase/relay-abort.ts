@@ -80,7 +80,7 @@ export async function refuseCommentedAbort(cluster: Cluster, context: CommandCon
 
   const hasCheckedAll = [...inbox.waiting.values()].every(({ author }) => inbox.denied.has(author.id));
   if (hasReadAll && hasCheckedAll) return;
-  throw new UserError("Command not run: too few API calls are left to check all later comments for an abort", {
+  throw new UserError("Command not run: the remaining API rate limit is too low to check later comments for an abort", {
     code: "github_failed",
     hint: retryHint,
   });
@@ -98,7 +98,7 @@ export async function refuseRecordedAbort(abortedAt: number | undefined, context
 
   const approvedAt = await readEarliestApproval(context);
   if (approvedAt !== undefined && isAborted(approvedAt, abortedAt)) {
-    throw aborted(`an abort reached the cluster at ${new Date(abortedAt).toISOString()}, after the plan`);
+    throw aborted(`an abort was requested at ${new Date(abortedAt).toISOString()}, after the plan`);
   }
 }
 

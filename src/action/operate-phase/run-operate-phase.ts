@@ -251,7 +251,7 @@ async function showReplaced(
       publisher,
     );
 
-  const text = `A later sync${place} brings the nodes to the default branch, which includes this merge unless it was reverted.`;
+  const text = `A later sync${place} will update the nodes to match the default branch, which includes this merge unless it was reverted.`;
   await showDiscarded(record, { state: supersededState, text }, publisher);
   if (approval.pullRequest !== undefined && !isStopped(record))
     await removeMergeNotice(approval.pullRequest, cluster, publisher);

@@ -42,11 +42,12 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
 }
 
 function explainRenewal({ daysLeft }: ClientCertificate, day: string, command: string): string {
-  const outage = daysLeft < 0 ? `Since ${day}, the workflows can't` : `From ${day} on, the workflows won't be able to`;
+  const outage =
+    daysLeft < 0 ? `Since ${day}, the workflows can't` : `Starting on ${day}, the workflows won't be able to`;
   return [
     `${outage} reach the nodes, so diffs, operations and etcd backups fail. The cluster itself keeps running.`,
-    "To renew the certificate in every environment, run this as a repository admin, in a clone on a machine that reaches the nodes:",
+    "To renew the certificate in every environment, run this as a repository admin, in a clone on a machine that can reach the nodes:",
     `\`\`\`sh\n${command}\n\`\`\``,
-    "The command signs with the Talos CA from this repository's secrets, so it also works after the expiry. It asks before it changes anything.",
+    "The command signs with the Talos CA from this repository's secrets, so it works even after the certificate has expired. It asks for confirmation before changing anything.",
   ].join("\n\n");
 }

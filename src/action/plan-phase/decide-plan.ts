@@ -98,7 +98,7 @@ export async function rejectPlans(command: DecisionCommand, context: CommandCont
     const { operation } = await openRequest(plan, { name: "reject", author }, job);
     const text = `Nothing was changed.${reason}`;
     await closePlan(plan, composeStatusReply({ operation, approvedBy: [] }, state, text, job.publisher), context);
-    return { kind: "said", message: redactor.text(`The plan for ${operation.command} is rejected.`) } as const;
+    return { kind: "said", message: redactor.text(`The plan for ${operation.command} was rejected.`) } as const;
   };
   const explain = (error: unknown) => {
     if (!(error instanceof UserError)) throw error;
@@ -116,7 +116,7 @@ async function requirePendingPlans(command: DecisionCommand, context: CommandCon
   if (first !== undefined) return [first, ...others] as const;
   throw new UserError(`Cannot ${command.name}: no matching plan is waiting for a comment here`, {
     code: "nothing_to_decide",
-    hint: `A plan waits for ${planLifetimeHours} hours, or until it is approved, rejected or edited. If the plan needs a review in an environment, select Review deployments in its workflow run.`,
+    hint: `A plan stays pending for ${planLifetimeHours} hours, or until it is approved, rejected or edited. If the plan needs a review in an environment, select Review deployments in its workflow run.`,
   });
 }
 
@@ -149,7 +149,7 @@ function alreadyDecided({ name, author }: Decision): UserError {
     `${author.login} has already commented to ${name} this plan, and only the first decision counts`,
     {
       code: "already_decided",
-      hint: "If that comment has failed, delete it and try again. To stop an approved operation, run `abort`.",
+      hint: "If that command failed, delete it and try again. To stop an approved operation, run `abort`.",
     },
   );
 }

@@ -66,7 +66,7 @@ export async function diffCluster(
   if (base === undefined) throw talosconfigMissing(cluster);
 
   const missing = isDetected ? "No settings" : "No talosconfig";
-  log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without secrets and nodes`);
+  log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without access to secrets or nodes`);
   const sides = { committed: filesAt(sha), base: filesAt(base), baseCluster: baseClusters?.get(cluster.name) };
   return planChanges({ ...request, ...sides }, ports, { signal });
 }

@@ -108,13 +108,13 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
     ? []
     : ((await listBranchPulls(github, branch, { signal }).catch(ignoreUserError)) ?? []);
   if (pull !== undefined) {
-    job.publisher.log.info(`Nothing to do: #${pull.number} gets the diff of this branch`);
+    job.publisher.log.info(`Nothing to do: this branch's diff is posted on #${pull.number}`);
     return { kind: "answered" };
   }
 
   const baseSha = onDefaultBranch ? task.before : (await readDefaultBranch(github, { signal })).sha;
   if (baseSha === undefined) {
-    job.publisher.log.info("Nothing to do: the first push has nothing to be compared with");
+    job.publisher.log.info("Nothing to do: the first push has no earlier commit to compare with");
     return { kind: "answered" };
   }
 
@@ -269,7 +269,7 @@ function noteForcePush({ isForcePush }: Target, { safe }: PlanResult, { redactor
   if (!isForcePush || safe.mode === "live") return [];
 
   const message =
-    "This diff leaves out the commits that the force push has removed. The nodes may still have their changes.";
+    "This diff doesn't include the commits that were removed by the force push. The nodes may still have their changes.";
   return [{ code: "force_push", severity: "warning", message: redactor.text(message) } as const];
 }
 

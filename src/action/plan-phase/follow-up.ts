@@ -41,7 +41,7 @@ async function act(
   const message = { audience: { people: [] }, clusters: [cluster] };
 
   if (review.kind === "over" && matchesGit) {
-    const text = "No operation is unfinished, and the nodes match the repository.";
+    const text = "There are no unfinished operations, and the nodes match the repository.";
     const subject = { topic: "operation", cluster: cluster.name, url: links.runUrl } as const;
     const notice = { ...subject, event: "resolved", title: `${cluster.name} is in sync again`, text } as const;
     await tell({ ...message, notice, incident: "" }, publisher);

@@ -115,7 +115,7 @@ async function planSync(
     });
   } catch (error) {
     repository.signal.throwIfAborted();
-    if (abortable.signal.aborted) return { unknown: `no answer within ${timeoutMs / 1000} seconds` };
+    if (abortable.signal.aborted) return { unknown: `no response within ${timeoutMs / 1000} seconds` };
     if (error instanceof UserError) return { unknown: error.message };
     throw error;
   }
@@ -133,7 +133,7 @@ function commandFor(plan: OperationPlan, { commandText }: OperationSpec): string
 }
 
 function whyAsks(plan: OperationPlan, { applied }: MergeState, abortedAt: number | undefined): string | undefined {
-  if (suspendedSince(applied, abortedAt) !== undefined) return "No sync starts by itself since the last abort";
+  if (suspendedSince(applied, abortedAt) !== undefined) return "Automatic sync has been suspended since the last abort";
   return whyPlanAsks(plan, compareStates(plan, applied).conflicts);
 }
 

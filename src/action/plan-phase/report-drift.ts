@@ -119,7 +119,7 @@ async function settlePush({ cluster, sha }: Comparison, job: Job): Promise<void>
   const { push } = state;
   if (!push || !endsWithMatch(state)) return;
 
-  const summary = `See ${link("the comparison", publisher.links.runUrl)}.`;
+  const summary = `See ${link("the drift check", publisher.links.runUrl)}.`;
   await showRemark(repository.github, { cluster, sha: push.sha, state: "resolved", summary }, repository);
 }
 
@@ -134,7 +134,9 @@ async function reportNews(
   const news = differences.filter((one) => ("trial" in one ? one.status === "abandoned" : one.isNews));
   const differing = [...new Set(news.map(({ node }) => node))];
   if (differing.length === 0)
-    return publisher.log.info("A sync, a person's decision or a reported failure explains any difference from Git");
+    return publisher.log.info(
+      "No new drift: all differences from Git are explained by a sync, a user's decision or a reported failure",
+    );
 
   const stuckPush = push?.state === "asks" || push?.state === "blocked" ? push.name : undefined;
   const abandoned = groupDifferences(news).flatMap(({ first, nodes }) =>

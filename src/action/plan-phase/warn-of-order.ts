@@ -25,7 +25,8 @@ export async function warnOfOrder(
   const message = await describeHold(cluster, context, access);
   if (message === undefined) return [];
 
-  const hint = "This command doesn't wait. Go ahead only if the change is urgent, or was tested in another way.";
+  const hint =
+    "This command ignores the cluster order. Proceed only if the change is urgent, or was tested in another way.";
   return [{ code: "order_skipped", severity: "warning", message, evidence: [], hint }];
 }
 
@@ -43,7 +44,7 @@ async function describeHold(cluster: Cluster, context: CommandContext, access: A
   try {
     return await findHold({ cluster, sha, readReport, ports: { clock: realClock } });
   } catch (error) {
-    if (timeout.aborted) return `${order}, and there was no answer within ${timeoutMs / 1000} seconds`;
+    if (timeout.aborted) return `${order}, and there was no response within ${timeoutMs / 1000} seconds`;
     throw error;
   }
 }

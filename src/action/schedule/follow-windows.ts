@@ -68,12 +68,13 @@ async function startWaitingRun(until: string, sha: string, { publisher, reposito
   const workflows = await readWorkflows(repository.filesAt(sha), { signal });
   const found = workflows.find(({ tasks }) => tasks.has("wait"));
   const workflow = found?.path.split("/").at(-1);
-  if (workflow === undefined) return publisher.log.warn("No workflow waits for the window. Run talos-chatops setup.");
+  if (workflow === undefined)
+    return publisher.log.warn("No workflow is set up to wait for the maintenance window. Run talos-chatops setup.");
 
   await dispatchWorkflow(github, { workflow, ref: run.ref, inputs: { until } }, { signal });
 }
 
 function warn(error: unknown, { publisher }: Job): undefined {
   if (!(error instanceof UserError)) throw error;
-  publisher.log.warn(`A waiting sync may have to wait for the next scheduled run. ${error.message}`);
+  publisher.log.warn(`A pending sync may be delayed until the next scheduled run. ${error.message}`);
 }

@@ -14,8 +14,8 @@ const usableShare = 0.9;
 
 const endings: Readonly<Record<WaitEnd, string>> = {
   due: "Starting the sync.",
-  yielded: "Freeing the runner. A new run continues to wait.",
-  replaced: "A newer run waits for the window.",
+  yielded: "Freeing the runner. A new run will continue waiting.",
+  replaced: "A newer run is already waiting for the maintenance window.",
 };
 
 /**
@@ -28,7 +28,9 @@ export async function runWaitPhase({ inputs, publisher, repository }: Job, clock
   const until = parseUntil(inputs.until, clock.now());
   // The job that chose the time may have run on a self-hosted runner.
   if (isHostedRunner() && until - clock.now() > maxHostedWaitMs) {
-    return publisher.log.info("The window is too far away for GitHub's runner. A scheduled run will wait for it.");
+    return publisher.log.info(
+      "The maintenance window is too far away to wait on a GitHub-hosted runner. A scheduled run will wait for it.",
+    );
   }
 
   const endsAt = clock.now() + inputs.timeLimitSeconds * 1000 * usableShare;
@@ -47,7 +49,7 @@ function parseUntil(text: string, now: number): number {
   const until = Date.parse(text);
   if (until - now <= maxWaitMs) return until;
 
-  throw new UserError("The input until isn't a time within the next hours", {
+  throw new UserError("The input until isn't a time within the next few hours", {
     code: "input_invalid",
     hint: "Leave it empty when you start the workflow.",
   });

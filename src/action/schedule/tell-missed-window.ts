@@ -21,8 +21,8 @@ export async function tellMissedWindow(record: WaitingSync, cluster: Cluster, { 
   const hint = "Check that your runner was online. To sync now, outside a window, comment `<command> --now`.";
   const texts = publisher.redactor.data({
     cluster: cluster.name,
-    title: `The sync of cluster ${cluster.name} has missed its maintenance window`,
-    text: `No run resumed the sync in the window of ${missed.text}. The sync now waits for the next window.`,
+    title: `The sync of cluster ${cluster.name} missed its maintenance window`,
+    text: `No run resumed the sync in the window of ${missed.text}. The sync is postponed until the next window.`,
     hint: completeHint(hint, { ...aboutCluster(cluster), command }, inComment),
   });
 

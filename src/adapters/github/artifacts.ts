@@ -106,7 +106,7 @@ function isOverQuota(error: unknown): boolean {
 function full(): StoreFullError {
   return new StoreFullError(
     "Cannot upload the snapshot's artifact: the account's storage quota is used up",
-    "To go on now, replace `snapshots.artifact` with `s3`, or remove it and do without backups. " +
+    "To continue now, replace `snapshots.artifact` with `s3`, or remove it to run without backups. " +
       "Or raise the budget for GitHub Actions. Freed space counts after 6 to 12 hours, or only in the next billing month.",
   );
 }

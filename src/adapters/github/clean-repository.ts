@@ -73,7 +73,7 @@ export async function deleteLabel(github: GitHub, name: string, options: GitHubC
 export async function disableWorkflow(github: GitHub, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.disableWorkflow({ ...repo, workflow_id: posix.basename(path) });
-  await awaitApi(call, `turn off ${path}`, "actions: write");
+  await awaitApi(call, `disable ${path}`, "actions: write");
 }
 
 /** Finds a run of the workflow that is executing a job now. A run that waits for a runner or a reviewer isn't. */

@@ -137,5 +137,5 @@ export async function createLabel(github: GitHub, name: string, options: GitHubC
 export async function enableWorkflow(github: GitHub, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.enableWorkflow({ ...repo, workflow_id: posix.basename(path) });
-  await awaitApi(call, `turn on ${path}`, "actions: write");
+  await awaitApi(call, `enable ${path}`, "actions: write");
 }

@@ -117,7 +117,7 @@ export async function publishProblem(
     if (earlier === undefined || mayLast(problem, earlier.body)) return { action: "untouched", number };
 
     const fold = (text: string) =>
-      `✅ ${farewell}\n\n<details><summary>What it said</summary>\n\n${text}\n\n</details>`;
+      `✅ ${farewell}\n\n<details><summary>Previous content</summary>\n\n${text}\n\n</details>`;
     return { action: (await retireStickyComment(github, target, fold, options)) ? "closed" : "untouched", number };
   }
 

@@ -5,6 +5,6 @@ import { awaitApi } from "./github-error.ts";
 export async function findLastPusher(github: GitHub, ref: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref, per_page: 100 });
-  const { data } = await awaitApi(call, "find a person to tell", "contents: read");
+  const { data } = await awaitApi(call, "find a user to notify", "contents: read");
   return data.find(({ actor }) => actor?.type === "User")?.actor?.login;
 }

@@ -21,7 +21,7 @@ export function connectPeople(github: GitHub, { teams = github }: { readonly tea
 export async function readRole(github: GitHub, person: Identity, options: GitHubCallOptions): Promise<Person["role"]> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
-  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
+  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the user's permission"))?.data;
   if (data?.user?.id !== person.id) return "none";
 
   // A custom role counts as its base permission.

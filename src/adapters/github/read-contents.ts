@@ -17,7 +17,7 @@ export async function readContents(
   );
   const answer = await awaitApi(
     sendRepositoryQuery<Record<string, { readonly oid: string } | null>>(github, fields, options),
-    "find out what the default branch's pushes have changed",
+    "list the changes pushed to the default branch",
     "contents: read",
   );
 

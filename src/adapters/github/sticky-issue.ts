@@ -79,9 +79,9 @@ export async function createIssue(
   const created = await awaitApi(call, "open an issue", "issues: write");
   if (created) return { number: created.data.number, url: created.data.html_url };
 
-  throw new UserError(`Cannot open the issue "${text.title}": Issues are turned off in this repository`, {
+  throw new UserError(`Cannot open the issue "${text.title}": Issues are disabled in this repository`, {
     code: "issues_disabled",
-    hint: "Turn them on under Settings, Features. Until then, read this run's summary, and give commands with Run workflow.",
+    hint: "Enable Issues under Settings, Features. Until then, read this run's summary, and start commands with Run workflow.",
   });
 }
 
@@ -94,7 +94,8 @@ export async function listOwnIssues(github: GitHub, key: string, options: GitHub
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
   const call = paginate(rest.issues.listForRepo, { ...repo, creator: identity.login, per_page: 100 });
-  const listed = (await awaitApi(call.catch(ignoreStatus(410)), "find our issues", "issues: write")) ?? [];
+  const listed =
+    (await awaitApi(call.catch(ignoreStatus(410)), "find the talos-chatops issues", "issues: write")) ?? [];
 
   // GitHub lists pull requests as issues too.
   return listed

@@ -42,7 +42,7 @@ export async function spawnHelmfile(args: readonly string[], options: SpawnOptio
   signal.throwIfAborted();
   const child = spawn("helmfile", args, { ...group, cwd, env, stdio: ["ignore", "pipe", "pipe"] });
   await once(child, "spawn").catch((error: unknown) => {
-    throw failure(options, `helmfile doesn't start (${systemErrorCode(error)})`);
+    throw failure(options, `helmfile failed to start (${systemErrorCode(error)})`);
   });
 
   const watchdog = spawn(process.execPath, ["-e", watchdogScript, String(child.pid), folder], {
@@ -134,5 +134,5 @@ function hintFor(cause: string): string {
     return "If the file is in the repository, add it to bootstrap.include in the settings.";
   }
   if (/required env var/.test(cause)) return "Add the variable to bootstrap.variables in the settings.";
-  return "Fix the cause, then run `bootstrap` again. The log has helmfile's output.";
+  return "Fix the cause, then run `bootstrap` again. See the log for helmfile's output.";
 }

@@ -105,7 +105,7 @@ async function readSchematic(base: URL, id: string, request: RetryOptions): Prom
   if (status !== 200) throw failed(`it responded with ${status}`, { status });
 
   const isGenuine = text !== undefined && createHash("sha256").update(text).digest("hex") === id;
-  if (!isGenuine) throw failed("its answer doesn't match the id");
+  if (!isGenuine) throw failed("its response doesn't match the ID");
   return text;
 }
 

@@ -48,7 +48,7 @@ async function authenticate(
   if (response.status === 200 && token !== undefined && token !== "") return token;
 
   if (response.status >= 400 && response.status !== 404) throw refused(service, login, response.status);
-  throw new UserError(`Cannot log in to Akeyless: ${new URL(service.baseUrl).host} doesn't serve its API`, {
+  throw new UserError(`Cannot log in to Akeyless: ${new URL(service.baseUrl).host} isn't an Akeyless API endpoint`, {
     code: "secret_store_failed",
     hint: "Set secrets.akeyless.gateway to https://api.akeyless.io, or to your gateway's URL with /api/v2.",
   });
@@ -57,8 +57,8 @@ async function authenticate(
 function refused(service: JsonServiceOptions, login: AkeylessLogin, status: number): UserError {
   const hint =
     login.kind === "api_key"
-      ? "Check the access id and $AKEYLESS_ACCESS_KEY."
-      : "Check the access id, and that Akeyless accepts OIDC tokens with this repository, its default branch and this job's environment.";
+      ? "Check the access ID and $AKEYLESS_ACCESS_KEY."
+      : "Check the access ID, and that Akeyless accepts OIDC tokens with this repository, its default branch and this job's environment.";
   const message = `Cannot log in to Akeyless at ${new URL(service.baseUrl).host}: it rejected the credential (${status})`;
   return new UserError(message, { code: "secret_store_failed", hint });
 }

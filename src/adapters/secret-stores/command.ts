@@ -96,7 +96,7 @@ function serviceUnavailable(scheme: string, program: string): UserError {
 function programMissing(scheme: string, program: string): UserError {
   const inWorkflow =
     program === "op"
-      ? "`talos-chatops setup` adds the step that installs it. If that step has failed, check that the runner has unzip and gpg."
+      ? "`talos-chatops setup` adds the step that installs it. If that step failed, check that the runner has unzip and gpg."
       : `put this step first in the jobs ${renderingJobs}: \`${installStep(program)}\``;
   return new UserError(`Cannot read ${scheme}:// secrets with ${program}: there is no such program on the PATH`, {
     code: "secret_store_unreachable",
@@ -152,7 +152,7 @@ function programFailed(options: CommandStoreOptions, reason: string): UserError 
   return new UserError(`Cannot read ${scheme}:// secrets with ${command[0]}: ${reason}${whereItRan(options)}`, {
     code: "secret_store_failed",
     hint: isOpInject(command)
-      ? "Check that your login or $OP_SERVICE_ACCOUNT_TOKEN may read the vault, and that 1Password is reachable."
+      ? "Check that your login or $OP_SERVICE_ACCOUNT_TOKEN can read the vault, and that 1Password is reachable."
       : "Run the program yourself. If it needs more environment variables, list them in secrets.commandEnvironment.",
   });
 }

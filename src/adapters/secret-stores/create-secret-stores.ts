@@ -75,7 +75,7 @@ function akeylessLogin(
   { environment, getIdToken }: SecretStoresOptions,
 ): AkeylessLogin {
   const accessId = settings.accessId ?? environment["AKEYLESS_ACCESS_ID"];
-  if (!accessId) throw noCredential("the access id", "Set secrets.akeyless.accessId, or $AKEYLESS_ACCESS_ID.");
+  if (!accessId) throw noCredential("the access ID", "Set secrets.akeyless.accessId, or $AKEYLESS_ACCESS_ID.");
 
   const accessKey = environment["AKEYLESS_ACCESS_KEY"];
   const defaultType = accessKey || getIdToken === undefined ? "api_key" : "github";

@@ -70,7 +70,7 @@ class Session {
     this.vaults ??= this.getList("/v1/vaults");
     const found = (await this.vaults).filter((vault) => isNamed(vault, "name", name));
     const id = textField(found[0], "id");
-    if (id === undefined) return missing(`there is no vault ${name} that the token may read`);
+    if (id === undefined) return missing(`there is no vault ${name} that the token can read`);
     return found.length === 1 ? id : missing(`several vaults are called ${name}; use the vault's ID`);
   }
 
@@ -115,7 +115,7 @@ class Session {
     const { status, body } = await requestServiceJson(this.service, { path, headers, signal: this.signal });
     if (status === 200) return body;
     if (status === 404) return undefined;
-    throw this.failed(`it responded with ${status}`, "Check $OP_CONNECT_TOKEN, and that it may read the vault.");
+    throw this.failed(`it responded with ${status}`, "Check $OP_CONNECT_TOKEN, and that it can read the vault.");
   }
 
   private failed(reason: string, hint: string): UserError {

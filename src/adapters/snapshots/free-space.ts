@@ -19,7 +19,8 @@ export async function freeSpace(full: StoreFullError, refused: string, place: Sn
   let deleted = 0;
   try {
     const hasFreedSpace = (await listLoneSignatures(place, abortable)).length > 0;
-    if (hasFreedSpace) sentences.push("Old snapshots were already deleted since the last backup, so the others stay");
+    if (hasFreedSpace)
+      sentences.push("Old snapshots were already deleted since the last backup, so the remaining ones are kept");
 
     for (const { file } of hasFreedSpace ? [] : await findExpendable(refused, place, abortable)) {
       await file.remove(abortable);

@@ -62,9 +62,9 @@ async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<S
   // A credential that may not read is the likelier cause, and the more useful message.
   const unreadable = skipped.find((found) => found.unreadable)?.unreadable;
   if (unreadable) throw unreadable;
-  throw new UserError(`Cannot find a snapshot that this cluster has signed in ${place.destination.location}`, {
+  throw new UserError(`Cannot find a snapshot signed by this cluster in ${place.destination.location}`, {
     code: "snapshot_unknown",
-    hint: "Run `etcd snapshots`. To restore a snapshot without a signature, give its name.",
+    hint: "Run `etcd snapshots`. To restore an unsigned snapshot, specify its name.",
   });
 }
 
@@ -83,7 +83,7 @@ async function findLocal(path: string, { currentFolder, signer }: SnapshotSource
 function notAFile(path: string): UserError {
   return new UserError(`Cannot find the snapshot ${path}: it isn't a file`, {
     code: "snapshot_unknown",
-    hint: "Give the path of the snapshot itself, not of its folder.",
+    hint: "Specify the path of the snapshot file, not its folder.",
   });
 }
 

@@ -55,7 +55,7 @@ export async function applyFirstConfig(node: Node, { config, fingerprint }: Firs
 
   try {
     if (fingerprintOf(socket) !== fingerprint) {
-      throw new UserError(`${cannot} has rebooted, or is another machine than in the plan`, {
+      throw new UserError(`${cannot} has rebooted, or isn't the machine in the plan`, {
         code: "plan_changed",
         hint: "Run `<command>`, and compare the new fingerprint with the machine's console.",
       });

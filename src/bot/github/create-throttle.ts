@@ -15,7 +15,7 @@ const maxRetries = 2;
 export function createThrottle({ log, secondMs }: ThrottleOptions) {
   const pause = (kind: string) => (seconds: number, options: unknown, _octokit: unknown, retryCount: number) => {
     const wait = seconds <= maxPauseSeconds && retryCount < maxRetries;
-    log.warn("GitHub's rate limit is reached", { kind, seconds, waited: wait, ...routeOf(options) });
+    log.warn("GitHub rate limit reached", { kind, seconds, waited: wait, ...routeOf(options) });
     return wait;
   };
 

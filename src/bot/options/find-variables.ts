@@ -26,8 +26,8 @@ async function findOnlyFile(environment: NodeJS.ProcessEnv): Promise<string | un
   const paths = await listBotFiles(environment);
   if (paths.length <= 1) return paths[0];
 
-  throw new UserError("setup has saved the bots of several repositories", {
+  throw new UserError("Found bot environment files for several repositories", {
     code: "input_invalid",
-    hint: `Pass one of their files as the argument: ${paths.toSorted().join(", ")}`,
+    hint: `Pass one of them as the argument: ${paths.toSorted().join(", ")}`,
   });
 }

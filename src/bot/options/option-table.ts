@@ -17,7 +17,7 @@ export const optionTable = [
   },
   {
     name: "PRIVATE_KEY",
-    about: "the App's private key: PEM (line breaks can be \\n) or base64 of it",
+    about: "the App's private key: PEM (line breaks can be \\n) or base64-encoded PEM",
     hint: "Generate a key on the App's settings page. Set PRIVATE_KEY to its content, or PRIVATE_KEY_PATH to its path.",
   },
   {
@@ -66,8 +66,8 @@ export function formatUsage(): string {
 
 Usage: talos-chatops-bot [<environment file> | --help | --version]
 
-It handles GitHub's events until it gets SIGTERM or SIGINT. Without a file and without APP_ID, it reads the file
-that talos-chatops setup --bot new wrote. Variables in the environment win over those in the file:
+It handles GitHub's events until it receives SIGTERM or SIGINT. Without a file and without APP_ID, it reads the file
+that talos-chatops setup --bot new wrote. Environment variables override those in the file:
 
 ${rows.join("\n")}
 

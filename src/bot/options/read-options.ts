@@ -62,7 +62,7 @@ const schema = z.object({
   WEBHOOK_SECRET: z.optional(secret),
   WEBHOOK_SECRET_PREVIOUS: z.optional(secret),
   WEBHOOK_PATH: z._default(matching(/^\/[\w./-]*$/, 'is not a path that begins with "/"'), webhookPath),
-  HOST: z._default(matching(/^[\w.:%-]+$/, "is not an address to listen on"), "127.0.0.1"),
+  HOST: z._default(matching(/^[\w.:%-]+$/, "is not a valid listen address"), "127.0.0.1"),
   PORT: z._default(wholeNumber(0, 65_535), 3000),
   GHE_HOST: z.optional(matching(/^[A-Za-z0-9.-]+(:\d{1,5})?$/, "is not a host name")),
   GITHUB_API_URL: z.optional(text.check(z.refine(isAddress, { error: "is not a secure URL" }))),
@@ -93,7 +93,7 @@ function readPrivateKey(
   try {
     return parseKey(readFile(path), "PRIVATE_KEY_PATH");
   } catch {
-    return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "names a file that cannot be read"] };
+    return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "points to a file that cannot be read"] };
   }
 }
 
@@ -120,7 +120,7 @@ function findSecretProblem(secret: string): string | undefined {
 
   const bytes = Buffer.byteLength(secret);
   if (bytes < minBytes) return `is shorter than ${minBytes} bytes`;
-  if (new Set(secret).size < minDistinctCharacters) return "can be guessed";
+  if (new Set(secret).size < minDistinctCharacters) return "is too easy to guess";
   return undefined;
 }
 

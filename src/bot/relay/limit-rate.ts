@@ -40,6 +40,6 @@ export function createRateLimit(): RateLimit {
 export function tooManyCommands(): UserError {
   return new UserError(`Command not run: you sent more than ${limit.commands} commands in ${limit.minutes} minutes`, {
     code: "too_many_requests",
-    hint: `Wait ${limit.minutes} minutes. Until then, your commands on this pull request get no reply.`,
+    hint: `Wait ${limit.minutes} minutes. Until then, your commands on this pull request are ignored.`,
   });
 }

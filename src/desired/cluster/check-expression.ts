@@ -109,7 +109,7 @@ const quotesNoValue = new Set([
 ]);
 
 function describeFailure(error: unknown): string {
-  if (error instanceof RangeError) return "the object is nested too deep";
+  if (error instanceof RangeError) return "the object is nested too deeply";
   if (!(error instanceof EvaluationError) && !(error instanceof CelTypeError)) throw error;
   return quotesNoValue.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
 }

@@ -18,7 +18,7 @@ export function chooseCluster(settings: Settings, choice: ClusterChoice): Cluste
   if (only !== undefined && another === undefined) return only;
   throw new UserError(`Cannot choose a cluster: ${settings.path} has ${settings.clusters.length}`, {
     code: "cluster_unknown",
-    hint: `Name one of ${listNames(settings)}: before a node, as <cluster>/<node>, or with --cluster.`,
+    hint: `Specify one of ${listNames(settings)} with --cluster, or as <cluster>/<node>.`,
   });
 }
 
@@ -46,7 +46,7 @@ function findCluster(settings: Settings, name: string): Cluster {
   );
   throw new UserError(`Cannot find cluster ${JSON.stringify(name)} in ${settings.path}`, {
     code: "cluster_unknown",
-    hint: nearest === undefined ? `It has ${listNames(settings)}.` : `Did you mean ${nearest}?`,
+    hint: nearest === undefined ? `Available clusters: ${listNames(settings)}.` : `Did you mean ${nearest}?`,
   });
 }
 

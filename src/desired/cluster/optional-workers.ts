@@ -22,7 +22,9 @@ export function findOptionalWorkers({ name, operations }: Cluster, nodes: readon
 export function findWrongSelector(cluster: string, nodes: readonly KnownNode[], selector: string) {
   try {
     const controlPlane = selectNodes(cluster, nodes, [selector]).find(({ role }) => role === "controlplane");
-    return controlPlane && { message: `names a control plane node: ${controlPlane.name}`, hint: "Name only workers." };
+    return (
+      controlPlane && { message: `includes a control plane node: ${controlPlane.name}`, hint: "Specify only workers." }
+    );
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { message: `matches no node: ${selector}`, hint: error.hint };
@@ -47,9 +49,9 @@ export function selectWorkers(
   const controlPlane = selected.find(({ role }) => role === "controlplane");
   if (controlPlane === undefined) return selected.map(({ name }) => name);
 
-  throw new UserError(`${source}: Cannot leave out ${controlPlane.name}, which is a control plane node`, {
+  throw new UserError(`${source}: Cannot exclude ${controlPlane.name}, which is a control plane node`, {
     code: "input_invalid",
-    hint: `Name only workers. If ${controlPlane.name} is dead, run \`replace ${controlPlane.name}\`.`,
+    hint: `Specify only workers. If ${controlPlane.name} is dead, run \`replace ${controlPlane.name}\`.`,
   });
 }
 

@@ -15,6 +15,6 @@ export function requireConfigs(cluster: Pick<Cluster, "name" | "config">): void 
 export function configsMissing({ name }: Pick<Cluster, "name">): UserError {
   return new UserError(`This command needs the machine configs, but the settings of ${name} have none`, {
     code: "configs_missing",
-    hint: "Use the tool that builds your configs. Or replace versions by config in the settings: see docs/guides/layouts.md#add-configs.",
+    hint: "Use the tool that builds your configs. Or replace versions with config in the settings: see docs/guides/layouts.md#add-configs.",
   });
 }

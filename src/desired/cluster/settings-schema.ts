@@ -59,7 +59,7 @@ const node = z.strictObject({
   ),
   role: optional(role, "The node's role (default: from {role} in its path, or machine.type)."),
   rebootMode: optional(z.enum(rebootModes), "Overrides operations.rebootMode for this node."),
-  fileName: optional(name, "What {node} stands for in paths (default: the node's name)."),
+  fileName: optional(name, "Value of {node} in paths (default: the node's name)."),
   schematic: optional(path, "Overrides config.schematic for this node."),
   patches: optional(patches, "Overrides config.patches for this node."),
   variables: optional(texts, "Adds to or overrides config.variables for this node."),
@@ -75,7 +75,10 @@ const generate = z.strictObject({
   kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
   installImage: nonEmpty.check(described("Installer image, with its tag.")),
   installDisk: optional(z.string(), "Disk to install Talos on (default: /dev/sda)."),
-  additionalSans: optional(z.array(nonEmpty), "More names for the certificates of Talos and the Kubernetes API."),
+  additionalSans: optional(
+    z.array(nonEmpty),
+    "Additional subject alternative names for the Talos and Kubernetes API certificates.",
+  ),
 });
 
 const config = z.strictObject({
@@ -90,19 +93,22 @@ const config = z.strictObject({
     "Files of NAME=value lines, such as the file for op run. With talhelper, they replace talenv.yaml and talenv.sops.yaml.",
   ),
   secretsBundle: optional(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
-  generate: optional(generate, "Options of talosctl gen config. Its result takes the place of base."),
+  generate: optional(generate, "Options for talosctl gen config. The generated config is used instead of base."),
   patches: optional(
     patches,
-    "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. An entry with inline has the patch as text.",
+    "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. Use inline to write a patch directly in the settings.",
   ),
-  plainPatches: optional(z.boolean(), "Read the patches as they are, and not as templates (default: false)."),
+  plainPatches: optional(
+    z.boolean(),
+    "Read patches as plain files instead of rendering them as templates (default: false).",
+  ),
   schematic: optional(path, "Template of the image factory schematic."),
   roleNames: optional(
     z.strictObject({
       controlplane: optional(name, "For control plane nodes (default: controlplane)."),
       worker: optional(name, "For workers (default: worker)."),
     }),
-    "What {role} stands for in paths (default: controlplane and worker).",
+    "Value of {role} in paths (default: controlplane and worker).",
   ),
   variables: optional(
     z.record(nonEmpty, z.nullable(z.string())),
@@ -110,11 +116,11 @@ const config = z.strictObject({
   ),
   definitions: optional(
     z.record(nonEmpty, z.any()),
-    "Top-level names in templates, like minijinja-cli -D. Each string is a template that can use node.",
+    "Top-level template variables, like minijinja-cli -D. Each string is a template that can use node.",
   ),
   definitionFiles: optional(
     z.array(path),
-    "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates.",
+    "YAML, JSON, TOML or dotenv files whose top-level keys become template variables.",
   ),
   todo: optional(
     z.array(z.string()),
@@ -122,7 +128,7 @@ const config = z.strictObject({
   ),
   strict: optional(
     z.boolean(),
-    "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false).",
+    "Fail on undefined variables in templates (default: from .minijinja.toml, otherwise false).",
   ),
 });
 
@@ -130,12 +136,18 @@ const versionSource = z.strictObject({
   file: matching(/^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?\\]+$/, "must be a path below the repository's root").check(
     described("A YAML, JSON, TOML or Terraform file, or a file with lines such as NAME=value."),
   ),
-  key: nonEmpty.check(described("The value's name, or its path with dots, such as spec.talos.version.")),
+  key: nonEmpty.check(described("The value's name, or its dotted path, such as spec.talos.version.")),
 });
 
 const versions = z.strictObject({
-  talos: optional(versionSource, "Where Git has the Talos version (default: the nodes keep their version)."),
-  kubernetes: optional(versionSource, "Where Git has the Kubernetes version (default: the cluster keeps its version)."),
+  talos: optional(
+    versionSource,
+    "Location of the Talos version in the repository (default: the nodes keep their version).",
+  ),
+  kubernetes: optional(
+    versionSource,
+    "Location of the Kubernetes version in the repository (default: the cluster keeps its version).",
+  ),
 });
 
 const variable = matching(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
@@ -167,13 +179,13 @@ const secrets = z.strictObject({
   commands: optional(
     z.record(
       matching(/^[a-z][a-z0-9+.-]*$/, "must be a scheme such as op or sops"),
-      z.array(z.string()).check(z.minLength(1, "must name a program")),
+      z.array(z.string()).check(z.minLength(1, "must specify a program")),
     ),
     "A command for each scheme. It reads references from stdin and prints their values.",
   ),
   commandEnvironment: optional(
     z.array(variable),
-    "Extra environment variables for these commands. They always get PATH, HOME and their own, such as OP_*.",
+    "Extra environment variables for these commands. PATH, HOME and the program's own variables, such as OP_*, are always passed.",
   ),
 });
 
@@ -190,13 +202,13 @@ const selector = z.strictObject({
         values: optional(z.array(z.string()), "Values for In and NotIn."),
       }),
     ),
-    "Conditions that its labels must meet.",
+    "Conditions that an object's labels must meet.",
   ),
 });
 
 const guards = optional(
   z.enum(["all", "reboots"]),
-  "What the check holds back: every change, or only work that takes a node down and Kubernetes upgrades (default: all).",
+  "Which changes the check blocks: all of them, or only Kubernetes upgrades and changes that take a node down (default: all).",
 );
 
 export const checkSchema = z.strictObject({
@@ -205,15 +217,17 @@ export const checkSchema = z.strictObject({
   name: optional(nonEmpty, "Name of one object (default: all objects of the kind)."),
   namespace: optional(nonEmpty, "Namespace of the objects (default: all namespaces)."),
   labelSelector: optional(selector, "Selects objects by label. Can't be used with name."),
-  expr: z.string().check(described("CEL that must be true for every object. It can use object, self and status.")),
+  expr: z
+    .string()
+    .check(described("CEL expression that must be true for every object. It can use object, self and status.")),
   allowEmpty: optional(z.boolean(), "Pass if no object matches. The kind must still exist (default: false)."),
   timeout: optional(
     duration,
-    "How long an operation waits for the check to pass, before the operation pauses or reverts (default: 10m).",
+    "How long an operation waits for the check to pass before pausing or rolling back (default: 10m).",
   ),
   onFailure: optional(
     z.enum(["wait", "revert"]),
-    "What happens if the check passed before a change, and keeps failing afterwards: the operation waits, or reverts the change (default: wait).",
+    "Whether to wait or roll back when the check passed before a change but keeps failing afterwards (default: wait).",
   ),
   guards,
   description: optional(z.string(), "The check's name in reports (default: kind and name)."),
@@ -223,22 +237,25 @@ const job = z.strictObject({
   file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
   when: z
     .enum(["check", "before", "after"])
-    .check(described("Run it as a check, or before or after an operation that takes a node down.")),
+    .check(described("When the Job runs: as a check, or before or after an operation that takes a node down.")),
   timeout: optional(duration, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
   guards,
 });
 
 const approvals = z.strictObject({
-  change: optional(z.enum(["environment", "comment", "none"]), "For changes, such as upgrade (default: environment)."),
+  change: optional(
+    z.enum(["environment", "comment", "none"]),
+    "Approval method for changes, such as upgrade (default: environment).",
+  ),
   destroy: optional(
     z.enum(["environment", "comment", "cli"]),
-    "For destructive commands, such as reset (default: environment).",
+    "Approval method for destructive commands, such as reset (default: environment).",
   ),
 });
 
 const permission = z.strictObject({
   commands: optional(
-    z.array(z.enum(permissionNames)).check(z.minLength(1, "must name a command")),
+    z.array(z.enum(permissionNames)).check(z.minLength(1, "must list at least one command")),
     "Names of commands, or read, change or destroy for all commands of that kind (default: all commands).",
   ),
   nodes: optional(role, "The rule applies only to commands for nodes of this role (default: both roles)."),
@@ -248,7 +265,7 @@ const permission = z.strictObject({
   ),
   users: optional(z.array(nonEmpty), "Allowed logins (default: anyone)."),
   teams: optional(
-    z.array(matching(/^[^/\s]+\/[^/\s]+$/, "must be organisation/team")),
+    z.array(matching(/^[^/\s]+\/[^/\s]+$/, "must be organization/team")),
     "Allowed teams, as organization/team (default: anyone).",
   ),
 });
@@ -268,7 +285,7 @@ const retention = z
   .strictObject({
     last: optional(
       z.int().check(z.minimum(1, "must be at least 1")),
-      "Keep the first snapshot of each of this many days (at least two), plus the newest snapshot. Days without a snapshot don't count (default: 7).",
+      "Number of daily snapshots to keep (at least two). The first snapshot of each day is kept, plus the newest snapshot. Days without a snapshot don't count (default: 7).",
     ),
     days: optional(z.int().check(z.minimum(1, "must be at least 1")), "Also keep every snapshot for this many days."),
   })
@@ -281,7 +298,7 @@ const snapshotFields = z.strictObject({
   keep: optional(retention, "Which snapshots to keep (default: all)."),
   recipients: optional(
     z.array(matching(/^age1[0-9a-z]+$/, "must be an age recipient, age1…")),
-    "age recipients that snapshots are encrypted to. Needed for uploads and public repositories.",
+    "age recipients that snapshots are encrypted to. Required for uploads and public repositories.",
   ),
   beforeControlPlanes: optional(
     z.boolean(),
@@ -322,7 +339,7 @@ const operations = z.strictObject({
   lockNamespace: optional(name, "Namespace of the lock's Lease and of the test pods (default: talos-chatops)."),
   drain: optional(
     z.boolean(),
-    "Evict the pods before a node goes down. Turn it off for a single node (default: true).",
+    "Evict the pods before a node goes down. Disable this for a single-node cluster (default: true).",
   ),
   drainExclude: optional(
     podSelectors,
@@ -332,16 +349,10 @@ const operations = z.strictObject({
     podSelectors,
     "Label selectors for pods that a drain deletes if a disruption budget still blocks them after drainTimeout.",
   ),
-  exclude: optional(workers, "Workers that operations leave alone, unless you name the worker in the command."),
-  mayBeOff: optional(workers, "Workers that operations leave out while they are off. A later sync updates them."),
-  drainTimeout: optional(
-    duration,
-    "A drain stops waiting if no pod or volume has left the node for this long (default: 10m).",
-  ),
-  rebootTimeout: optional(
-    duration,
-    "An operation stops waiting for a rebooting node that has made no progress for this long (default: 15m).",
-  ),
+  exclude: optional(workers, "Workers that operations skip, unless the command selects them by name."),
+  mayBeOff: optional(workers, "Workers that operations skip while they are offline. A later sync updates them."),
+  drainTimeout: optional(duration, "How long a drain waits without any pod or volume leaving the node (default: 10m)."),
+  rebootTimeout: optional(duration, "How long to wait for a rebooting node that is making no progress (default: 15m)."),
   restartTimeout: optional(
     duration,
     "Like rebootTimeout, but for a node or a rollout after a change without a reboot (default: 5m, or rebootTimeout if that is shorter).",
@@ -355,23 +366,23 @@ const operations = z.strictObject({
     duration,
     "How long a changed node has to stay healthy before the next node starts (default: 30s).",
   ),
-  autoRevert: optional(z.boolean(), "Revert the change on a node if the node fails after the change (default: true)."),
+  autoRevert: optional(z.boolean(), "Automatically roll back a node that fails after a change (default: true)."),
   testPod: optional(
     z.union([matching(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), z.literal(false)], testPodRule),
-    `The BusyBox image of the pod that tests a node before and after its change, or false for no such pod (default: ${defaultTestPodImage}).`,
+    `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`,
   ),
   maxUnavailable: optional(
     workerLimit,
     "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1).",
   ),
-  topologyKey: optional(labelKey, "The Node label that names a worker's zone. Only one zone changes at a time."),
+  topologyKey: optional(labelKey, "The Node label that identifies a worker's zone. Only one zone changes at a time."),
 });
 
 const time = matching(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');
 
 const window = z.strictObject({
   days: optional(
-    z.array(z.enum(weekdays)).check(z.minLength(1, "must name a day")),
+    z.array(z.enum(weekdays)).check(z.minLength(1, "must list at least one day")),
     "Days on which the window opens, mon to sun (default: every day).",
   ),
   from: time.check(described("Local time when the window opens, such as 02:00.")),
@@ -423,7 +434,7 @@ const alertMatchers = z
   .check(
     z.refine(
       (labels) => !silencesEverything(labels),
-      "must name a label and match only some alerts, such as alertname: Ceph.*",
+      "must specify a label and match only some alerts, such as alertname: Ceph.*",
     ),
   );
 
@@ -437,11 +448,11 @@ const notification = z
     ),
     also: optional(
       z.array(z.enum(["started", "succeeded"])),
-      "Also send a message when an operation has started or succeeded (default: only when an operation needs you). Not for Alertmanager.",
+      "Also send a notification when an operation starts or succeeds (default: only when action is required). Not supported for Alertmanager.",
     ),
     service: optional(
       matching(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
-      "For an Alertmanager in the cluster: its namespace and Service. It then needs no secret.",
+      "Namespace and Service of an in-cluster Alertmanager. Used instead of secret.",
     ),
     silence: optional(
       z.array(alertMatchers),
@@ -453,7 +464,10 @@ const notification = z
       ({ type, service, silence }) => type === "alertmanager" || (service ?? silence) === undefined,
       "can have service and silence only with the type alertmanager",
     ),
-    z.refine(({ type, also }) => type !== "alertmanager" || also === undefined, "can't have also for Alertmanager"),
+    z.refine(
+      ({ type, also }) => type !== "alertmanager" || also === undefined,
+      "can't use the setting also with Alertmanager",
+    ),
     z.refine(({ secret, service }) => !(secret && service), "must have only one of secret and service"),
   );
 
@@ -479,7 +493,10 @@ const cluster = z.strictObject({
     matching(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
     "Talos version for patching and validation (default: from the install image).",
   ),
-  versions: optional(versions, "Where Git has the versions, if config names no configs (default: in the configs)."),
+  versions: optional(
+    versions,
+    "Location of the Talos and Kubernetes versions, for clusters without machine configs (default: in the configs).",
+  ),
   config: optional(z.nullable(config), "The files that make up a node's config (default: each node keeps its config)."),
   nodes: optional(
     z.record(nodeName, z.nullable(node)),
@@ -487,39 +504,45 @@ const cluster = z.strictObject({
   ),
   maintenanceAddresses: optional(
     z.record(nodeName, matching(/^[A-Za-z0-9.:[\]-]+$/, "must be a host name or an IP address, with an optional port")),
-    "Where each machine listens until it has a config, such as its DHCP address (default: the node's address).",
+    "Address of each machine in maintenance mode, such as its DHCP address (default: the node's address).",
   ),
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
-  secrets: optional(secrets, "The stores that have your secrets."),
-  checks: optional(z.array(checkSchema), "Your checks, which must pass before the next node changes."),
+  secrets: optional(secrets, "Secret stores used to resolve secret references."),
+  checks: optional(z.array(checkSchema), "Custom health checks that must pass before the next node is changed."),
   jobs: optional(z.array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-  notifications: optional(notifications, "Where to send a message when an operation needs you, besides GitHub."),
+  notifications: optional(notifications, "Where to send notifications when action is required, in addition to GitHub."),
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),
-    "After a merge or push: change nothing (plan), ask for approval of a sync (ask), or treat it as the approval (sync) (default: plan).",
+    "What happens after a merge or push: plan changes nothing, ask requests approval for a sync, and sync treats the merge or push as approval and syncs automatically (default: plan).",
   ),
   after: optional(
-    z.union([name, z.array(name).check(z.minLength(1, "must name a cluster"))]),
-    "Clusters that must run a commit, and be healthy, before a merge syncs this cluster.",
+    z.union([name, z.array(name).check(z.minLength(1, "must list at least one cluster"))]),
+    "Clusters that must be running a commit and be healthy before it is automatically synced to this cluster.",
   ),
   soak: optional(
     duration,
-    "How long the clusters listed in after must have run a commit before this cluster gets the commit (default: 0s).",
+    "How long the clusters listed in after must have run a commit before it is synced to this cluster (default: 0s).",
   ),
   permissions: optional(
     z.array(permission),
     "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write).",
   ),
-  snapshots: optional(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
+  snapshots: optional(snapshots, "Where etcd snapshots are stored (default: a temporary folder, unencrypted)."),
   bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
   operations: optional(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
-  dashboard: optional(z.boolean(), "Keep an issue that shows the cluster, and takes commands (default: true)."),
+  dashboard: optional(
+    z.boolean(),
+    "Maintain a dashboard issue that shows the cluster's status and accepts commands (default: true).",
+  ),
   acceptDowntime: optional(
     z.boolean(),
     "Let sync take down the only control plane node without --accept-downtime (default: false).",
   ),
-  windows: optional(z.array(window), "When sync may reboot nodes and upgrade Kubernetes (default: at any time)."),
+  windows: optional(
+    z.array(window),
+    "Maintenance windows in which sync may reboot nodes and upgrade Kubernetes (default: at any time).",
+  ),
 });
 
 const bot = z.strictObject({

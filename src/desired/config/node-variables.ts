@@ -77,7 +77,7 @@ async function read(file: string, revision: FileAccess): Promise<string> {
 
   throw new UserError(`Cannot read values from ${file}: there is no such file`, {
     code: "file_missing",
-    hint: `Check the path in the settings. It starts at the repository root. ${movedFileHint}`,
+    hint: `Check the path in the settings. It is relative to the repository root. ${movedFileHint}`,
   });
 }
 

@@ -25,7 +25,7 @@ const containers = z.array(z.looseObject({ image: z.string(text) }, map), "must 
 
 const podSpec = z.looseObject(
   {
-    containers: containers.check(z.minLength(1, "must name a container")),
+    containers: containers.check(z.minLength(1, "must list at least one container")),
     initContainers: z.nullish(containers),
     restartPolicy: z.optional(z.enum(["Never", "OnFailure"], "must be Never or OnFailure")),
   },
@@ -63,7 +63,7 @@ export function parseJob({ file, text, when, timeoutSeconds, guards }: JobSettin
     throw new UserError(`Cannot read the Job ${file}: there is no such file in the repository`, {
       code: "file_missing",
       location: { file },
-      hint: "Add the file to the default branch, or correct its path under jobs in the settings. The path starts at the repository root.",
+      hint: "Add the file to the default branch, or correct its path under jobs in the settings. The path is relative to the repository root.",
     });
   }
 

@@ -97,7 +97,7 @@ function explainByConditions({ message, hint }: FileProblem, blanks: readonly Bl
 }
 
 function toWarning({ name, location, use }: Blank): Note {
-  const effect = use === "printed" ? "the template prints nothing for it" : "an `if` takes it for empty";
+  const effect = use === "printed" ? "the template prints nothing for it" : "an `if` treats it as empty";
   const message = `${name} is undefined, so ${effect}`;
   return { code: blankCode, severity: "warning", message, hint: hintFor(name), location };
 }

@@ -106,8 +106,8 @@ export function checkInstallSchematic(
       code: "image_schematic_mismatch",
       severity: "warning",
       // A full id would be redacted, because it looks like a secret.
-      message: `The install image names schematic ${image.schematic.slice(0, 8)}…, but the schematic's file gives ${schematic.id.slice(0, 8)}…`,
-      hint: `Write the id of ${schematic.file} into the image, or a variable that holds it.`,
+      message: `The install image uses schematic ${image.schematic.slice(0, 8)}…, but the schematic file has the ID ${schematic.id.slice(0, 8)}…`,
+      hint: `Use the ID of ${schematic.file} in the image, or a variable that holds it.`,
       location: image.origin ?? { file: schematic.file },
     },
   ];

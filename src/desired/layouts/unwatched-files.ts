@@ -15,7 +15,7 @@ export function noteUnwatchedFiles(workflows: readonly Workflow[], clusters: rea
   const unwatched = [...files].filter((file) => !filters.every((filter) => matchesFilter(file, filter)));
   if (unwatched.length === 0) return [];
 
-  const message = `The workflows' paths don't cover ${shortList(unwatched, 3)}, so a change there starts no diff and no sync`;
+  const message = `The workflows' paths don't cover ${shortList(unwatched, 3)}, so changes there don't trigger a diff or a sync`;
   const hint = "Push the settings to the default branch, and run `talos-chatops setup`.";
   return [{ code: "paths_outdated", severity: "warning", message, hint }];
 }

@@ -23,23 +23,27 @@ export function checkOrder(source: SettingsDocument, clusters: readonly Cluster[
 function findWrongAfter(cluster: Cluster, clusters: readonly Cluster[]): Problem | undefined {
   const { name, after = [] } = cluster;
   const others = clusters.filter((other) => other !== cluster).map((other) => other.name);
-  if (after.includes(name)) return { message: "names the cluster itself", hint: "Name the cluster that goes first." };
+  if (after.includes(name))
+    return { message: "refers to the cluster itself", hint: "Specify the cluster that should be synced first." };
 
   const unknown = after.find((earlier) => !others.includes(earlier));
   if (unknown !== undefined) {
     const nearest = nearestName(unknown, others);
-    const hint = nearest ? `Did you mean ${nearest}?` : "Name another cluster of this file.";
-    return { message: `names an unknown cluster: ${unknown}`, hint };
+    const hint = nearest ? `Did you mean ${nearest}?` : "Specify another cluster from this file.";
+    return { message: `refers to an unknown cluster: ${unknown}`, hint };
   }
 
   const cycle = findCycle([cluster], clusters, new Set());
   if (cycle)
-    return { message: `is a cycle: ${cycle.join(" after ")}`, hint: "Remove after from the one that goes first." };
+    return {
+      message: `is a cycle: ${cycle.join(" after ")}`,
+      hint: "Remove after from the cluster that should be synced first.",
+    };
 
   const unsynced = [cluster, ...clustersBefore(cluster, clusters)].find(({ onMerge }) => onMerge === "plan");
   if (after.length === 0 || unsynced === undefined) return undefined;
   return {
-    message: `orders merges, but no merge syncs ${unsynced.name}`,
+    message: `requires automatic sync, which is disabled for ${unsynced.name}`,
     hint: `Set onMerge of ${unsynced.name} to sync or ask.`,
   };
 }
@@ -65,7 +69,7 @@ function findWrongSoak(cluster: Cluster, clusters: readonly Cluster[]): Problem 
   const expires = cluster.onMerge === "sync" && !isBranchApproval(cluster);
   if (!expires || totalSoakSeconds(cluster, clusters) < approvalDays * 86_400) return undefined;
   return {
-    message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
+    message: `would delay a sync until its approval expires, after ${approvalDays} days`,
     hint: "Shorten it. The soak times of a chain add up.",
   };
 }

@@ -233,7 +233,7 @@ function choosePairs(pairs: readonly ClusterPair[], { name, selectors }: PairOpt
   if (named.length === 0) {
     throw new UserError(`Cannot find cluster ${JSON.stringify(name)} in the repository`, {
       code: "cluster_unknown",
-      hint: `It has ${pairs.map(({ cluster }) => cluster.name).join(", ")}.`,
+      hint: `Available clusters: ${pairs.map(({ cluster }) => cluster.name).join(", ")}.`,
     });
   }
 

@@ -113,7 +113,7 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
 function remarkOnNames(nodes: Proposal["nodes"], identified: readonly IdentifiedNode[]): readonly string[] {
   const isNamed = (name: string) => identified.some((node) => "address" in node && node.address === name);
   const names = nodes.flatMap(({ name, address }) => (!address && isNamed(name) && !isIpAddress(name) ? name : []));
-  const remark = `Nodes without a static address are contacted by name: ${shortList(names, 5)}. If your DNS lacks these names, list all nodes under nodes, and set address.`;
+  const remark = `Nodes without a static address are contacted by name: ${shortList(names, 5)}. If these names don't resolve, list all nodes under nodes, and set address.`;
   return names.length === 0 ? [] : [remark];
 }
 
@@ -125,6 +125,6 @@ async function findWithoutRole(cluster: Cluster, context: RenderContext): Promis
 
 /** A role that the other nodes suggest stays, for an offline diff. The question keeps it from reaching the node. */
 function askForRoles(proposal: Proposal, names: readonly string[]): Proposal {
-  const question = `No file tells the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
+  const question = `Cannot detect the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
   return { ...proposal, config: { ...proposal.config, todo: [question, ...(proposal.config.todo ?? [])] } };
 }

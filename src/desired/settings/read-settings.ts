@@ -59,7 +59,8 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
   for (const [name, cluster] of Object.entries(raw.clusters)) {
     clusters.push(await completeCluster(source, name, cluster, files, options));
   }
-  if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
+  if (clusters.length === 0)
+    throw settingsError(source, { path: ["clusters"], message: "must list at least one cluster" });
   checkOrder(source, clusters);
 
   if (raw.bot === undefined) return { path, clusters: withNeighbors(clusters) };
@@ -81,7 +82,7 @@ function parse(path: string, text: string): SettingsDocument {
   try {
     document = parseDocument(text, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
   } catch (error) {
-    if (error instanceof RangeError) throw unreadable(path, "its values are nested too deep");
+    if (error instanceof RangeError) throw unreadable(path, "its values are nested too deeply");
     throw error;
   }
 
@@ -119,7 +120,7 @@ function toData(source: SettingsDocument): unknown {
   } catch (error) {
     // The library throws ReferenceError for an unknown alias or too many aliases.
     if (error instanceof ReferenceError) throw unreadable(source.path, firstLine(error.message));
-    if (error instanceof RangeError) throw unreadable(source.path, "its values are nested too deep");
+    if (error instanceof RangeError) throw unreadable(source.path, "its values are nested too deeply");
     throw error;
   }
 }
@@ -154,7 +155,7 @@ async function completeCluster(
   const nodes =
     raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes, source);
   if (raw.nodes !== undefined && nodes.length === 0) {
-    throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
+    throw settingsError(source, { path: ["clusters", name, "nodes"], message: "must list at least one node" });
   }
   if (config.versions) checkListedNodes(source, name, nodes);
   // Nodes that are discovered can go without a change to this file. That must not make the settings unreadable.
@@ -232,7 +233,7 @@ function toSources(source: SettingsDocument, name: string, cluster: RawCluster):
   const raw = cluster.config ?? {};
   const { patches = [], topf, talhelper, generate, base = topf ?? talhelper ?? generate?.secretsBundle } = raw;
   if (base !== undefined && cluster.versions !== undefined) {
-    const hint = "The configs already name the versions. Remove versions, or remove config.";
+    const hint = "The configs already contain the versions. Remove versions, or remove config.";
     const message = "can't be used together with configs";
     throw settingsError(source, { path: ["clusters", name, "versions"], message, hint, atKey: true });
   }
@@ -311,10 +312,10 @@ async function findNodes(
   if (patterns.length === 0 && !layoutOf(config).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster],
-      message: "names no nodes",
+      message: "has no nodes",
       hint: config.versions
         ? "List them as nodes, each with its role and address."
-        : "List them as nodes, or give a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
+        : "List them as nodes, or use a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
       atKey: true,
     });
   }
@@ -360,7 +361,7 @@ async function toChecks(
     if (check.guards === "reboots" && check.onFailure === "revert") {
       throw settingsError(source, {
         path: [...path, "guards"],
-        message: "can't be reboots together with onFailure: revert, because such a check doesn't judge a change",
+        message: "can't be reboots together with onFailure: revert, because such a check isn't used to verify a change",
         hint: "Remove one of the two settings.",
       });
     }
@@ -369,7 +370,8 @@ async function toChecks(
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
       const place = describePosition(line, column);
-      const hint = "Write CEL that uses object, self or status, such as status.ceph.health in ['HEALTH_OK']";
+      const hint =
+        "Write a CEL expression that uses object, self or status, such as status.ceph.health in ['HEALTH_OK']";
       throw settingsError(source, {
         path: [...path, "expr"],
         message: `isn't a valid expression: ${reason}${place}`,

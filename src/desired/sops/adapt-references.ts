@@ -72,7 +72,7 @@ async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
 async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase): Promise<string> {
   const { file, text } = await findFile(name, node, base);
   if (text.includes("AGE-SECRET-KEY-"))
-    throw unresolved(node, `${file} holds an age key`, "Use ref+sops:// for secrets.");
+    throw unresolved(node, `${file} contains an age key`, "Use ref+sops:// for secrets.");
   if (!posix.relative(base.folder, file).startsWith("../")) return text;
   throw unresolved(node, `${file} is outside ${base.folder}/`);
 }

@@ -63,8 +63,8 @@ export const imageAccessRules: readonly (ConfigRule & ImageRule)[] = [
   },
   {
     consent: "access",
-    change: "A config in the image",
-    reason: "Talos applies it without a diff. A schematic that can't be read counts too.",
+    change: "A config embedded in the image",
+    reason: "Talos applies it without a diff. An unreadable schematic is treated the same way.",
     find: added(at("customization.embeddedMachineConfiguration")),
     findInUpgrade: ({ live, schematic, isUnreadable }) => {
       if (isUnreadable) return "a schematic that can't be read";
@@ -75,7 +75,7 @@ export const imageAccessRules: readonly (ConfigRule & ImageRule)[] = [
   },
   {
     change: "A kernel argument that sends logs",
-    reason: "Logs can hold secrets.",
+    reason: "Logs can contain secrets.",
     ...kernelArgument(logArgument),
   },
 ];
@@ -90,18 +90,18 @@ export const accessRules: readonly ConfigRule[] = [
   },
   {
     change: "A new host for images",
-    reason: "Its images run on the node, most of them with the rights of an admin.",
+    reason: "Its images run on the node, most of them with admin privileges.",
     find: newHosts(hostOfImage, at(...images, "ContainerConfig:image")),
   },
   {
     change: "A new registry mirror",
-    reason: "It can serve any image in the name of the registry.",
+    reason: "A mirror can replace any image from that registry.",
     find: newHosts(hostOfUrl, at("machine.registries.mirrors.*.endpoints.*", "RegistryMirrorConfig:endpoints.*.url")),
   },
   {
     // A known host proves nothing: GitHub serves the commit of any fork under the parent's name.
-    change: "A new or changed URL of a manifest",
-    reason: "Talos applies the manifest with the rights of an admin.",
+    change: "A new or changed manifest URL",
+    reason: "Talos applies the manifest with admin privileges.",
     find: showing(
       added(
         at("cluster.extraManifests.*", "cluster.network.cni.urls.*", "KubeExternalManifestConfig:url"),
@@ -112,7 +112,7 @@ export const accessRules: readonly ConfigRule[] = [
   },
   {
     change: "A new host for logs",
-    reason: "Logs can hold secrets.",
+    reason: "Logs can contain secrets.",
     find: newHosts(
       hostOfUrl,
       at("machine.logging.destinations.*.endpoint", "KmsgLogConfig:url", "EventSinkConfig:endpoint"),
@@ -120,7 +120,7 @@ export const accessRules: readonly ConfigRule[] = [
   },
   {
     change: "A new trusted root",
-    reason: "The holder of its key can pass for a registry, a server or an admin.",
+    reason: "The holder of its key can impersonate a registry, a server or an admin.",
     find: added(
       at("TrustedRootsConfig:certificates"),
       at("machine.registries.config.*.tls.ca", "RegistryTLSConfig:ca"),
@@ -131,13 +131,13 @@ export const accessRules: readonly ConfigRule[] = [
     ),
   },
   {
-    change: "A registry without a certificate check",
-    reason: "Anyone on the network can pass for the registry.",
+    change: "A registry without TLS verification",
+    reason: "Anyone on the network can impersonate the registry.",
     find: added(uncheckedRegistries),
   },
   {
-    change: "A new way to log in to Kubernetes",
-    reason: "It decides who a user is, and so who is an admin.",
+    change: "A new Kubernetes authentication method",
+    reason: "It can authenticate anyone as an admin.",
     find: added(
       ...loginFlags.map((flag) => at(apiServerFlag(flag))),
       at("KubeAuthenticationConfig:configuration.jwt.*"),
@@ -149,17 +149,17 @@ export const accessRules: readonly ConfigRule[] = [
   },
   {
     change: "New access to the Talos API",
-    reason: "Pods in the namespaces get the roles.",
+    reason: "Pods in the listed namespaces are granted the listed roles.",
     find: showing(added(talosApiAccess("allowedRoles"), talosApiAccess("allowedKubernetesNamespaces")), maskedText),
   },
   {
-    change: "The Talos API checks no roles",
+    change: "RBAC is disabled for the Talos API",
     reason: "Every client with a certificate is an admin.",
     find: added(rbacTurnedOff),
   },
   {
     change: "A new or changed manifest",
-    reason: "Talos applies it with the rights of an admin.",
+    reason: "Talos applies it with admin privileges.",
     find: showing(added(inlineManifests), (node) => maskedText(nodeAt(node, "name"))),
   },
   {

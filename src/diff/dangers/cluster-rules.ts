@@ -60,7 +60,8 @@ export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "identity",
     change: "The API server drops the default audience of service account tokens",
-    reason: "It rejects the tokens of running pods. They use another API server until the last node has changed.",
+    reason:
+      "The tokens of running pods are rejected. Pods fall back to other API servers, so the failure appears only after the last node is updated.",
     isControlPlaneOnly: true,
     find: findLostAudiences,
   },
@@ -132,7 +133,7 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "network",
-    change: "Flannel is turned on or off",
+    change: "Flannel is enabled or disabled",
     reason: "The whole cluster can end up with two network plugins, or with none.",
     isControlPlaneOnly: true,
     find: changed(flannel),
@@ -146,35 +147,36 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "network",
-    change: "KubePrism is turned off or gets another port",
+    change: "KubePrism is disabled or its port changes",
     reason: "Network plugins such as Cilium often reach the API server through it.",
     find: lost(kubePrismPort),
   },
   {
     consent: "network",
-    change: "A link gets a new or changed ingress filter",
+    change: "A link's ingress filter is added or changed",
     reason: "The link drops packets for other addresses, such as those of load balancers and of directly routed pods.",
     find: added(ingressFilters),
   },
   {
     consent: "control-plane",
-    change: "The API server gets another port",
+    change: "The API server's port changes",
     strandsWorkers: true,
-    reason: "Clients of the old port fail only after the last node has changed.",
+    reason: "Clients of the old port fail only after the last node is updated.",
     isControlPlaneOnly: true,
     find: changed(withDefault("6443", "cluster.controlPlane.localAPIServerPort", apiServerFlag("secure-port"))),
   },
   {
     consent: "control-plane",
     change: "The API server loses its Node or RBAC authorizer",
-    reason: "It then refuses kubelets or controllers. They use another API server until the last node has changed.",
+    reason:
+      "Requests from kubelets or controllers are denied. They fall back to other API servers, so the failure appears only after the last node is updated.",
     isControlPlaneOnly: true,
     find: lost(builtInAuthorizers),
   },
   {
     consent: "control-plane",
-    change: "The scheduler or the controller manager is turned off",
-    reason: "The nodes stay healthy, but after the last one no new pod starts.",
+    change: "The scheduler or the controller manager is disabled",
+    reason: "The nodes stay healthy, but no new pods start once the last node is updated.",
     isControlPlaneOnly: true,
     find: added(
       turnedOff("machine.controlPlane.scheduler.disabled", "KubeSchedulerConfig:enabled"),
@@ -183,14 +185,15 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "control-plane",
-    change: "The scheduler loses its default profile, or a controller is turned off",
-    reason: "The component still leads, but after the last node nothing does that work.",
+    change: "The scheduler loses its default profile, or a controller is disabled",
+    reason:
+      "The component still looks healthy, but the profile or controller stops working once the last node is updated.",
     isControlPlaneOnly: true,
     find: (pair) => [...lost(defaultProfile)(pair), ...added(disabledControllers)(pair)],
   },
   {
     consent: "control-plane",
-    change: "The API server looks for its data in another place",
+    change: "The API server's storage location changes",
     reason: "It can start with an empty cluster. Kubelets then stop their pods.",
     isControlPlaneOnly: true,
     find: changed(
@@ -207,8 +210,8 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "downgrade",
-    change: "etcd may get an older version",
-    reason: "It can't read the data of a newer minor version. Without a pinned image, Talos chooses the version.",
+    change: "etcd may be downgraded",
+    reason: "etcd can't read data written by a newer minor version. Without a pinned image, Talos chooses the version.",
     isControlPlaneOnly: true,
     find: findEtcdDowngrade,
   },

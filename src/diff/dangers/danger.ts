@@ -27,7 +27,7 @@ export interface Danger {
 /** Turns a danger into a warning that names the consent it needs. */
 export function describeDanger(danger: Danger): Note {
   const { reason, consent } = danger.rule;
-  const hint = `${reason} The command needs \`--allow ${consent}\`. A merge alone won't apply it.`;
+  const hint = `${reason} The command requires \`--allow ${consent}\`. Automatic sync won't apply this change.`;
   return { ...explainDanger(danger), hint };
 }
 

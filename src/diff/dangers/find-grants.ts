@@ -68,5 +68,8 @@ export function explainGrant({ rule, message, origin }: Grant): Note {
 /** Turns a grant into a note that names the consent it needs, if any. */
 export function describeGrant(grant: Grant): Note {
   const { consent } = grant.rule;
-  return { ...explainGrant(grant), hint: consent && `Needs \`--allow ${consent}\`, so a merge alone won't apply it.` };
+  return {
+    ...explainGrant(grant),
+    hint: consent && `Requires \`--allow ${consent}\`, so automatic sync won't apply it.`,
+  };
 }

@@ -15,21 +15,22 @@ import { valuesAt, valuesBelow } from "./watched-value.ts";
 export const formRules: readonly ConfigRule[] = [
   {
     consent: "network",
-    change: "kube-proxy or CoreDNS is turned on",
-    reason: "Talos installs it next to its replacement, and a revert doesn't remove it.",
+    change: "kube-proxy or CoreDNS is enabled",
+    reason: "Talos installs it alongside its replacement, and a rollback doesn't remove it.",
     isControlPlaneOnly: true,
     find: inWholeConfig(added(turnedOn("KubeProxyConfig"), turnedOn("KubeCoreDNSConfig"))),
   },
   {
     consent: "network",
-    change: "The config loses the cluster's network",
+    change: "The cluster network config is removed",
     reason: "Talos 1.14 starts neither the kubelet nor the control plane without it.",
     find: inWholeConfig(findLostNetwork),
   },
   {
     consent: "control-plane",
-    change: "A control plane node gets its taint",
-    reason: "It then takes no workloads. Running pods stay, so it shows only when one has to be scheduled.",
+    change: "A control plane node becomes tainted",
+    reason:
+      "The node stops accepting workloads. Running pods aren't evicted, so the problem appears only when a pod has to be scheduled.",
     isControlPlaneOnly: true,
     find: inWholeConfig(added(nodeMark("taints", controlPlaneRole))),
   },
@@ -43,7 +44,7 @@ export const formRules: readonly ConfigRule[] = [
   {
     consent: "network",
     change: "A control plane node is excluded from load balancers",
-    reason: "MetalLB stops announcing from it. Without workers, Services fail only after the last node has changed.",
+    reason: "MetalLB stops announcing from it. Without workers, Services fail only after the last node is updated.",
     isControlPlaneOnly: true,
     find: inWholeConfig(added(nodeMark("labels", "node.kubernetes.io/exclude-from-external-load-balancers"))),
   },

@@ -70,7 +70,8 @@ export const installerRules: readonly (ConfigRule & ImageRule)[] = [
   {
     consent: "hardware",
     change: "A custom installer is replaced",
-    reason: "The new one may lack its drivers or its Secure Boot key. To keep it, change only its tag.",
+    reason:
+      "The new installer may not include the same drivers or Secure Boot key. To keep the custom installer, change only its tag.",
     find: lost(customInstaller),
     findInUpgrade: ({ live, image }) => {
       if (live.schematicId !== undefined) return undefined;
@@ -84,7 +85,7 @@ export const imageRules: readonly ImageRule[] = [
     consent: "hardware",
     change: "The installer is for another platform",
     reason:
-      "The node loses the network settings and the hostname that its platform provides. A plain `installer` is for metal, so name the node's platform, as in `nocloud-installer`.",
+      "The node loses the network settings and the hostname that its platform provides. A plain `installer` is for metal, so specify the node's platform, as in `nocloud-installer`.",
     findInUpgrade: findOtherPlatform,
   },
   {
@@ -96,7 +97,8 @@ export const imageRules: readonly ImageRule[] = [
   {
     consent: "hardware",
     change: "The board's overlay changes",
-    reason: "It holds the firmware and the boot loader. With the wrong one, not even the previous Talos boots.",
+    reason:
+      "The overlay contains the firmware and the boot loader. With the wrong overlay, even the previous Talos version won't boot.",
     findInUpgrade: findOtherOverlay,
   },
   {
@@ -112,7 +114,7 @@ export const imageRules: readonly ImageRule[] = [
 export const unreadableConfigRule: DangerRule = {
   consent: "downgrade",
   change: "The older Talos can't read the node's config",
-  reason: "A Talos that can't read its config never opens its API. Change the config first.",
+  reason: "Talos doesn't start its API if it can't read the config. Change the config first.",
 };
 
 function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {

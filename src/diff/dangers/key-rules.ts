@@ -10,14 +10,14 @@ export const keyRules: readonly ConfigRule[] = [
     change: "The Talos CA changes",
     strandsWorkers: true,
     reason:
-      "This CA decides which talosconfigs work. If a node rejects the runner's talosconfig, the change can't be reverted.",
+      "This CA determines which talosconfigs are accepted. If a node rejects the runner's talosconfig, the change can't be rolled back.",
     find: changed(at("machine.ca.crt", "machine.ca.key", "machine.acceptedCAs.*.crt")),
   },
   {
     consent: "keys",
     change: "The Kubernetes CA changes",
     strandsWorkers: true,
-    reason: "It decides which kubelets, pods and kubeconfigs can connect.",
+    reason: "This CA determines which kubelets, pods and kubeconfigs can connect.",
     find: changed(
       at("cluster.ca.crt", "cluster.ca.key", "cluster.acceptedCAs.*.crt", ...authorityIn("KubeAPIServerCAConfig")),
     ),
@@ -54,12 +54,12 @@ export const keyRules: readonly ConfigRule[] = [
     consent: "keys",
     change: "A join token changes",
     strandsWorkers: true,
-    reason: "A node with the wrong token gets no certificates. This can show as late as its next boot.",
+    reason: "A node with the wrong token can't obtain certificates. The failure may not appear until its next boot.",
     find: lost(at("machine.token"), at("cluster.token")),
   },
   {
     consent: "keys",
-    change: "The cluster's id or secret changes",
+    change: "The cluster's ID or secret changes",
     strandsWorkers: true,
     reason: "Nodes with different values don't discover each other, and KubeSpan disconnects them.",
     find: lost(at("cluster.id"), at("cluster.secret")),

@@ -18,7 +18,7 @@ const dataVolumes = [
 export const machineRules: readonly ConfigRule[] = [
   {
     consent: "disks",
-    change: "A volume's encryption is turned on or off, or loses a key",
+    change: "A volume's encryption is enabled or disabled, or loses a key",
     reason: "Talos doesn't convert a volume that has data. At the next boot, it may fail to open it.",
     find: lost(systemVolumeKeys, dataVolumeKeys),
   },
@@ -30,14 +30,14 @@ export const machineRules: readonly ConfigRule[] = [
   },
   {
     consent: "disks",
-    change: "A volume gets another disk, type or file system",
+    change: "A volume's disk, type or file system changes",
     reason: "Talos doesn't move or convert data. The volume can fail to mount, or come back empty.",
     waitsFor: "new-volume",
     find: changed(dataVolumeLayouts, systemVolumeDisks),
   },
   {
     consent: "disks",
-    change: "A new volume takes whole disks",
+    change: "A new volume uses entire disks",
     reason: "Talos formats what the selector matches. It doesn't recognize every kind of data.",
     find: added(wholeDisks),
   },
@@ -50,13 +50,13 @@ export const machineRules: readonly ConfigRule[] = [
   {
     consent: "disks",
     change: "The install disk changes",
-    reason: "Talos stays where it is. The next fresh install overwrites the new disk.",
+    reason: "The existing installation isn't moved. The next fresh install overwrites the new disk.",
     waitsFor: "first-install",
     find: changed(installDisk),
   },
   {
     consent: "disks",
-    change: "Wiping the install disk is turned on",
+    change: "Wiping the install disk is enabled",
     reason: "The next fresh install erases the whole disk, including its user volumes.",
     waitsFor: "first-install",
     find: added(installWipe),
@@ -69,14 +69,14 @@ export const machineRules: readonly ConfigRule[] = [
   },
   {
     consent: "boot",
-    change: "A PCI device gets another driver",
-    reason: "If it is the network card or the disk controller, the node is cut off at every boot.",
+    change: "A PCI device's driver changes",
+    reason: "If it is the network card or the disk controller, the node loses its network or disk on every boot.",
     find: added(at("PCIDriverRebindConfig:")),
   },
   {
     consent: "boot",
-    change: "Support for a legacy BIOS is turned off",
-    reason: "After the next install, such a BIOS finds no disk to boot.",
+    change: "Support for a legacy BIOS is disabled",
+    reason: "After the next install, a legacy BIOS won't find a bootable disk.",
     find: lost(readMatching(/^true$/, "machine.install.legacyBIOSSupport")),
   },
 ];

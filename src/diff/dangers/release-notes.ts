@@ -35,7 +35,7 @@ const rulePorts = "NetworkRuleConfig:portSelector.ports.*";
 const releaseNotes: readonly ReleaseNote[] = [
   {
     minor: 13,
-    text: "gives pods their NVIDIA GPUs through CDI. Follow its upgrade guide for the GPU Operator",
+    text: "exposes NVIDIA GPUs to pods through CDI. Follow its upgrade guide for the GPU Operator",
     concerns: hasExtension("nvidia-container-toolkit"),
   },
   {
@@ -45,7 +45,7 @@ const releaseNotes: readonly ReleaseNote[] = [
   },
   {
     minor: 14,
-    text: "asks its default time server with NTS, so the node has to reach TCP port 4460 of time.cloudflare.com",
+    text: "uses NTS for its default time server, so the node has to reach TCP port 4460 of time.cloudflare.com",
     concerns: usesDefaultTime,
   },
   {
@@ -72,7 +72,7 @@ const releaseNotes: readonly ReleaseNote[] = [
   },
   {
     minor: 15,
-    text: "has no toolkit in the extension nvidia-container-toolkit. Let NVIDIA's GPU Operator install it",
+    text: "no longer includes the toolkit in the extension nvidia-container-toolkit. Let NVIDIA's GPU Operator install it",
     concerns: hasExtension("nvidia-container-toolkit"),
   },
   {

@@ -41,7 +41,7 @@ export const unreadableRule: ConfigRule = {
 export const secretRules: readonly ConfigRule[] = [
   {
     consent: "access",
-    change: "A key of the cluster outside its field",
+    change: "A cluster key outside its usual field",
     reason: "With one of the cluster's keys or tokens, anyone can join the cluster or take it over.",
     find: (pair) => listChanged(pair).filter(isClusterKey(pair)).map(toValue),
   },

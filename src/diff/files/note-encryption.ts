@@ -32,14 +32,14 @@ function noteReencrypted({ head, base }: FileChange): Note | undefined {
   };
 }
 
-const replaceHint = "Anyone who can read the commit has its secrets, so replace them.";
+const replaceHint = "Anyone who can read the commit can read these secrets, so rotate them.";
 
 function noteDecrypted({ head, base }: FileChange): Note | undefined {
   if (head?.kind !== "secrets" || head.text.includes("ENC[") || !base?.text.includes("ENC[")) return undefined;
   return {
     code: "secrets_decrypted",
     severity: "warning",
-    message: "This file was encrypted, and now it isn't",
+    message: "This file is no longer encrypted",
     hint: replaceHint,
     location: { file: head.path },
   };
@@ -57,7 +57,7 @@ function notePlainKeys({ head }: FileChange, all: readonly FileChange[]): Note |
   return {
     code: "secrets_committed",
     severity: "warning",
-    message: "Keys or tokens of the cluster are now in Git as plain text",
+    message: "Cluster keys or tokens are now in Git as plain text",
     hint: replaceHint,
     location: { file: head.path },
   };

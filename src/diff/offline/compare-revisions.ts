@@ -61,7 +61,7 @@ function noteAdded({ node }: DesiredNode): Note {
 
 /** Says how a node that is new in Git gets into the cluster. */
 export function joinHint(name: string): string {
-  return `When the default branch has the node, boot its machine from the Talos ISO, and run \`join ${name}\`.`;
+  return `Once the node is on the default branch, boot its machine from the Talos ISO, and run \`join ${name}\`.`;
 }
 
 const removed: Note = {

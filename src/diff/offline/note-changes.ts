@@ -91,7 +91,7 @@ function isEndangeredVolume({ id }: DocumentDiff, dangers: readonly Danger[]): b
 function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: string): readonly Note[] {
   if (parseTalosVersion(version) === undefined) return [];
   if (talosVersionOf(head) === undefined) {
-    const hint = "The repository no longer names a version that can be read, so check which one your tool takes.";
+    const hint = "The repository no longer specifies a readable version. Check which version your tool uses.";
     return [{ code: "talos_change", severity: "info", message: `Talos ${version.replace(/^v/, "")} → unknown`, hint }];
   }
 

@@ -9,7 +9,7 @@ export class SilentProxyError extends ProxyError {}
 /** The proxy's address is invalid, or the proxy has rejected the login or the target. A retry won't help. */
 export class ProxyRefusedError extends ProxyError {}
 
-export const proxyHint = "Check the proxy. If this address needs none, add it to no_proxy.";
+export const proxyHint = "Check the proxy. To bypass it, add this address to no_proxy.";
 
 /** Finds the ProxyError in an error or its causes. Its message is safe to show, and begins with "the proxy". */
 export function findProxyError(error: unknown): ProxyError | undefined {

@@ -78,8 +78,9 @@ const listedRules: readonly DelayRule[] = [
     fields: ["SecurityProfileConfig"],
     when: ({ live, desired }) => !isolatesWorkloads(live) && isolatesWorkloads(desired),
     reason: {
-      message: "Workload isolation starts with a reboot, and hides the host's processes and mounts from all pods",
-      hint: "That breaks in-tree iSCSI volumes, and can break node-exporter and GPU plugins. To keep it off, set `workloadIsolation: false`.",
+      message:
+        "Workload isolation takes effect after a reboot, and hides the host's processes and mounts from all pods",
+      hint: "That breaks in-tree iSCSI volumes, and can break node-exporter and GPU plugins. To keep it disabled, set `workloadIsolation: false`.",
     },
   },
   // Read when a volume is opened and mounted.
@@ -132,8 +133,8 @@ const listedRules: readonly DelayRule[] = [
     fields: hostDns,
     when: ({ live, desired }) => forwardsPodDns(live) && !forwardsPodDns(desired),
     reason: {
-      message: "Turning forwardKubeDNSToHost off needs a reboot, because CoreDNS loses its upstream until it restarts",
-      hint: `If you apply the config without a reboot, run \`${restartCoreDns}\` at once.`,
+      message: "Disabling forwardKubeDNSToHost needs a reboot, because CoreDNS loses its upstream until it restarts",
+      hint: `If you apply the config without a reboot, run \`${restartCoreDns}\` immediately.`,
     },
   },
   {

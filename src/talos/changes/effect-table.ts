@@ -39,7 +39,7 @@ const table = {
     isNeededToBoot: true,
   },
   "control-plane": {
-    seen: "The manifest of each static pod has the version of its config, and the mirror pod that of the manifest",
+    seen: "Each static pod's manifest matches the current config version, and its mirror pod matches the manifest",
     fields: [
       ...below("cluster", "apiServer controllerManager scheduler controlPlane ca acceptedCAs aggregatorCA"),
       ...below("cluster", "serviceAccount aescbcEncryptionSecret secretboxEncryptionSecret"),
@@ -57,7 +57,7 @@ const table = {
     stoppedBy: /^k8s\.StaticPodConfigController$/,
   },
   node: {
-    seen: "The Kubernetes Node has the labels, annotations and taints, and has lost those that were removed",
+    seen: "The Kubernetes Node has the configured labels, annotations and taints, and none of the removed ones",
     fields: [
       ...below("machine", "nodeLabels nodeAnnotations nodeTaints"),
       ...below("cluster", "allowSchedulingOnControlPlanes allowSchedulingOnMasters"),
@@ -72,7 +72,7 @@ const table = {
     ],
   },
   network: {
-    seen: "The kernel has each link with its state and MTU, each address and each route",
+    seen: "All links, addresses and routes exist in the kernel, and each link has the configured state and MTU",
     fields: ["machine.network.interfaces", ...listLinkKinds(), ...kinds("LinkAlias BlackholeRoute")],
   },
   volumes: {
@@ -92,13 +92,13 @@ const table = {
     needsImage: ["runtime.KernelParamSpecController"],
   },
   "kernel-modules": {
-    seen: "The controller that loads the modules succeeds",
+    seen: "The kernel module controller reports no errors",
     fields: ["machine.kernel", "KernelModuleConfig"],
     needsImage: ["runtime.KernelModuleSpecController"],
     needsMachine: true,
   },
   controllers: {
-    seen: "The controller that does the work succeeds",
+    seen: "The responsible Talos controller reports no errors",
     fields: [
       ...below("machine", "network.extraHostEntries network.disableSearchDomain"),
       ...below("machine.features", "kubePrism kubernetesTalosAPIAccess nodeAddressSortAlgorithm stableHostname"),

@@ -152,7 +152,7 @@ function schematicOf(image: ImageReference, node: ScalarNode): string | undefine
 function invalid(node: ScalarNode, reason: string): UserError {
   return new UserError(`Cannot use the install image: ${reason}`, {
     code: "config_invalid",
-    hint: "Write it as factory.talos.dev/metal-installer/SCHEMATIC:VERSION, with the variable that holds the schematic id.",
+    hint: "Write it as factory.talos.dev/metal-installer/SCHEMATIC:VERSION, with the variable that holds the schematic ID.",
     location: node.origin,
   });
 }

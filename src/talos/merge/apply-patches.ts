@@ -110,7 +110,7 @@ function applyDeletion(documents: Map<string, ConfigDocument>, deletion: Deletio
  */
 function reportMissing(deletion: Deletion, context: MergeContext): void {
   const reason = `cannot be deleted: there is no document ${formatDocumentId(context.document)}`;
-  const hint = "Delete only what an earlier layer has written.";
+  const hint = "A patch can delete only what the base or an earlier patch sets.";
   if (!hasFeature(context.talosVersion, "patch-skips-missing-document"))
     throw patchError({ ...deletion, file: context.file }, reason, hint);
   new MergePlace(context).warn("patch_deletes_nothing", deletion, reason, hint);

@@ -60,5 +60,9 @@ function isClosed(place: MergePlace): boolean {
 }
 
 function missing(deletion: Deletion, place: MergePlace) {
-  return place.fail(deletion, "cannot be deleted: it doesn't exist", "Delete only what an earlier layer has written.");
+  return place.fail(
+    deletion,
+    "cannot be deleted: it doesn't exist",
+    "A patch can delete only what the base or an earlier patch sets.",
+  );
 }

@@ -43,7 +43,7 @@ function checkSecretKeys({ items }: ListNode, item: ConfigNode, place: MergePlac
   if (items.length === 0 || ![item, ...items].some(isSecret)) return;
 
   const hint = `To change an existing entry, write ${keys.join(" or ")} as plain text.`;
-  place.warn("merge_key_secret", item, "gets a new entry, because entries can't be matched by a secret", hint);
+  place.warn("merge_key_secret", item, "has a new entry appended, because entries can't be matched by a secret", hint);
 }
 
 /** Checks whether the items of this list are matched by a key and then merged. */
@@ -58,7 +58,7 @@ function append(base: ListNode, patch: ListNode, place: MergePlace): ListNode {
   const repeated = place.isFreeYaml ? undefined : patch.items.find((item) => known.has(meaning(item)));
   if (repeated !== undefined) {
     const hint = "Talos appends this list: keep the entry in one layer only.";
-    place.warn("duplicate_list_entry", repeated, "holds the same entry twice after this patch", hint);
+    place.warn("duplicate_list_entry", repeated, "contains the same entry twice after this patch", hint);
   }
   return { ...base, items: [...base.items, ...patch.items] };
 }

@@ -89,7 +89,12 @@ function mergePair(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
     const hint = "Write certificate and key together in one patch.";
     place
       .below(field)
-      .warn("certificate_pair_incomplete", patch, "is blanked, because this patch holds only the other half", hint);
+      .warn(
+        "certificate_pair_incomplete",
+        patch,
+        "is cleared, because this patch sets only the other half of the key pair",
+        hint,
+      );
   }
   return { ...patch, entries };
 }
@@ -103,7 +108,7 @@ function mergeScalars(base: ScalarNode, patch: ScalarNode, place: MergePlace): S
     place.rule === "size" && isPercentage(patch) && base.text !== "" && !isPercentage(base);
   if (replacesBytesByPercentage) {
     const hint = "Set it once, or delete it with $patch: delete in an earlier patch.";
-    place.warn("patch_ignored", patch, "stays as it is: Talos does not replace a size in bytes by a percentage", hint);
+    place.warn("patch_ignored", patch, "is unchanged: Talos does not replace a size in bytes with a percentage", hint);
     return base;
   }
   return patch;
@@ -159,7 +164,7 @@ function writtenUrl(node: ScalarNode): string {
 /** Keeps the base value, because Talos ignores `null` in a patch. In free YAML, it fails instead. */
 function mergeNull(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {
   if (!place.isFreeYaml) return base;
-  throw place.fail(patch, "is null, which Talos cannot merge into free YAML", "Write $patch: delete.");
+  throw place.fail(patch, "is null, which Talos cannot merge into free-form YAML", "Write $patch: delete.");
 }
 
 function refuseOtherType(base: ConfigNode, patch: ConfigNode, place: MergePlace): void {

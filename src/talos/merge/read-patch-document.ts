@@ -42,7 +42,7 @@ function refuseUnknown(root: MapNode, id: DocumentId, file: string): void {
   const place = { file, origin: root.entries.get(first)?.origin ?? root.origin };
   if (nearest !== undefined) {
     const hint = `Write ${nearest}: instead of ${first}:.`;
-    throw patchError(place, `${nearest} is misspelt, and the document has no kind`, hint);
+    throw patchError(place, `${nearest} is misspelled, and the document has no kind`, hint);
   }
 
   const hint = "A patch of the v1alpha1 document starts with machine: or cluster:.";

@@ -110,7 +110,7 @@ function refuseReferences(reader: Reader, node: ConfigNode): void {
 
   const [reference] = findReferences(node, knownSchemes);
   if (reference === undefined) return;
-  const hint = "Move the secret to the machine config. Anyone who knows a schematic's id can download its image.";
+  const hint = "Move the secret to the machine config. Anyone who knows a schematic's ID can download its image.";
   throw reader.invalid(`${reference.scheme}:// references aren't resolved in schematics`, node, hint);
 }
 

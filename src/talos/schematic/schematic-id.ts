@@ -174,7 +174,7 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
 
   if (factory === undefined && allowsPlaceholders) return unknownId(text);
   if (factory === undefined) {
-    throw new UserError(`Cannot compute the id of the schematic ${file}: ${computed.reason}`, {
+    throw new UserError(`Cannot compute the ID of the schematic ${file}: ${computed.reason}`, {
       code: "schematic_invalid",
       hint: "Write the value in a simpler form. The Image Factory can't be contacted here.",
       location: { file },
@@ -183,7 +183,7 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
 
   const id = await factory.submit(text, { signal });
   if (isSchematicId(id)) return id;
-  throw new UserError(`Cannot use the image factory's answer for ${file}: it isn't a schematic id`, {
+  throw new UserError(`Cannot use the image factory's response for ${file}: it isn't a schematic ID`, {
     code: "factory_failed",
     hint: "Check that the factory setting is the address of an image factory.",
   });

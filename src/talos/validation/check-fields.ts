@@ -101,7 +101,7 @@ export function warnIfUnchecked(value: ConfigValue, code: string): boolean {
   const known = knownOnlyUpTo(value.validation.talosVersion ?? "");
   if (known === undefined) return false;
 
-  const problem = `is not checked: Talos ${known} would refuse it, and talos-chatops doesn't know your newer Talos`;
+  const problem = `is not checked: Talos ${known} would reject it, and talos-chatops doesn't know your newer Talos`;
   value.warn(code, problem, "Look it up in the docs of your Talos version, or update talos-chatops.");
   return true;
 }

@@ -5,7 +5,7 @@
 import type { ConfigValue } from "./config-value.ts";
 
 const code = "worker_restricted";
-const consequence = "If the Node lacks it, Talos can't set any of its labels, annotations or taints";
+const consequence = "If the Node doesn't already have it, Talos can't set any of its labels, annotations or taints";
 
 /** Warns of the labels and taints that a worker can't give itself. An admin may have set them already. */
 export function checkNodeRestriction(documents: readonly ConfigValue[]): void {

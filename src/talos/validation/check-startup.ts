@@ -77,7 +77,7 @@ function checkKubePrism(root: ConfigValue, find: Find): void {
   if (isOpen) return;
   check.error(
     controllerCode,
-    "needs an API server that answers /readyz without a login. KubePrism would use none of them",
+    "needs an API server that allows anonymous access to /readyz. KubePrism would treat every API server as unhealthy",
     "Set it to false. Or use a KubeAPIServerConfig, and allow that path in the KubeAuthenticationConfig.",
   );
 }
@@ -95,7 +95,7 @@ function checkApiServer(apiServer: ConfigValue, find: Find): void {
     return;
   anonymous.error(
     controllerCode,
-    "refuses the probes of the API server, which then never gets ready",
+    "rejects the API server's probes, so the API server never becomes ready",
     `Enable it for the paths ${probePaths.join(" and ")}, or set \`startupProbes: false\` in KubeAPIServerConfig.`,
   );
 }

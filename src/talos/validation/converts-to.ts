@@ -24,7 +24,7 @@ export function convertsTo(type: ComponentType, conversion: Conversion = {}): Ru
   };
 }
 
-const consequence = "Talos would store the config, but its controller would refuse it";
+const consequence = "Talos would store the config, but its controller would reject it";
 
 /** Reports what a controller refuses. It is only a warning if Talos is newer than our tables. */
 export function refuse(value: ConfigValue, problem: string, hint?: string): void {

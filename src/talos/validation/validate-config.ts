@@ -185,6 +185,6 @@ function checkPublished({ repository, tag = "", origin }: InstallImage): readonl
   if (repository !== "ghcr.io/siderolabs/installer" || !isDiscontinued) return [];
 
   const message = `${repository} isn't published for Talos 1.14 and later`;
-  const hint = `Use factory.talos.dev/metal-installer/SCHEMATIC:${tag}. The Image Factory gives you the schematic id.`;
+  const hint = `Use factory.talos.dev/metal-installer/SCHEMATIC:${tag}. The Image Factory gives you the schematic ID.`;
   return [finding("error", "install_image_invalid", message, { written: { origin }, hint })];
 }

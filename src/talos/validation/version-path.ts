@@ -34,7 +34,7 @@ export function checkVersionPath(
 
   const distance = minorDistance(running, target) ?? 0;
   if (distance > 1) {
-    const message = `From ${formatTalosVersion(running)} to ${formatTalosVersion(target)} skips ${distance - 1} minor version`;
+    const message = `Upgrading from ${formatTalosVersion(running)} to ${formatTalosVersion(target)} skips ${distance - 1} minor version`;
     return [note("error", "version_skips_minor", message, stepHint(running, target))];
   }
 
@@ -43,7 +43,7 @@ export function checkVersionPath(
   const message = `${formatTalosVersion(target)} is older than ${current}`;
   const hint = isRevert
     ? revertHint
-    : "If the repository is behind the node, commit the running version. A downgrade needs `--allow downgrade`, so a merge alone won't install it.";
+    : "If the repository is behind the node, commit the running version. A downgrade requires `--allow downgrade`, so automatic sync won't install it.";
   return [note("warning", "version_downgrade", message, hint)];
 }
 

@@ -75,12 +75,12 @@ describe("verifyEarlierApproval() for a command", () => {
   });
 
   it.each<[string, Change]>([
-    ["has failed", ({ edit }) => edit({ status: { kind: "failed" } })],
+    ["operation failed", ({ edit }) => edit({ status: { kind: "failed" } })],
     ["was stopped", ({ edit }) => edit({ status: { kind: "cancelled" } })],
     ["was interrupted", ({ edit }) => edit({ status: { kind: "running" } })],
     ["was left for another runner", ({ edit }) => edit({ status: { kind: "handed-over", at: 0 } })],
     ["is destructive", ({ edit }) => edit({ command: "reset talos-m02 --confirm talos-m02" })],
-    ["has no approval from GitHub", ({ edit }) => edit({ approval: undefined })],
+    ["wasn't approved on GitHub", ({ edit }) => edit({ approval: undefined })],
     ["has expired", ({ approval }) => Object.assign(approval, { at: Date.now() - 15 * dayMs })],
     ["was aborted after its approval", ({ facts }) => Object.assign(facts, { abortedAt: Date.now() })],
     ["settings for approvals", ({ settle }) => settle(clusterSettings.replace("talos-main", "stricter"))],

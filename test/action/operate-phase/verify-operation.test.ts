@@ -124,7 +124,7 @@ describe("verifyOperation()", () => {
     for (let count = 0; count < 100; count++) world.comment(issue, { author: "mallory", body: "Hello" });
     world.state.rateLimit = 16;
 
-    await expect(verify()).rejects.toThrow("too few API calls");
+    await expect(verify()).rejects.toThrow("rate limit is too low");
   });
 
   it("accepts a command that names the head", async () => {

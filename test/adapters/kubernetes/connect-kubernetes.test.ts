@@ -256,7 +256,7 @@ describe("connectKubernetes()", () => {
       control.applyObject({ apiVersion: "v1", kind: "Secret", metadata: { name: "a" } }, abortable),
     ).rejects.toMatchObject({
       code: "kubernetes_failed",
-      message: `Cannot apply Secret a: Kubernetes answered ${code} Reason: ${shown}`,
+      message: `Cannot apply Secret a: Kubernetes returned ${code} Reason: ${shown}`,
     });
   });
 

@@ -94,7 +94,7 @@ describe("talos-chatops init", () => {
     await writeFile(join(directory, "talosconfig"), "");
     for (const command of [["status"], ["reboot", "cp1", "--yes"]]) {
       const { stdout } = await callCli([...command, "--talosconfig", "talosconfig", "--json"], { directory });
-      expect(stdout).toContain("The settings have an open question: No file tells the role");
+      expect(stdout).toContain("The settings have an open question: Cannot detect the role");
     }
   });
 
@@ -114,7 +114,7 @@ describe("talos-chatops init", () => {
     expect(parse(text).clusters.meadow.nodes).toEqual({ ash: {}, elm: {} });
     expect(parse(text).clusters.meadow.config.todo).toEqual([
       expect.stringContaining("role of ash, elm"),
-      expect.stringContaining("Only the file names suggest"),
+      expect.stringContaining("Each node's files were guessed"),
     ]);
   });
 

@@ -176,9 +176,9 @@ build host:
       "talos/nodes/ash.yaml": layer("own"),
       ...justfile(`cat talos/$(talosctl get machinetypes).yaml | ${apply}`),
     };
-    expect(await render(files)).toEqual({ ash: expect.stringContaining("No file tells the role of ash") });
+    expect(await render(files)).toEqual({ ash: expect.stringContaining("Cannot detect the role of ash") });
     expect(await renderAnswered(files)).toEqual({ ash: { type: "controlplane", certSANs: ["ash", "own"] } });
-    expect(await propose({ ...files, "talos/worker.yaml": layer("worker") })).toContain("Cannot follow");
+    expect(await propose({ ...files, "talos/worker.yaml": layer("worker") })).toContain("Cannot interpret");
   });
 
   test("with a schematic for one node", async () => {
@@ -271,7 +271,7 @@ describe("proposeSettings() guesses from file names", () => {
         schematic: "talos/schematic.yaml",
         variables: { MACHINE_TYPE: "{{ node.role }}" },
         definitions: { schematic: "{{ node.schematic }}" },
-        todo: [expect.stringContaining("Only the file names suggest")],
+        todo: [expect.stringContaining("Each node's files were guessed")],
       },
       secrets: { commands: { op: ["op", "inject"] } },
     });

@@ -53,7 +53,7 @@ describe("maintenance windows", () => {
   it.each([
     ["from: 2am, to: 05:00, timezone: UTC", "must be a time"],
     ["from: 02:00, to: 05:00, timezone: Berlin", "must be a time zone"],
-    ["from: 02:00, to: 05:00, timezone: UTC, days: []", "must name a day"],
+    ["from: 02:00, to: 05:00, timezone: UTC, days: []", "must list at least one day"],
   ])("readSettings() refuses { %s }", async (window, rule) => {
     const text = `clusters:\n  main:\n    config: { base: a.yaml }\n    windows: [{ ${window} }]\n`;
     const reading = readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }));

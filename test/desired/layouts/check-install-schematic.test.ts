@@ -12,7 +12,7 @@ describe("checkInstallSchematic()", () => {
       {
         code: "image_schematic_mismatch",
         severity: "warning",
-        message: "The install image names schematic 11111111…, but the schematic's file gives 22222222…",
+        message: "The install image uses schematic 11111111…, but the schematic file has the ID 22222222…",
         location: origin,
       },
     ]);

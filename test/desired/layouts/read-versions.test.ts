@@ -101,7 +101,7 @@ describe("readSettings() without configs", () => {
     ["two sources of versions", `${versions}    config: { talhelper: talconfig.yaml }\n`, "versions can't be used"],
     ["patches without a base", `${versions}    config: { patches: [a.yaml] }\n${node}`, "config.base is missing"],
     ["a node without an address", `${versions}    nodes:\n      apple: { role: worker }\n`, "apple.address is missing"],
-    ["no nodes", versions, "names no nodes"],
+    ["no nodes", versions, "has no nodes"],
   ])("refuses %s", async (_, lines, text) => {
     await expect(settings(lines)).rejects.toMatchObject({
       code: "settings_invalid",

@@ -27,20 +27,20 @@ it("readSettings() takes any soak without a reviewer, because nothing expires", 
 });
 
 it.each<[string, number, Record<string, string>]>([
-  ["names the cluster itself", 2, { a: `${sync}, after: a` }],
-  ["names an unknown cluster: stagin", 3, { staging: sync, b: `${sync}, after: [staging, stagin]` }],
-  ["must name a cluster", 2, { a: `${sync}, after: []` }],
+  ["refers to the cluster itself", 2, { a: `${sync}, after: a` }],
+  ["refers to an unknown cluster: stagin", 3, { staging: sync, b: `${sync}, after: [staging, stagin]` }],
+  ["must list at least one cluster", 2, { a: `${sync}, after: []` }],
   [
     "is a cycle: b after d after c after b",
     3,
     { a: `${sync}, after: b`, b: `${sync}, after: d`, c: `${sync}, after: b`, d: `${sync}, after: c` },
   ],
-  ["no merge syncs a", 3, { a: "", b: `${sync}, after: a` }],
-  ["no merge syncs b", 3, { a: sync, b: "after: a" }],
+  ["is disabled for a", 3, { a: "", b: `${sync}, after: a` }],
+  ["is disabled for b", 3, { a: sync, b: "after: a" }],
   ["soak has no effect without after", 2, { a: `${sync}, soak: 1h` }],
   ["must be a duration", 3, { a: sync, b: `${sync}, after: a, soak: 2 days` }],
   [
-    "until its approval has expired",
+    "until its approval expires",
     4,
     { a: sync, b: `${sync}, after: a, soak: 168h`, c: `${sync}, after: b, soak: 168h` },
   ],

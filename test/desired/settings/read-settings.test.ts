@@ -102,7 +102,7 @@ describe("readSettings()", () => {
       name: "an excluded control plane node",
       text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    operations:\n      exclude: [all]\n`,
       location: { line: 6 },
-      words: /operations\.exclude\[0\] names a control plane node: m01/,
+      words: /operations\.exclude\[0\] includes a control plane node: m01/,
     },
     {
       name: "a topology key with a value",
@@ -213,18 +213,23 @@ describe("readSettings()", () => {
     },
     { name: "an empty file", text: "", location: { file }, words: /must be a map/ },
     { name: "a list", text: "- a\n", location: { line: 1, column: 1 }, words: /must be a map/ },
-    { name: "no cluster", text: "clusters: {}\n", location: { line: 1, column: 1 }, words: /names no cluster/ },
+    {
+      name: "no cluster",
+      text: "clusters: {}\n",
+      location: { line: 1, column: 1 },
+      words: /must list at least one cluster/,
+    },
     {
       name: "a cluster without nodes",
       text: "clusters:\n  main:\n    config: { base: a }\n    nodes: {}\n",
       location: { line: 4, column: 5 },
-      words: /names no node/,
+      words: /must list at least one node/,
     },
     {
       name: "neither nodes nor a pattern to find them",
       text: "clusters:\n  main:\n    config: { base: a }\n",
       location: { line: 2, column: 3 },
-      words: /names no nodes/,
+      words: /has no nodes/,
       hint: /\{node\}/,
     },
   ])("points at $name", async ({ text, location, words, hint }) => {

@@ -30,8 +30,8 @@ export function createHistoryStore(call: CallApi, namespace: string): HistorySto
     const found = await find(options);
     if (found === undefined || hasOurLabel(found)) return found;
 
-    const message = `the ConfigMap ${namespace}/${name} lacks the label of talos-chatops, so it stays as it is`;
-    throw refused(message, "Give that ConfigMap another name.");
+    const message = `the ConfigMap ${namespace}/${name} doesn't have the talos-chatops label, so it wasn't modified`;
+    throw refused(message, "Rename that ConfigMap.");
   };
 
   const create = async (options: CallOptions) => {

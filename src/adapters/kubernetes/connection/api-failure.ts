@@ -46,7 +46,7 @@ export class ApiRefusal extends ApiFailure {
   /** @param isSecret whether the call was about a Secret */
   constructor(response: ApiResponse, isSecret = false) {
     const { reason = "", message = "", details } = readStatus(response.text);
-    const summary = `Kubernetes answered ${response.status} ${reason}`.trim();
+    const summary = `Kubernetes returned ${response.status} ${reason}`.trim();
     const text = message ? `${summary}: ${withoutValues(message, isSecret)}` : summary;
 
     super(problemOf(response, text));

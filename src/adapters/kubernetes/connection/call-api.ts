@@ -166,6 +166,6 @@ const timedOut = (withinMs: number): ApiFailure =>
 const notAccepted = (): ApiFailure =>
   new ApiFailure({
     kind: "credential",
-    message: "Kubernetes rejected the kubeconfig's certificate, and also a new one",
+    message: "Kubernetes rejected the kubeconfig's certificate, even after it was reissued",
     hint: "Check the cluster's CAs, and the clocks of this machine and the control plane nodes.",
   });

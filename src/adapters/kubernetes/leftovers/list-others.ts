@@ -33,7 +33,7 @@ export async function listOthers(call: CallApi, namespace: string, abortable: Ab
       objects.push(...(await listVersion(call, { version, namespace }, abortable)));
     } catch (error) {
       if (!(error instanceof ApiRefusal)) throw error;
-      unread.push(`unknown objects of ${version} (Kubernetes answered ${error.status})`);
+      unread.push(`unknown objects of ${version} (Kubernetes returned ${error.status})`);
     }
   }
 

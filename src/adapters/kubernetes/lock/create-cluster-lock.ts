@@ -41,7 +41,7 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
     readMerges: (abortable) => attempt("read the record of earlier syncs", () => lock.readMerges(abortable)),
     saveMerges: (change, abortable) => attempt("record the sync", () => lock.saveMerges(change, abortable)),
     saveBadChanges: (changes, abortable) =>
-      attempt("record the bad change", () => lock.saveBadChanges(changes, abortable)),
+      attempt("record the faulty change", () => lock.saveBadChanges(changes, abortable)),
     acquire: (holder, abortable) => attempt("acquire the cluster lock", () => lock.acquire(holder, abortable)),
     lockFor: (holder, reason, abortable) => attempt("lock the cluster", () => lock.lockFor(holder, reason, abortable)),
     unlock: (abortable) => attempt("unlock the cluster", () => lock.unlock(abortable)),
@@ -243,7 +243,7 @@ class LeaseLock {
     if (lease.person !== undefined) {
       return new UserError(`The cluster is locked by ${who}${since}`, {
         code: "lock_held",
-        hint: "Ask them, or unlock it.",
+        hint: "Ask the lock's holder, or release the lock with `unlock`.",
       });
     }
     return new UserError(`The cluster is locked: ${who} has been running an operation${since}`, {

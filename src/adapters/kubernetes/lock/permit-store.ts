@@ -50,7 +50,10 @@ export function createPermitStore(call: CallApi, namespace: string): PermitStore
 
       const permit = permitOf(found);
       if (permit !== undefined) return permit;
-      throw refused(`the ConfigMap ${namespace}/${permitName} is being deleted`, "If it stays, remove its finalizers.");
+      throw refused(
+        `the ConfigMap ${namespace}/${permitName} is being deleted`,
+        "If it is stuck, remove its finalizers.",
+      );
     },
     revoke: (uid, options) => remove({ uid }, options),
     revokeAny: (options) => remove({}, options),

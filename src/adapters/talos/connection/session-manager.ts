@@ -119,7 +119,7 @@ export class SessionManager extends Http2SessionManager {
     this.#pings.set(session, (this.#pings.get(session) ?? 0) + 1);
 
     const overdue = setTimeout(
-      () => session.destroy(new SilentPeerError("no answer to a ping"), constants.NGHTTP2_CANCEL),
+      () => session.destroy(new SilentPeerError("no response to a ping"), constants.NGHTTP2_CANCEL),
       this.#limits.pingMs,
     );
     session.ping(() => {
@@ -142,7 +142,7 @@ export function tlsConnector(
   const servername = isIP(host) === 0 ? { servername: host } : {};
   return () => {
     const target = unused === undefined || unused.destroyed ? { port } : { socket: unused };
-    if (proxy !== undefined && "port" in target) throw new Error("the connection through the proxy has ended");
+    if (proxy !== undefined && "port" in target) throw new Error("the proxy connection was closed");
     unused = undefined;
     return connect({ ...target, ...servername, host, secureContext, ALPNProtocols: ["h2"] });
   };

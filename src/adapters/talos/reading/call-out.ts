@@ -71,7 +71,7 @@ function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCa
 
 function timeQuestion(server: string): Question {
   return {
-    action: "ask a time server",
+    action: "query a time server",
     // Before Talos 1.15, os:reader is enough.
     neededRole: "os:operator",
     send: (transport, options) => createClient(TimeService, transport).timeCheck({ server }, options),
@@ -88,7 +88,7 @@ function nameQuestion(): Question {
   return {
     // The last dot keeps the search domains out.
     ...timeQuestion(`${randomUUID()}.example.com.`),
-    action: "ask a nameserver",
+    action: "query a nameserver",
     // Some nameservers make up an address for every name. Then the error is about the time, not about the lookup.
     isAnswer: ({ rawMessage }) => /no such host/.test(rawMessage) || !/\blookup /.test(rawMessage),
   };
@@ -96,7 +96,7 @@ function nameQuestion(): Question {
 
 function registryQuestion(repository: string): Question {
   return {
-    action: "ask a registry",
+    action: "query a registry",
     neededRole: "os:operator",
     send: (transport, options) => pull(`${repository}:talos-chatops-probe-${randomUUID()}`, transport, options),
     isAnswer: ({ code }) => code === Code.NotFound,

@@ -112,7 +112,7 @@ function refuseUnsupported(entry: ContextEntry, where: string): void {
   if (entry.auth?.siderov1)
     throw invalid(
       `Cannot use ${where}: it signs in through Omni (auth.siderov1)`,
-      "Make changes in Omni, because it sets the nodes' configs and versions, and would undo ours. Offline diffs need no talosconfig.",
+      "Make changes in Omni. It manages the nodes' configs and versions, and would undo changes made by talos-chatops. Offline diffs work without a talosconfig.",
     );
   if (entry.auth?.basic)
     throw invalid(`Cannot use ${where}: it signs in with a password (auth.basic)`, withCertificate);

@@ -33,7 +33,7 @@ export function readAuthority(
   if (certificate === undefined) throw unusable("machine.ca.crt isn't a certificate");
   if (certificate.validToDate <= now) {
     const day = certificate.validToDate.toISOString().slice(0, 10);
-    throw unusable(`machine.ca.crt expired on ${day}`, "Give the nodes a new CA, as the Talos docs describe.");
+    throw unusable(`machine.ca.crt expired on ${day}`, "Rotate the CA as described in the Talos docs.");
   }
 
   const privateKey = parsePem(key, (pem) => createPrivateKey(fixKeyLabel(pem)));

@@ -103,7 +103,7 @@ const defragment: ControlCall<void> = {
       code: Code.Unknown,
       text: /no space left on device/,
       as: "operation_refused",
-      message: "has no room on its disk for a second copy of the database",
+      message: "doesn't have enough disk space for a second copy of the database",
       hint: "Free some space on the partition that holds /var/lib/etcd.",
     },
   ],
@@ -127,7 +127,7 @@ const forfeit: ControlCall<void> = {
     {
       code: Code.Unknown,
       as: "operation_refused",
-      message: "got no response from etcd, or found no member to take over",
+      message: "received no response from etcd, or found no member to take over",
       hint: "Check the members: talosctl etcd status.",
     },
   ],
@@ -149,7 +149,7 @@ const remove = (via: Node, memberId: string): ControlCall<void> => ({
     {
       code: Code.Unknown,
       as: "operation_refused",
-      message: "got no response from etcd, or too few members would remain",
+      message: "received no response from etcd, or too few members would remain",
       hint: "Check the members: talosctl etcd members.",
     },
   ],

@@ -93,7 +93,7 @@ function refuseWholeDisk({ name }: Node, { partitions }: ResetRequest): void {
 
   throw failedCall(`Cannot reset ${name}`, "without valid partition labels, Talos would wipe the whole disk", {
     code: "operation_refused",
-    hint: "Name the partitions, such as STATE and EPHEMERAL.",
+    hint: "Specify the partitions, such as STATE and EPHEMERAL.",
   });
 }
 

@@ -71,8 +71,8 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
     )?.[0];
   const questions = [
     unread
-      ? `Cannot follow ${unread}. Check that base, patches and values match it.`
-      : "Only the file names suggest which files each node gets. Check base and patches.",
+      ? `Cannot interpret ${unread}. Check that base, patches and values match it.`
+      : "Each node's files were guessed from their names. Check base and patches.",
   ];
 
   const guesses = candidates

@@ -233,7 +233,9 @@ function checkSteps({ name, unclear, layers, trace }: NodeBuild): readonly strin
   );
   const step = unclear?.replaceAll(name, "<node>").replace(/\/tmp\/\d+\b/g, "<temporary file>");
   return [
-    ...(step ? [`Cannot follow this part of the recipe: ${step}. Check that the settings give the same config.`] : []),
+    ...(step
+      ? [`Cannot interpret this part of the recipe: ${step}. Check that the settings produce the same config.`]
+      : []),
     ...unrendered.map(
       ({ file }) => `The recipe doesn't render ${file}, but talos-chatops does. Put literal braces in a raw block.`,
     ),

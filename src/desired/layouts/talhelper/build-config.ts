@@ -83,7 +83,7 @@ function applyPatch(before: MachineConfig, patch: Patch, talconfig: Talconfig): 
     talconfig.remarks.warn(
       "patch_outdated",
       documents[0] ?? {},
-      "The last talhelper refuses this JSON patch, because the config has several documents. It is applied to the first",
+      "The latest talhelper rejects this JSON patch, because the config has several documents. It is applied to the first document",
       "Write it as a strategic merge patch.",
     );
 
@@ -121,7 +121,7 @@ function removedFields({ declaration, section }: TalhelperNode, talconfig: Talco
 
     const place = { origin: startPositionOf(value) };
     if (!talconfig.allowsPlaceholders)
-      throw refusal(place, `talhelper no longer has ${key}`, "Move it to patches or schematic.");
+      throw refusal(place, `talhelper no longer supports ${key}`, "Move it to patches or schematic.");
 
     const origin = place.origin ?? { file: talconfig.file };
     const root = key === "extensions" ? buildMap({ machine: { install: { extensions: value } } }, origin) : value;

@@ -30,7 +30,7 @@ export async function includeFile(
   const written = buildScalar(await readRequired(file, files), origin);
   // A working tree may hold keys that aren't in Git.
   if (written.text.includes("AGE-SECRET-KEY-"))
-    throw refusal(entry, `Cannot include ${file}: it holds an age key`, "Move the key into an encrypted patch.");
+    throw refusal(entry, `Cannot include ${file}: it contains an age key`, "Move the key into an encrypted patch.");
   if (isEncrypted(written.text)) {
     if (allowsPlaceholders) return buildScalar(placeholder(`${file}/${sopsVersionOf(written)}`), origin);
     throw refusal(entry, "Cannot include an encrypted file", "Move it into an encrypted patch.");

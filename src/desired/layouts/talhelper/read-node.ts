@@ -80,7 +80,7 @@ async function readSchematic(fields: ConfigNode, talconfig: Talconfig): Promise<
   if (needsSecret && !allowsPlaceholders)
     throw refusal(
       node,
-      "Cannot compute the schematic's id: it needs a variable that is encrypted or not set",
+      "Cannot compute the schematic ID: it needs a variable that is encrypted or not set",
       "Set talosImageURL to the image without its tag.",
     );
 

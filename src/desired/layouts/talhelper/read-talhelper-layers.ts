@@ -101,7 +101,7 @@ function listPlaceholders({ variables }: Talconfig): readonly Note[] {
   const names = [...variables.known].filter(([, { text }]) => hasPlaceholder(text)).map(([name]) => name);
   if (names.length === 0) return [];
 
-  const message = `No env file sets ${names.join(", ")}. Placeholders stand for them`;
+  const message = `No env file sets ${names.join(", ")}. Placeholders are used instead`;
   return [{ code: "layout_gap", severity: "info", message }];
 }
 
@@ -109,13 +109,13 @@ function checkVersion(talconfig: Talconfig): readonly Note[] {
   const version = talosVersion(talconfig);
   const location = version.origin;
   if (isUnknown(version)) {
-    const message = `talosVersion is unknown, so the configs have the form of Talos ${versionContract(talconfig).text}`;
+    const message = `talosVersion is unknown, so the configs use the format of Talos ${versionContract(talconfig).text}`;
     return [{ code: "layout_gap", severity: "info", message, location }];
   }
   if (!hasFeature(version.text, "kubernetes-documents")) return [];
 
   const message =
-    "talhelper knows only an alpha of Talos 1.14. Here, the configs keep the form of 1.13, which 1.14 and 1.15 accept";
+    "talhelper supports only an alpha of Talos 1.14, so the configs are generated in the 1.13 format, which 1.14 and 1.15 accept";
   return [{ code: "form_outdated", severity: "warning", message, location }];
 }
 
@@ -136,7 +136,7 @@ function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): voi
   const kind = newerKind.exec([...kinds, talconfig.remarks.firstError?.message].join(" "))?.[0];
   if (kind === undefined) return;
 
-  throw new UserError(`A patch uses ${kind} of Talos 1.14, but a talconfig gets the form of 1.13`, {
+  throw new UserError(`A patch uses ${kind} of Talos 1.14, but configs from a talconfig use the 1.13 format`, {
     code: "layout_unknown",
     location: version.origin,
   });
@@ -152,6 +152,6 @@ function checkAddress(entry: TalhelperNode, cluster: Cluster, node: Node, talcon
     throw refusal(written, `The address of ${node.name} is a secret`, "Set the node's address in the settings.");
 
   const message = `The ipAddress of ${node.name} is a secret, so the node is contacted by its name`;
-  const hint = "If DNS doesn't know the name, set the node's address in the settings.";
+  const hint = "If the name doesn't resolve, set the node's address in the settings.";
   return [{ code: "address_secret", severity: "warning", message, hint, location: written.origin }];
 }

@@ -30,7 +30,7 @@ export function renderActions(source: string, { file, line = 1 }: Origin, node: 
   const known = (text: string) => (computes ? variables.withPlainValues(withNodeValues(text, node, talconfig)) : text);
   const toValue = (text: string) => (hasMark(known(text)) ? new Placeholder(known(text)) : known(text));
   const text = known(source);
-  if (computes && /\{\{(?:(?!\}\}).)*\uE000/.test(text)) throw unsupported("it computes with a secret");
+  if (computes && /\{\{(?:(?!\}\}).)*\uE000/.test(text)) throw unsupported("it uses a secret in an expression");
   if (computes) talconfig.computed.push(place);
 
   const names = text.match(/(?<=\benv\s{1,9}")\w+(?=")/g) ?? [];

@@ -130,7 +130,7 @@ async function readSchematic(file: string, render: RenderPatch, context: RenderC
     throw topfError(
       { origin: { file } },
       "a schematic can't be encrypted",
-      "Decrypt it, or set schematicId to its id.",
+      "Decrypt it, or set schematicId to its ID.",
     );
 
   return { id: await resolveSchematicId(text, { ...context, file, ...lines }), text, file };
@@ -158,6 +158,6 @@ function checkAddress(entry: ConfigNode, { name, address }: Node): readonly Note
   if (ip === undefined || !isSecret(ip) || address !== scalarAt(entry, "host")?.text) return [];
 
   const message = `The ip of ${name} is a secret, so the node is contacted by its name`;
-  const hint = "If DNS doesn't know the name, set the node's address in the settings.";
+  const hint = "If the name doesn't resolve, set the node's address in the settings.";
   return [{ code: "address_secret", severity: "warning", message, hint, location: ip.origin }];
 }

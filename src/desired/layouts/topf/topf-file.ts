@@ -33,7 +33,7 @@ export async function readTopfFile(file: string, files: RepositoryFiles): Promis
   for (const [key, node] of root.entries) {
     const isProgram = key.endsWith("Provider") && key !== "secretsProvider" && nodeAt(root, key) !== undefined;
     if (isProgram && (node.kind !== "scalar" || node.text !== "")) throw providerError(key, node);
-    if (key === "configDir") throw topfError(node, "topf no longer has configDir", "Rename it to patchesDir.");
+    if (key === "configDir") throw topfError(node, "topf no longer supports configDir", "Rename it to patchesDir.");
   }
 
   return { ...base, file, root, nodes: listAt(root, "nodes") };

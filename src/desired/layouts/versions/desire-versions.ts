@@ -17,9 +17,9 @@ export async function desireVersions(cluster: Cluster, node: Node, context: Rend
 
   const versions = await readVersions(cluster.config.versions ?? {}, context);
   if (versions.talos === undefined && versions.kubernetes === undefined) {
-    throw new UserError(`The settings don't say where Git has the versions of ${cluster.name}`, {
+    throw new UserError(`The settings don't specify where to read the versions of ${cluster.name}`, {
       code: "version_invalid",
-      hint: "Add versions to the settings: see docs/guides/layouts.md. Until then, name the version, as in `upgrade all --version v1.13.9`.",
+      hint: "Add versions to the settings: see docs/guides/layouts.md. Until then, specify the version, as in `upgrade all --version v1.13.9`.",
     });
   }
   return { node, versions, schematic: await renderSchematic(cluster, node, context), notes: [] };

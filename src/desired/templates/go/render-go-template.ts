@@ -45,7 +45,7 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
   } catch (cause) {
     let error = cause;
     if (cause instanceof RangeError) {
-      error = new GoTemplateError("it is too large or nested too deep", undefined, "template_limit");
+      error = new GoTemplateError("it is too large or nested too deeply", undefined, "template_limit");
     }
     if (!(error instanceof GoTemplateError)) throw error;
     throw new UserError(`Cannot render ${file}: ${error.message}`, {
@@ -60,7 +60,7 @@ function readVariable(name: string, environment: GoTemplateOptions["environment"
   const value = environment.get(name);
   if (value !== undefined) return value;
   const hint = `Set it under config.variables. If it is a secret, list it under secrets.environment. ${newVariableHint}`;
-  throw new GoTemplateError(`the settings don't have the variable ${name}`, hint);
+  throw new GoTemplateError(`the settings don't define the variable ${name}`, hint);
 }
 
 /** Variables, and `.`, from the innermost block to the outermost. */

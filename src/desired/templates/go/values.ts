@@ -48,7 +48,7 @@ export class GoTemplateError extends Error {
 /** Builds the error for a feature of Go templates that this engine lacks. */
 export function unsupportedGoFeature(
   feature: string,
-  hint = "See docs/reference/templates.md for what you can use.",
+  hint = "See docs/reference/templates.md for the supported features.",
 ): GoTemplateError {
   return new GoTemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }
@@ -57,7 +57,7 @@ export function unsupportedGoFeature(
 export function wrongGoType(value: GoValue | undefined, expected: string): GoTemplateError {
   if (!(value instanceof Placeholder)) return new GoTemplateError(`expected ${expected}`);
   return unsupportedGoFeature(
-    "computing with a secret",
+    "using a secret in an expression",
     "Store the secret in its final form, and print it unchanged or with quote.",
   );
 }

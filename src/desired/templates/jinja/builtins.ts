@@ -104,7 +104,7 @@ export function findBuiltin(kind: BuiltinKind, name: string, { computed = false 
   if (builtin !== undefined) return builtin;
 
   if (unsupportedBuiltins[kind].includes(name)) throw unsupported(`the ${kind} "${name}"`);
-  if (computed) throw new TemplateError(`the argument names an unknown ${kind}`);
+  if (computed) throw new TemplateError(`the argument refers to an unknown ${kind}`);
 
   const nearest = nearestName(name, [...builtins[kind].keys()]);
   throw new TemplateError(`unknown ${kind} "${name}"`, nearest && `Did you mean "${nearest}"?`);

@@ -58,7 +58,7 @@ function requirePlain(value: Value): Value {
   if (!hasReference) return value;
 
   const hint = "Print the variable as it is, and store it in 1Password in the form that the config needs.";
-  throw new TemplateError("it computes with a secret, which is read only after rendering", hint);
+  throw new TemplateError("it uses a secret in an expression, but secrets are resolved only after rendering", hint);
 }
 
 function evaluateNode(expression: Expression, context: Evaluation): Value {

@@ -75,7 +75,7 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
   if (template === undefined) {
     throw new TemplateError(
       "there is no such file",
-      `Check the path. It starts at the repository root. ${movedFileHint}`,
+      `Check the path. It is relative to the repository root. ${movedFileHint}`,
       "file_missing",
     );
   }

@@ -44,7 +44,7 @@ export class TemplateError extends Error {
 /** Builds the error for a feature of minijinja that this engine lacks. */
 export function unsupported(
   feature: string,
-  hint = "See docs/reference/templates.md for what you can use.",
+  hint = "See docs/reference/templates.md for the supported features.",
 ): TemplateError {
   return new TemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }

@@ -125,12 +125,12 @@ describe("config.talhelper", () => {
     [
       "a secret in a schematic",
       smallTalhelper("controlPlane: { schematic: { customization: { extraKernelArgs: [$DOMAIN] } } }"),
-      /schematic's id/,
+      /schematic ID/,
     ],
     [
       "a field of an older talhelper",
       smallTalhelper("controlPlane: { inlinePatch: { debug: true } }"),
-      /no longer has/,
+      /no longer supports/,
     ],
     ["a patch that Git ignores", { ...smallTalhelper("patches: ['@a.yaml']"), ".gitignore": "a.yaml" }, /no such file/],
     [
