@@ -15,7 +15,7 @@ default_permissions:
   issues: write
   # checks team membership for permission rules; only in an organization
   members: read
-  # reads a person's repository role; every App needs it
+  # reads a user's repository role; every App needs it
   metadata: read
   # posts replies and removes command labels
   pull_requests: write
@@ -24,5 +24,5 @@ default_permissions:
 default_events:
   # commands
   - issue_comment
-  # labels that are commands
+  # command labels
   - pull_request

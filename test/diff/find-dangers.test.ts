@@ -59,7 +59,7 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["Kubernetes Secrets", root("cluster.aescbcEncryptionSecret", "a"), ""],
   ["Kubernetes Secrets", root("cluster.secretboxEncryptionSecret", "a"), secretbox("key1")],
   ["join token", "{machine: {token: a}, cluster: {token: b}}", "{machine: {token: b}, cluster: {token: a}}"],
-  ["id or secret", ...edit("cluster.secret")],
+  ["ID or secret", ...edit("cluster.secret")],
   ["cluster's name", root("cluster.clusterName", "a"), kind("KubeClusterConfig", "clusterName: b")],
   ["endpoint", ...edit("cluster.controlPlane.endpoint")],
   ["issuer", "", root("cluster.apiServer.extraArgs.service-account-issuer", "a")],
@@ -81,7 +81,7 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
     kind("KubeNodeConfig", `labels: {${controlPlaneRole}: ""}, taints: {${controlPlaneRole}: NoSchedule}`),
   ],
   [
-    "loses the cluster",
+    "cluster network config",
     "{machine: {sysctls: {a: b}}, cluster: {network: {dnsDomain: cluster.local}}}",
     `{}\n---\n${kind("SysctlConfig", "params: {a: b}")}`,
   ],

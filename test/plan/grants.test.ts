@@ -276,7 +276,9 @@ describe("a live plan", () => {
       expect.stringMatching(/^> - A new host for images: `a.example` in `machine.kubelet.image` \(`w1` · .*\)$/),
     ]);
     expect(renderComment(safe, {})[0]).toContain("> These are examples.");
-    expect(renderTerminal(safe, { color: false, width: 200 })).toMatch(/^main: .*\n\nGrants access:\n {2}- A key/);
+    expect(renderTerminal(safe, { color: false, width: 200 })).toMatch(
+      /^main: .*\n\nGrants access:\n {2}- A cluster key/,
+    );
     expect(resultJson(safe).nodes[0]?.notes).toContainEqual(expect.objectContaining({ code: "grants_access" }));
   });
 });

@@ -41,7 +41,7 @@ describe("a new version in one of tuppr's objects", () => {
     const { headline, notes } = await diff(base, edit(base, kubernetesPath, "v1.34.1", "v1.36.0"));
 
     expect(headline).toBe("Kubernetes 1.34.1 → 1.36.0");
-    expect(notes).toContain("warning: From Kubernetes v1.34.1 to v1.36.0 skips a minor version");
+    expect(notes).toContain("warning: Upgrading from Kubernetes v1.34.1 to v1.36.0 skips a minor version");
     expect(notes).toContainEqual(expect.stringMatching(/^warning: Talos 1.11.5 supports Kubernetes .* not 1.36.0/));
   });
 

@@ -97,7 +97,7 @@ describe("createSecretStores()", () => {
 
   test.for([
     {
-      name: "access id",
+      name: "access ID",
       settings: { akeyless },
       environment: { AKEYLESS_ACCESS_KEY: "k" },
       hint: "AKEYLESS_ACCESS_ID",

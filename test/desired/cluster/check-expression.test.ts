@@ -103,7 +103,7 @@ describe("parseExpression()", () => {
   test("evaluates an object of any depth without throwing", () => {
     let deep: unknown = "end";
     for (let level = 0; level < 100_000; level++) deep = { deep };
-    expect(evaluate("has(object.deep)", deep)).toEqual({ kind: "error", reason: "the object is nested too deep" });
+    expect(evaluate("has(object.deep)", deep)).toEqual({ kind: "error", reason: "the object is nested too deeply" });
   });
 
   test("never throws for any expression and object", () => {
