@@ -80,15 +80,15 @@ export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly Ku
 export function describeAbsence({ name, reason }: Absence): GateFinding {
   const texts = {
     excluded: { why: "it is excluded", hint: "The next sync that includes this worker updates it." },
-    off: { why: "it is off", hint: "When the worker is on again, the next sync updates it." },
+    off: { why: "it is off", hint: "When the worker is back online, the next sync updates it." },
     new: {
-      why: "it is in maintenance mode, and Kubernetes doesn't know it yet",
+      why: "it is in maintenance mode, and hasn't joined Kubernetes yet",
       hint: `Run \`join ${name}\` to add it.`,
     },
   };
   const { why, hint } = texts[reason];
   const code = reason === "off" ? "node_off" : "node_left_out";
-  return { code, severity: "warning", message: `${name} is left out: ${why}`, evidence: [], hint, node: name };
+  return { code, severity: "warning", message: `${name} is skipped: ${why}`, evidence: [], hint, node: name };
 }
 
 /** Checks whether `describeAbsence` made the finding. */

@@ -42,7 +42,8 @@ export function findHoldingExclusions(guarded: KubernetesPod, { pods, exclude = 
 
 function adviseOnCause(pod: KubernetesPod, budgets: readonly DisruptionBudget[]): string {
   const [budget, second] = budgets.filter((candidate) => covers(candidate, pod));
-  if (second !== undefined) return "Keep one budget for the pod, because Kubernetes can't evict a pod with several.";
+  if (second !== undefined)
+    return "Make sure that only one budget selects the pod, because Kubernetes can't evict a pod with several.";
 
   const operator = findBudgetOperator(pod);
   if (operator !== undefined) return operator.advice;
@@ -55,7 +56,7 @@ function adviseOnCause(pod: KubernetesPod, budgets: readonly DisruptionBudget[])
 /** Writes the sentence that names the flags for deleting these pods. */
 export function offerDeletion(blocked: readonly KubernetesPod[], budgets: readonly DisruptionBudget[]): string {
   const what = blocked.length === 1 ? "the pod" : "the pods";
-  const goal = `To delete ${what} after the drain's timeout`;
+  const goal = `To delete ${what} after the drain timeout`;
   const unlabelled = blocked.filter((pod) => selectorOf(pod, budgets) === "");
   if (unlabelled.length > 0) {
     return `${goal}, give ${unlabelled.map(podTitle).join(", ")} a label, and select it with \`--drain-delete\`.`;

@@ -127,7 +127,7 @@ function notesOn(facts: NodeFacts, report: MismatchReport | undefined): readonly
   const notes: string[] = [];
   if (facts.stagedConfig) notes.push("another config is staged");
   if (facts.virtualAddresses.length > 0) notes.push(`holds the virtual IP ${facts.virtualAddresses.join(", ")}`);
-  if (mismatch) notes.push(`its config isn't in effect: ${mismatch.text}. \`health\` says more`);
+  if (mismatch) notes.push(`its config isn't in effect: ${mismatch.text}. See \`health\` for details`);
   return notes;
 }
 

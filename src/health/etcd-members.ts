@@ -115,7 +115,9 @@ export function whyUnhealthy(observed: ObservedNode): string | undefined {
   const facts = reading.facts.etcd;
   const service = etcdService(observed);
   if (facts === undefined) {
-    return service?.state === "Running" ? "etcd doesn't answer" : `etcd service is ${service?.state ?? "not started"}`;
+    return service?.state === "Running"
+      ? "etcd isn't responding"
+      : `etcd service is ${service?.state ?? "not started"}`;
   }
 
   if (!hasLeader(facts)) return "no leader";

@@ -8,7 +8,7 @@ import type { Abortable } from "./probes.ts";
 const outages = {
   etcd_not_bootstrapped: {
     message: "etcd is not bootstrapped: no control plane node has started it",
-    hint: "If the nodes have just booted, wait. For a new cluster, run `bootstrap`. To bring an old one back, run `restore <snapshot>`.",
+    hint: "If the nodes have just booted, wait. For a new cluster, run `bootstrap`. To recover an existing cluster, run `restore <snapshot>`.",
   },
   etcd_quorum_lost: {
     message: "etcd has lost its quorum",

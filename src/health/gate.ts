@@ -40,7 +40,11 @@ export function errorsFirst<Finding extends Pick<GateFinding, "severity">>(
 
 /** Turns an error into a warning that the operation waits for. */
 export function asWait(finding: GateFinding): GateFinding {
-  return { ...asWarning(finding), isAwaited: true, hint: `The operation waits for this. ${finding.hint ?? ""}`.trim() };
+  return {
+    ...asWarning(finding),
+    isAwaited: true,
+    hint: `The operation waits until this is resolved. ${finding.hint ?? ""}`.trim(),
+  };
 }
 
 /** Turns an error into a warning. Other findings stay as they are. */

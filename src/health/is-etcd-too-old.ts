@@ -4,7 +4,7 @@ import { defaultEtcd } from "../talos/releases.ts";
 import type { NodeFacts } from "./observation.ts";
 
 export const pinEtcdHint =
-  "In the machine config, set etcd's `image` to the running version before you go back to the older Talos.";
+  "In the machine config, set etcd's `image` to the running version before you downgrade Talos.";
 
 /** Checks whether the default etcd of an older Talos may be unable to start on the node. */
 export function isEtcdTooOld(talosVersion: string, { version, etcd, services }: NodeFacts): boolean {

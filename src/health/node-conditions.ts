@@ -25,8 +25,8 @@ export type Impact = "down" | "no-pods" | "none";
 
 /** The names are part of the result JSON. After a change, run `npm run generate:docs`. */
 export const conditionTypes = {
-  Reachable: { impact: "down", holds: "Talos answers, and has a config" },
-  MachineReady: { impact: "down", holds: "Talos has finished its boot, and says that it is ready" },
+  Reachable: { impact: "down", holds: "Talos is reachable and has a config" },
+  MachineReady: { impact: "down", holds: "Talos has finished booting and reports that it is ready" },
   ServicesHealthy: { impact: "down", holds: "The services that Talos needs are healthy" },
   EtcdMemberHealthy: { impact: "down", holds: "Its etcd member votes, has a leader and reports no errors" },
   StaticPodsReady: { impact: "down", holds: "Its control plane pods are ready, with the active config" },
@@ -36,12 +36,12 @@ export const conditionTypes = {
   Schedulable: { impact: "no-pods", holds: "It isn't cordoned" },
   DaemonSetsReady: { impact: "none", holds: "The pods of its other DaemonSets are ready" },
   OtherServicesHealthy: { impact: "none", holds: "Its other services, such as those of extensions, are healthy" },
-  InstallBooted: { impact: "none", holds: "No installed Talos waits for a reboot" },
+  InstallBooted: { impact: "none", holds: "No staged upgrade is waiting for a reboot" },
   ProbesPassed: { impact: "none", holds: "It passes the probes that every cluster has to pass" },
   ConfigAccepted: { impact: "none", holds: "Talos accepts the config of the kubelet and the control plane" },
   VersionsSupported: { impact: "none", holds: "Kubernetes supports the versions of its components" },
-  ChangeVerified: { impact: "none", holds: "No operation has stopped before the node passed with its change" },
-  ChangeGood: { impact: "none", holds: "It has no change that has failed on another node" },
+  ChangeVerified: { impact: "none", holds: "No operation stopped before verifying its change to the node" },
+  ChangeGood: { impact: "none", holds: "It has no change that failed on another node" },
 } as const satisfies Record<string, { readonly impact: Impact; readonly holds: string }>;
 
 export type ConditionType = keyof typeof conditionTypes;
@@ -99,7 +99,7 @@ function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading
     return [failing("Reachable", "it is in maintenance mode", { kind: "silent", evidence: ["has no config"] })];
   }
   if (reading.kind === "problem") {
-    const text = reading.problem.kind === "rebooting" ? "it is rebooting" : "it does not answer";
+    const text = reading.problem.kind === "rebooting" ? "it is rebooting" : "it is unreachable";
     return [failing("Reachable", text, { kind: "silent", evidence: [reading.problem.message] })];
   }
 
@@ -111,7 +111,7 @@ function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading
     ...failedPods(facts).map(({ name, state, restarts }) => failingPod(name, `is ${state}`, restarts)),
     ...(kubernetes ? kubernetesConditions(observed, facts, kubernetes) : []),
     ...readinessConditions(facts),
-    ...(pendingInstall(facts) ? [failing("InstallBooted", "an installed Talos waits for a reboot")] : []),
+    ...(pendingInstall(facts) ? [failing("InstallBooted", "a staged upgrade is waiting for a reboot")] : []),
   ];
 }
 
@@ -129,7 +129,7 @@ function serviceConditions({ services, ready }: NodeFacts): readonly Condition[]
     // The service of an extension may fail until its device or the network is there.
     const isFinal = (isEssential && failedStarts >= maxFailedStarts) || undefined;
     const type = isEssential || !ready ? "ServicesHealthy" : "OtherServicesHealthy";
-    const text = `${id} ${isFinal ? "exits at each start" : "is not healthy"}`;
+    const text = `${id} ${isFinal ? "is crash-looping" : "is not healthy"}`;
     return failing(type, text, { kind: "service", name: id, isFinal, evidence: [`${id} is ${state}`] });
   });
 }

@@ -39,12 +39,12 @@ export interface Symptom {
   readonly consequences?: readonly string[];
 }
 
-export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API does not answer" };
+export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API is unreachable" };
 
 export const apiServerClosed: Symptom = {
   kind: "static-pod",
   name: "kube-apiserver",
-  text: "kube-apiserver accepts no connections",
+  text: "kube-apiserver isn't accepting connections",
 };
 
 /** Checks for silence. It isn't health, but it doesn't prove that the node is broken either. */

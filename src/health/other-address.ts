@@ -22,7 +22,7 @@ export function describeOtherAddress(
   if (!isIpAddress || other === undefined || !known?.ready || hasAddress(known, address)) return undefined;
 
   return {
-    message: `${name} doesn't answer at ${address}, but is Ready in Kubernetes at ${other}`,
+    message: `${name} is unreachable at ${address}, but is Ready in Kubernetes at ${other}`,
     hint: `If DHCP has moved ${name}, reserve ${address} for it and restart it, or change its address to ${other} in the repository.`,
   };
 }

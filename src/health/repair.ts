@@ -123,9 +123,9 @@ export function gateSpread(cluster: ClusterObservation, { consents, absent }: Op
 
   const finding = {
     code: "node_damaged" as const,
-    message: `Healthy nodes keep their config while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
+    message: `Healthy nodes won't be updated while ${unhealthy.join(", ")} ${unhealthy.length === 1 ? "is" : "are"} unhealthy`,
     evidence: findHealthErrors(observation).flatMap(({ evidence }) => evidence),
-    hint: "If a change has caused this, revert its commit and run `sync`.",
+    hint: "If a change caused this, revert its commit and run `sync`.",
   };
   return [requireConsent("unhealthy-nodes", finding, consents)];
 }

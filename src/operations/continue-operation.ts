@@ -105,7 +105,7 @@ export async function prepareResume(
 function withProgress(planned: OperationPlan["nodes"][number], record: OperationRecord) {
   const entry = record.nodes.find(({ name }) => name === planned.node.name);
   const mayReboot = entry?.revertible?.hasRebooted && !isStopped(record);
-  const caveat = mayReboot ? "; if the node fails later, the revert can drain and reboot it" : "";
+  const caveat = mayReboot ? "; if the node fails later, the rollback can drain and reboot it" : "";
 
   if (isDone(entry) && entry?.phase.work === "command") {
     return { ...planned, summary: `already done${caveat}`, disruptive: false, unchanged: true };
@@ -114,8 +114,7 @@ function withProgress(planned: OperationPlan["nodes"][number], record: Operation
   const isUnverified = baselineOf(entry) !== undefined;
   if (!isUnverified || !planned.unchanged) return { ...planned, summary: planned.summary + caveat };
 
-  const summary =
-    "was changed, but not checked afterwards; if the node is unhealthy, the revert can drain and reboot it";
+  const summary = "was changed, but not verified; if the node is unhealthy, the rollback can drain and reboot it";
   return { ...planned, summary, unchanged: false };
 }
 
@@ -187,8 +186,8 @@ async function findRecord(request: ContinueRequest, { write, holder }: OperatePo
 }
 
 function stoppedSince(record: OperationRecord): UserError {
-  const hint = "Run `continue` to get a new approval for the rest.";
-  const reason = stateOf(record) === "failed" ? "it has failed" : "it was aborted";
+  const hint = "Run `continue` to request approval for the remaining steps.";
+  const reason = stateOf(record) === "failed" ? "it failed" : "it was aborted";
   return new UserError(`Cannot resume: ${reason}`, { code: "plan_changed", hint });
 }
 
@@ -249,8 +248,8 @@ function compareWithFirst({ intent, prepared }: ExecutablePlan, record: Operatio
   );
   const unknown = silent.find((name) => name === missing?.name || parts.includes(`live/${name}`));
   if (unknown !== undefined) {
-    const hint = "Run `continue` when it answers again.";
-    return { code: "unreachable", message: `Cannot resume: ${unknown} doesn't answer`, hint };
+    const hint = "Run `continue` when the node is reachable again.";
+    return { code: "unreachable", message: `Cannot resume: ${unknown} is unreachable`, hint };
   }
   return missing === undefined ? planChanged(parts) : unplanned(missing.name);
 }
@@ -277,7 +276,7 @@ async function awaitNodes(
 }
 
 function heldBy(name: string): UserError {
-  const hint = "Wait until it is released.";
+  const hint = "Wait until the lock is released.";
   return new UserError(`Cannot resume: the cluster lock is held by ${name}`, { code: "lock_held", hint });
 }
 

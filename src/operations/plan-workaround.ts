@@ -39,7 +39,7 @@ export async function withWorkaround(
   const steps = command && (await findSteps({ ...spec, command }, plan, ports, abortable).catch(ignoreUserError));
   if (steps === undefined) return plan;
 
-  const caution = `Rule out that this config has broken ${away.join(", ")}, because it could break the other nodes too.`;
+  const caution = `Make sure that this config didn't break ${away.join(", ")}, because it could break the other nodes too.`;
   const hint = `${caution} To change them without a reboot, run ${steps}.`;
   const others = plan.findings.filter((finding) => finding !== first).map(withoutDeadEnd);
   const lead = withoutDeadEnd(first);
@@ -102,7 +102,7 @@ async function findSteps(
   const allow = [...new Set([...(spec.command.allow ?? []), ...errors.flatMap(({ consent }) => consent ?? [])])].sort();
   const line = `\`${formatCommand({ ...spec.command, allow: allow.length > 0 ? allow : undefined })}\``;
   const needsAbort = errorsOf(gateUnfinished(plan, found.record)).length > 0;
-  return needsAbort ? `\`abort\` to give up the unfinished operation, and then ${line}` : line;
+  return needsAbort ? `\`abort\` to discard the unfinished operation, and then ${line}` : line;
 }
 
 /** Removes a hint that offers the same command with a consent or after `abort`, because that would be refused again. */

@@ -75,7 +75,7 @@ function needsUpgrade(version: string): Note {
   return {
     code: "patches_need_upgrade",
     severity: "warning",
-    message: `The patches fit the Talos version in Git, but not the running ${version}`,
+    message: `The patches are valid for the Talos version in Git, but not for the running ${version}`,
     hint: "Run `sync` instead. It upgrades the node first.",
   };
 }

@@ -72,6 +72,6 @@ function bootImageOf(
 }
 
 function unknown(node: string, what: string, hint: string): UserError {
-  const message = `Cannot choose a boot image for ${node}: its install image names no ${what}`;
+  const message = `Cannot choose a boot image for ${node}: its install image doesn't specify a ${what}`;
   return new UserError(message, { code: "config_invalid", hint });
 }

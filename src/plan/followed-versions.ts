@@ -77,7 +77,7 @@ export async function noteStrayVersion(stray: StrayVersion, built: BuiltCluster)
 
   const source = built.cluster.config.versions?.[settingOf[product]];
   if (source !== undefined) {
-    const message = `The nodes follow ${source.file}, which has ${product} ${followed}, and not this change to ${to}`;
+    const message = `This change to ${to} won't upgrade the nodes: their version comes from ${source.file}, which has ${product} ${followed}`;
     return {
       ...warning,
       message,
@@ -88,9 +88,9 @@ export async function noteStrayVersion(stray: StrayVersion, built: BuiltCluster)
 
   const files = await findFilesWith(stray, built);
   const place = files.length > 0 ? `in ${shortList(files, 3)}` : "there";
-  const message = `The configs ${atLeast(`v${followed}`, `v${to}`) ? "name" : "still name"} ${product} ${followed}`;
+  const message = `The configs ${atLeast(`v${followed}`, `v${to}`) ? "specify" : "still specify"} ${product} ${followed}`;
   const effect =
-    product === "Talos" ? "A node that you install or upgrade from them gets" : "Applying them takes the nodes to";
+    product === "Talos" ? "A node that you install or upgrade from them will run" : "Applying them moves the nodes to";
   return { ...warning, message, hint: `${effect} that version, so set ${to} ${place} too.` };
 }
 
@@ -110,5 +110,5 @@ export function noteFollowedKeys({ config: { versions = {} } }: Cluster): readon
     source ? `${source.key} in ${source.file}` : [],
   );
   if (keys.length === 0) return [];
-  return [{ code: "versions_followed", severity: "info", message: `The nodes follow ${keys.join(" and ")}` }];
+  return [{ code: "versions_followed", severity: "info", message: `Node versions come from ${keys.join(" and ")}` }];
 }

@@ -25,12 +25,12 @@ export async function noteConfigOwner(
 
   const texts = {
     Talos: {
-      message: `The Talos upgrade changes no machine config, so ${tool} finds the configs as it left them`,
+      message: `The Talos upgrade doesn't change the machine configs, so ${tool} won't see any drift`,
       hint: "Applying a config doesn't undo the upgrade.",
     },
     Kubernetes: {
-      message: `The Kubernetes upgrade writes new images into the machine configs, and ${tool} can put the old ones back`,
-      hint: `Check that ${tool} ${place}. Run it only after the upgrade, or it changes Kubernetes without our checks.`,
+      message: `The Kubernetes upgrade writes new images into the machine configs, and ${tool} can restore the old images`,
+      hint: `Check that ${tool} ${place}. Run it only after the upgrade, or it changes Kubernetes without any safety checks.`,
     },
   };
   return upgraded.map((product) => ({ code: configOwnerCode, severity: "info", ...texts[product] }));

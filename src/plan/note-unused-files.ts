@@ -11,8 +11,8 @@ import { selectsAll } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
 const unused = {
-  message: "No node reads this changed file, so the plan doesn't show it",
-  hint: "If the nodes should get it, add it to the settings on the default branch.",
+  message: "No node uses this changed file, so the plan doesn't show it",
+  hint: "To apply the file to the nodes, add it to the settings on the default branch.",
 };
 
 const leftToOwner = {

@@ -55,13 +55,13 @@ function compareWithTuppr({ product, to, location }: NewVersion, nodes: readonly
   const [desired] = listVersions(product, nodes);
   if (desired === undefined || desired === to) return [];
 
-  const message = `tuppr's object asks for ${product} ${to}, and the configs have ${desired}`;
+  const message = `tuppr's object specifies ${product} ${to}, and the configs have ${desired}`;
   const hint = "If you use tuppr, set the same version in both.";
   return [{ code: "version_differs", severity: "warning", message, hint, location }];
 }
 
 function noteTuppr({ product, to, location }: NewVersion): Note {
-  return { code: "tuppr_version", severity: "info", message: `tuppr's object asks for ${product} ${to}`, location };
+  return { code: "tuppr_version", severity: "info", message: `tuppr's object specifies ${product} ${to}`, location };
 }
 
 /** A pull request that raises Talos in the configs too is checked against that version. */

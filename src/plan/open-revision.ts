@@ -52,7 +52,9 @@ export async function openOffline(
     return { cluster, context: await open(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
   }
 
-  const error = new UserError("Its recipe combines other files than for the other nodes", { code: "layout_unknown" });
+  const error = new UserError("Its recipe combines different files than those of the other nodes", {
+    code: "layout_unknown",
+  });
   const nodes = (await identifyNodes(cluster, context)).map((node) =>
     cluster.detected?.misbuilt?.includes(node.name) ? { name: node.name, error } : node,
   );

@@ -103,7 +103,7 @@ describe.concurrent("the forecast", () => {
     scene.cluster.kubernetes?.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { health: "HEALTH_ERR" } });
 
     const { forecast, own } = await plan(scene, openPull(scene, upgrade));
-    expect(forecast).toMatch(/⏳.*ceph doesn't pass/);
+    expect(forecast).toMatch(/⏳.*ceph is failing/);
     expect(own).not.toContain("HEALTH");
     expect((await plan(scene)).forecast).toMatch(/no reboot.*Nothing blocks it/);
   });

@@ -408,7 +408,7 @@ function checkEnd(model: Model): readonly string[] {
   const { pulls, pushes, world } = scene;
   // Only killed runs are left in `running`. Two of them at one step fail a sync, whose leftovers wait for a person.
   const isLost = ({ notice }: Shown) =>
-    running.size > 1 && notice?.kind === "failed" && /lost twice/.test(notice.reason ?? "");
+    running.size > 1 && notice?.kind === "failed" && /interrupted twice/.test(notice.reason ?? "");
   const hasLost = [...pulls, ...pushes].some(isLost);
   const wasStopped = model.wasStopped || hasLost;
   const approved = hasLost ? undefined : model.mustSucceed;

@@ -132,7 +132,7 @@ const cases: readonly Case[] = [
     findings: ["error etcd_members_differ", "error etcd_quorum"],
   },
   {
-    name: "no member answers",
+    name: "no member is reachable",
     changes: { facts: { "talos-m01": etcdAway, "talos-m02": etcdAway, "talos-m03": etcdAway } },
     findings: ["error etcd_unreadable"],
   },
@@ -447,7 +447,7 @@ describe("gateNode() for every cluster", () => {
 });
 
 test.each([
-  ["node", "Talos uncordons it"],
+  ["node", "will be uncordoned after it boots"],
   ["client", "talosctl"],
 ] as const)("gateNode() doesn't take a cordon of Talos' %s for a person's", (talosCordon, words) => {
   const observation = observedCluster(three, {

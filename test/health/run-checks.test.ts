@@ -29,7 +29,7 @@ describe("runChecks()", () => {
       {
         code: "check_false",
         severity: "error",
-        message: "The check of CephCluster rook-ceph doesn't pass for 1 of 2 objects",
+        message: "The check of CephCluster rook-ceph is failing for 1 of 2 objects",
         evidence: [ceph.expr, "rook-ceph/ceph: status.ceph.health is HEALTH_ERR"],
       },
     ]);

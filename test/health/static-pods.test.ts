@@ -23,7 +23,7 @@ describe("withMirrorPods()", () => {
     ["a ready mirror pod", cluster("unknown", [mirror(true)]), undefined, false],
     ["a mirror pod that isn't ready", cluster("unknown", [mirror(false)]), "kube-apiserver is not ready", true],
     ["no mirror pod", cluster("unknown", []), "kube-apiserver is absent", true],
-    ["a silent Kubernetes", cluster("unknown"), "the Kubernetes API does not answer", false],
+    ["a silent Kubernetes", cluster("unknown"), "the Kubernetes API is unreachable", false],
     ["an outdated mirror pod", cluster("not ready", [mirror(true)]), "kube-apiserver is not ready", true],
   ])("lets symptoms, damage and the report agree on %s", (_, observation, symptom, isDamaged) => {
     const symptoms = observation.nodes.flatMap((observed) => findSymptoms(observed, observation.kubernetes));

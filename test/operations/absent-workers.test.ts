@@ -61,7 +61,9 @@ describe("a worker that was shut down", () => {
     const second = await scene.operate("sync");
 
     expect(first?.progress.findings).toContainEqual(expect.objectContaining({ code: "node_off", node: "w2" }));
-    expect(first?.progress.steps.find(({ name }) => name === "diff")?.detail).toContain("apart from the workers");
+    expect(first?.progress.steps.find(({ name }) => name === "diff")?.detail).toContain(
+      "apart from the skipped workers",
+    );
     expect(second?.progress).toMatchObject({ state: "succeeded", findings: [] });
     expect(scene.world.nodes.map(({ runs }) => runs.version)).toEqual(nodes.map(() => "v1.13.9"));
   });
@@ -265,7 +267,7 @@ it.each(["on", "off"])("a control plane node that is %s can't be left out by cal
   const scene = await operateScene({ nodes, ...newConfig, repository });
   if (power === "off") await switchOff(scene, "m3");
 
-  await expect(scene.operate("sync --exclude m3")).rejects.toThrow("knows it as a control plane node");
+  await expect(scene.operate("sync --exclude m3")).rejects.toThrow("is registered as a control plane node");
 });
 
 it.each([

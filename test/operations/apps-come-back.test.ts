@@ -41,8 +41,8 @@ describe("an app that doesn't come back", () => {
   it.each<[Partial<KubernetesPod>, string]>([
     [{ ...starting, claims: ["default/data"] }, "waiting for its volume"],
     [{ ...starting, trouble: "lacks-image" }, "can't pull the image"],
-    [{ ready: false, trouble: "crashes" }, "crashes on m"],
-    [{ recoveredAt: Number.MAX_SAFE_INTEGER }, "crashes on m"],
+    [{ ready: false, trouble: "crashes" }, "is crashing on m"],
+    [{ recoveredAt: Number.MAX_SAFE_INTEGER }, "is crashing on m"],
     [{ ready: false }, "isn't ready"],
   ])("pauses before the next drain, and is named with its cause: %j", async (state, cause) => {
     const { world, operate } = await losing(["web-m2"], state);
@@ -158,7 +158,7 @@ describe("a person who goes on without the named apps", () => {
     abort(world);
 
     const finding = (await prepare("sync")).findings.find(({ code }) => code === "apps_missing");
-    expect(finding).toMatchObject({ severity: "warning", hint: "The operation goes on without these apps." });
+    expect(finding).toMatchObject({ severity: "warning", hint: "The operation won't wait for these apps." });
     expect(outcomeOf(await operate("sync"))).toBe("succeeded");
   });
 

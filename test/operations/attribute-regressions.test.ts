@@ -60,7 +60,7 @@ describe("whose fault it is", () => {
   it.each(["agent", "cni"] as const)("gets no advice to revert if %s stays down after the rollback", async (skill) => {
     const { reason } = (await (await lacking(upgrade, [skill], hasRebooted)).operate("sync"))?.progress ?? {};
     expect(reason?.code).toBe("canary_not_reverted");
-    expect(reason?.hint).not.toMatch(/revert/i);
+    expect(reason?.hint).not.toMatch(/revert|rollback/i);
   });
 
   it.each([
@@ -71,7 +71,7 @@ describe("whose fault it is", () => {
     async ({ isPublished, log }) => {
       const { operate } = await lacking(upgrade, ["agent", "cni"]);
       expect((await operate("sync", { isPublished }))?.progress.reason).toMatchObject({
-        message: expect.stringMatching(/kube-system\/cni .*default\/agent .*pod doesn't start/),
+        message: expect.stringMatching(/kube-system\/cni .*default\/agent .*pods don't start/),
         hint: expect.not.stringContaining("cni-m2"),
         log,
       });

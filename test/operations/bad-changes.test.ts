@@ -63,7 +63,7 @@ describe("a node that keeps a bad change", () => {
     expect(report.healthy).toBe(false);
     expect(report.nodes.filter(({ state }) => state === "keeps-bad-change")).toHaveLength(2);
     for (const text of [renderStatusTerminal(report, plain), renderHealthTerminal(report, plain)]) {
-      expect(text).toMatch(/w1 still has the change that has failed on w3.*`sync`/s);
+      expect(text).toMatch(/w1 still has the change that failed on w3.*`sync`/s);
     }
   });
 
@@ -110,7 +110,7 @@ describe("a node that keeps a bad change", () => {
 });
 
 it("no report counts a node as done if its change has failed on another one", () => {
-  const message = "m1 still has the change that has failed on m3";
+  const message = "m1 still has the change that failed on m3";
   const ended = progress({
     state: "failed",
     reason: { code: "canary_failed", message: "m3 was reverted" },

@@ -125,7 +125,7 @@ describe("a Talos that crashes a minute after each boot", () => {
 
     expect((await operate("sync workers", { process }))?.progress).toMatchObject({
       state: "failed",
-      reason: { message: expect.stringContaining("has rebooted by itself") },
+      reason: { message: expect.stringContaining("rebooted unexpectedly") },
     });
     expect(boots(world)).not.toContain("reboot w6");
   });

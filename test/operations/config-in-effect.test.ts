@@ -170,7 +170,7 @@ test.each([
 
   const result = await operate(line);
 
-  expect(result?.progress.reason?.message).toContain("accepts no new connection");
+  expect(result?.progress.reason?.message).toContain("doesn't accept new connections");
   expect(world.nodes.filter(isChanged)).toEqual([]);
 });
 

@@ -63,7 +63,7 @@ machine:
     };
     const log = (await operate("reboot w1", { onOperation }))?.progress.reason?.log;
 
-    expect(log).toMatch(/:\nnot shown, because w2 doesn't answer[^\n]*$/);
+    expect(log).toMatch(/:\nnot shown, because w2 is unreachable[^\n]*$/);
   });
 });
 
@@ -247,7 +247,7 @@ describe("the Job before", () => {
     { before: fails, state: "failed", text: "has failed (exit code 1)" },
     { before: { ms: 60 * minute }, state: "failed", text: "hasn't ended within 600 seconds" },
     { before: unpullable, state: "paused", text: "hasn't started within 600 seconds (ErrImagePull: not found)" },
-    { before: { end: { kind: "gone" } } as const, state: "paused", text: "has no result (something else has deleted" },
+    { before: { end: { kind: "gone" } } as const, state: "paused", text: "has no result (something else deleted" },
   ])("lets no node change if it $text", async ({ before, state, text }) => {
     const { world, operate, continue: resume } = await sceneWith(hooks);
     script(world, { before });
@@ -315,7 +315,7 @@ describe("the Job after", () => {
     const { world, operate, continue: resume } = await sceneWith(hooks);
     const end = new AbortController();
     const result = await operate("reboot w1", { signal: end.signal, ...atStep("w1", "verify", () => end.abort()) });
-    expect(result?.progress.reason?.message).toContain("The Job default/after after the operation has yet to run");
+    expect(result?.progress.reason?.message).toContain("The Job default/after after the operation hasn't run yet");
 
     await resume();
     expect(story(world)).toBe("before w1 after");
@@ -375,9 +375,7 @@ describe("the Job after", () => {
     await operate("reboot w1");
 
     const result = await operate("apply w2", { approval: { digest: digest.value, parts: digest.parts } });
-    expect(result?.progress.reason?.message).toMatch(
-      /differs .* in the Jobs that an earlier operation has left to run$/,
-    );
+    expect(result?.progress.reason?.message).toMatch(/differs .* in the pending Jobs of an earlier operation$/);
     expect(story(world)).toBe("before w1 after");
   });
 

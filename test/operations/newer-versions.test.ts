@@ -104,7 +104,7 @@ describe("trustdCheckExtKeyUsage", () => {
     const upgraded = await start();
     await upgraded.operate("sync");
     const findingsOf = async (scene: Scene, command: string) =>
-      (await scene.prepare(command)).findings.filter(({ message }) => message.includes("no certificate"));
+      (await scene.prepare(command)).findings.filter(({ message }) => message.includes("can't obtain a certificate"));
 
     const stop = [{ severity: "error", evidence: ["w1"] }];
     expect(await findingsOf(upgraded, "rollback m1")).toMatchObject(stop);

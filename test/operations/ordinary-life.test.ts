@@ -53,7 +53,7 @@ describe("a warning that stays after the first reboot", () => {
       state: "paused",
       reason: {
         code: "waiting",
-        message: expect.stringContaining(`The check "Ceph" doesn't pass (store: status.ok is false)`),
+        message: expect.stringContaining(`The check "Ceph" is failing (store: status.ok is false)`),
       },
       nodes: [
         { name: "w1", state: "done" },
@@ -90,7 +90,7 @@ describe("a warning that stays after the first reboot", () => {
     const { world, operate } = await withCheck(upgrade, warnsAfterReboot, ", onFailure: revert");
     expect((await operate("sync workers"))?.progress.reason).toMatchObject({
       code: "canary_failed",
-      message: expect.stringContaining(`The revert hasn't helped: The check "Ceph" doesn't pass`),
+      message: expect.stringContaining(`The rollback didn't help: The check "Ceph" is failing`),
     });
     expect(boots(world)).toEqual(["reboot w1", "rollback w1"]);
   });

@@ -293,7 +293,7 @@ test.each([
   const { world, operate } = await recoveryScene({ lost });
   const onOperation = ({ nodes }: OperationProgress) => {
     const steps = nodes.find(({ name }) => name === "w1")?.steps ?? [];
-    if (!steps.some(({ detail }) => detail?.includes("has to stay healthy"))) return;
+    if (!steps.some(({ detail }) => detail?.includes("must stay healthy"))) return;
     world.time.after(25_000, () => Object.assign(world.at("w1"), { kubeletReady: false }));
   };
 

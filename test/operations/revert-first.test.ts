@@ -50,7 +50,7 @@ describe("the revert of a commit", () => {
       ...change,
       settings: limits(more) + check(change === upgrade ? "onFailure: revert" : ""),
     });
-    expect(failure?.message).not.toContain("may be good");
+    expect(failure?.message).not.toContain("may not be the cause");
     expect([outcomeOf(await operate(command)), changedIn(world)]).toEqual(["succeeded", []]);
   });
 
@@ -236,7 +236,7 @@ describe("the revert of an MTU", () => {
     const scene = await failedMtu();
     expect(scene.failure).toMatchObject({
       code: "canary_not_reverted",
-      message: expect.stringMatching(/revert of m3 isn't in effect.* MTU .* still on m2/),
+      message: expect.stringMatching(/rollback of m3 isn't in effect.* MTU .* still applied to m2/),
       hint: expect.stringMatching(/^Run `reboot m3`/),
     });
     expect((await inspect(scene)).findings.map(({ code }) => code)).toContain("revert_needs_reboot");

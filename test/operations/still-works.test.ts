@@ -234,7 +234,7 @@ describe("a controller manager that fails only as the leader", () => {
 
     expect(result?.progress.reason).toMatchObject({
       code: "canary_failed",
-      message: expect.stringContaining("stops each time that it leads"),
+      message: expect.stringContaining("stops whenever it becomes the leader"),
     });
     expect([reached.size, world.nodes.filter(isBad)]).toEqual([1, []]);
   });
@@ -329,7 +329,7 @@ describe("a config that fails only on the last node", () => {
 
     expect(changedIn(world)).toEqual(["m2", "m3"]);
     expect(statesOf(result)).toEqual(["failed", "keeps-bad-change", "keeps-bad-change"]);
-    expect(result?.progress.reason?.message).toContain("The change is still on m2, m3");
+    expect(result?.progress.reason?.message).toContain("The change is still applied to m2, m3");
   });
 
   it("is named by the run that finishes an interrupted revert", async () => {

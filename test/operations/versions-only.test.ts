@@ -22,8 +22,8 @@ describe("the diff of a cluster without configs", () => {
 
     expect(summarizePlan(plan).headline).toBe("Talos 1.13.8 → 1.13.9, Kubernetes 1.34.1 → 1.34.2, 4 nodes reboot");
     expect(plan.notes.map(({ message }) => message)).toEqual([
-      "The Talos upgrade changes no machine config, so Terraform finds the configs as it left them",
-      "The Kubernetes upgrade writes new images into the machine configs, and Terraform can put the old ones back",
+      "The Talos upgrade doesn't change the machine configs, so Terraform won't see any drift",
+      "The Kubernetes upgrade writes new images into the machine configs, and Terraform can restore the old images",
     ]);
   });
 
@@ -60,7 +60,9 @@ describe("the diff of a cluster without configs", () => {
 
     for (const request of [{ base }, { defaultBranch: base, changedPaths: [path] }, {}]) {
       const plan = await scene.diff(request);
-      expect(plan.notes).toMatchObject([{ message: expect.stringMatching(/nodes follow .*infra\/variables.tf/) }]);
+      expect(plan.notes).toMatchObject([
+        { message: expect.stringMatching(/(version comes|versions come) from .*infra\/variables.tf/) },
+      ]);
       expect(summarizePlan(plan).headline).toMatch(/^(no new version|1 .*file not evaluated)$/);
     }
   });

@@ -56,7 +56,7 @@ describe("'no changes' is said plainly if all nodes render the same", () => {
     const result = await diff(base, edit(base, talconfig, from, to));
 
     expect(result).toMatchObject({ headline: "no changes", conclusion: "success", files: [], getsComment: true });
-    expect(result.comment).toContain("Every node gets the same config as before");
+    expect(result.comment).toContain("The rendered config is unchanged for every node");
   });
 });
 

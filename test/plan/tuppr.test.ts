@@ -21,8 +21,8 @@ describe("a new version in one of tuppr's objects", () => {
     const { headline, notes, comment, getsComment } = await diff(base, toTalos("v1.11.6"));
 
     expect(headline).toBe("Talos 1.11.5 → 1.11.6");
-    expect(comment).toContain("tuppr's object asks for Talos 1.11.6");
-    expect(notes).toContain("warning: The configs still name Talos 1.11.5");
+    expect(comment).toContain("tuppr's object specifies Talos 1.11.6");
+    expect(notes).toContain("warning: The configs still specify Talos 1.11.5");
     expect(comment).toMatch(/set 1.11.6 in .*talenv.yaml/);
     expect(comment).toContain("releases/tag/v1.11.6");
     expect(getsComment).toBe(true);
@@ -108,8 +108,8 @@ test("a new object of tuppr with the configs' version is no news", async () => {
 test("a new object of tuppr names its version", async () => {
   const { comment, notes } = await diff(smallTalhelper(), toTalos("v1.11.6"));
 
-  expect(comment).toContain("tuppr's object asks for Talos 1.11.6");
-  expect(notes).toContain("warning: The configs still name Talos 1.11.5");
+  expect(comment).toContain("tuppr's object specifies Talos 1.11.6");
+  expect(notes).toContain("warning: The configs still specify Talos 1.11.5");
 });
 
 test("another edit of tuppr's object is shown, and isn't an upgrade", async () => {
@@ -122,5 +122,5 @@ test("another edit of tuppr's object is shown, and isn't an upgrade", async () =
 test("warns if only the configs get a new version", async () => {
   const { notes } = await diff(base, edit(base, talenv, "v1.34.1", "v1.34.2"));
 
-  expect(notes).toContain("warning: tuppr's object asks for Kubernetes 1.34.1, and the configs have 1.34.2");
+  expect(notes).toContain("warning: tuppr's object specifies Kubernetes 1.34.1, and the configs have 1.34.2");
 });

@@ -58,7 +58,7 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
   const withToken = (token: string) => edit(jinja, template, "op://garden/keys/token", token);
   const withPipe = (files: Files) =>
     edit(files, "justfile", `minijinja-cli --env ${template}`, `safe get | minijinja-cli ${template} -`);
-  const placeholders = "info: Placeholders stand for values that aren't in Git:";
+  const placeholders = "info: Placeholders are used for values that aren't in Git:";
   const unfollowed = "info: Cannot follow this part of the recipe: safe …";
 
   test.each([
@@ -83,7 +83,7 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
     {
       name: "a flag that nobody sets",
       base: edit(jinja, template, "cluster:", "{% if ENV.DEBUG %}\nnonsense: 1\n{% endif %}\ncluster:"),
-      notes: ["info: No value was found for DEBUG, so templates see none"],
+      notes: ["info: No value was found for DEBUG, so templates see no value"],
     },
     {
       name: "a use for each patch",
@@ -403,13 +403,13 @@ describe("red means that the pull request breaks something", () => {
 
   describe("with topf and Talos 1.14", () => {
     const upgraded = (files: Files) => edit(files, "talos/topf.yaml", "v1.13.4", "v1.14.0");
-    const warning = expect.stringContaining("warning: This diff keeps the form of Talos 1.13");
+    const warning = expect.stringContaining("warning: This diff keeps the config format of Talos 1.13");
 
     test("patches in the older form get a warning, and a diff in that form", async () => {
       expect(await diff(topf, upgraded(topf))).toMatchObject({
         conclusion: "success",
         nodes: ["fig machine.install.image"],
-        comment: expect.stringContaining("keeps the form"),
+        comment: expect.stringContaining("keeps the config format"),
         notes: expect.arrayContaining([warning]),
       });
     });
@@ -434,7 +434,7 @@ describe("red means that the pull request breaks something", () => {
         ...edit(topf, "talos/topf.yaml", "v1.13.4", version),
         "talos/all/base.yaml": patch,
       });
-      const comment = expect.stringContaining(`keeps the form of Talos ${form}`);
+      const comment = expect.stringContaining(`keeps the config format of Talos ${form}`);
       expect(await diff(on(from), on(to))).toMatchObject({ conclusion: "success", comment });
     });
 

@@ -153,7 +153,7 @@ describe("100 nodes", () => {
     const view = operationPlan({ findings });
     const comment = renderOperationPlan(view, context).join("");
 
-    expect(comment.match(/is left out/g)).toHaveLength(2);
+    expect(comment.match(/is skipped/g)).toHaveLength(2);
     expect(comment).toContain("The same for `worker-2`, `worker-3`");
     expect(renderTerminalOperation(view, terminal)).toContain("The same for worker-2, worker-3\n");
   });

@@ -28,7 +28,7 @@ it("a notice has the cluster, the node, the change and the next step, in this or
   expect(await noticeOf(scene, await scene.operate("sync"))).toMatchObject({
     title: "sync failed on m2 in cluster main",
     text: expect.stringMatching(
-      /^The cluster still serves, with 3 of 4 nodes working\. This can wait until the morning\. Don't reboot another control plane node\. m2 is not back .*v1\.13\.8 → v1\.13\.9/,
+      /^The cluster still serves, with 3 of 4 nodes working\. This can wait until the morning\. Don't reboot another control plane node\. m2 didn't come back .*v1\.13\.8 → v1\.13\.9/,
     ),
     hint: expect.stringContaining("`/talos continue`"),
   });

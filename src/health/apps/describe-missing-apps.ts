@@ -14,17 +14,17 @@ export function describeMissingApps(missing: readonly AppStatus[]): GateFinding 
     return `${shortList(titles, maxApps)}: ${cause}`;
   });
 
-  const message = `Apps aren't ready again since the drain of ${shortList([...nodes], maxNodes)}`;
+  const message = `Apps haven't recovered from the drain of ${shortList([...nodes], maxNodes)}`;
   return { code: "apps_missing", severity: "error", message, evidence, hint: missing[0] && advise(missing[0]) };
 }
 
 function describeCause({ state, pod }: AppStatus): string {
-  if (state === "unknown") return "Kubernetes doesn't answer";
+  if (state === "unknown") return "Kubernetes is unreachable";
   if (pod === undefined) return "no new pod was created";
-  if (pod.node === undefined) return "no node takes the pod";
+  if (pod.node === undefined) return "the pod can't be scheduled";
   if (pod.trouble === "lacks-image") return `${pod.node} can't pull the image`;
   // Between two crashes, a container runs.
-  if (pod.trouble === "crashes" || pod.ready) return `the pod crashes on ${pod.node}`;
+  if (pod.trouble === "crashes" || pod.ready) return `the pod is crashing on ${pod.node}`;
   if (pod.phase !== "Pending") return `the pod runs on ${pod.node}, but isn't ready`;
   return `the pod doesn't start on ${pod.node}${pod.claims?.length ? ", and may be waiting for its volume" : ""}`;
 }

@@ -60,7 +60,7 @@ async function describeNode(
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 
-    const message = `Cannot tell whether the config of ${name} is in effect`;
+    const message = `Cannot determine whether the config of ${name} is in effect`;
     return [{ finding: { ...warning, code: "effect_unreadable", message, evidence: [error.message] }, mismatches: [] }];
   }
 }

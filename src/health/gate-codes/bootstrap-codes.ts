@@ -24,18 +24,18 @@ export const bootstrapCodes = {
     areas: [],
     severity: "warning",
     when: "no stage uses an object, a kustomization or a helmfile in the bootstrap folder",
-    fix: "Add it to the [settings](settings.md#bootstrap), or apply it yourself.",
+    fix: "Add it to the [settings](settings.md#bootstrap), or apply it manually.",
   },
   bootstrap_step_missing: {
     areas: [],
     severity: "warning",
     when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap.md#what-bootstrap-leaves-out)",
-    fix: "Run that step yourself.",
+    fix: "Run that step manually.",
   },
   other_base: {
     areas: [],
     severity: "warning",
-    when: "the pull request is based on another branch than the default branch",
+    when: "the pull request is based on a branch other than the default branch",
     fix: "Read the plan's diff. The pull request's files don't show the changes of that branch.",
   },
   default_branch_used: {

@@ -18,24 +18,24 @@ export const checkCodes = {
     areas: ["checks"],
     severity: "error in `health`; an operation [waits](../guides/checks.md)",
     when: "no object matches",
-    fix: "Compare the kind, name, namespace and labels with the cluster. If no object is fine, set `allowEmpty`.",
+    fix: "Compare the kind, name, namespace and labels with the cluster. To let the check pass without objects, set `allowEmpty`.",
   },
   check_not_run: {
     areas: ["checks"],
     severity: "warning in `health`; an operation [waits](../guides/checks.md#check-with-a-job)",
     when: "a check Job has no result. `health` only reads, so it never runs one",
-    fix: "If an operation pauses, fix what keeps the pod from starting.",
+    fix: "If an operation pauses, fix what prevents the pod from starting.",
   },
   check_still_false: {
     areas: ["checks"],
     severity: "warning at the end of an operation",
-    when: "a check has turned false, and [no node is left](../guides/checks.md#after-the-last-node)",
+    when: "a check starts failing [after the last node](../guides/checks.md#after-the-last-node)",
     fix: "Repair the object. If a commit is the cause, revert it and run `sync`.",
   },
   job_due: {
     areas: ["checks"],
     severity: "error in `health`; a warning while the operation runs",
-    when: "the `after` Jobs have yet to run",
+    when: "the `after` Jobs haven't run yet",
     fix: "Run `continue`.",
   },
   job_invalid: {
@@ -47,7 +47,7 @@ export const checkCodes = {
   job_skipped: {
     areas: [],
     severity: "warning",
-    when: "`--allow no-hooks` or `--allow failing-checks` leaves out a Job, or the operation drops an `after` Job that is still due",
-    fix: "Do the Job's work yourself if you need it.",
+    when: "`--allow no-hooks` or `--allow failing-checks` skips a Job, or the operation drops an `after` Job that is still due",
+    fix: "Run the Job manually if you need it.",
   },
 } satisfies Record<string, GateRow>;

@@ -6,7 +6,7 @@ export const configCodes = {
     areas: [],
     severity: "info",
     when: "Talos [doesn't show](verification.md) whether a changed field works, such as a logging destination",
-    fix: "Test the change yourself.",
+    fix: "Test the change manually.",
   },
   config_not_in_effect: {
     areas: ["nodes"],
@@ -24,12 +24,12 @@ export const configCodes = {
     areas: [],
     severity: "error",
     when: "the plan has a [dangerous change](../guides/commands.md)",
-    fix: "Revert it, or add the `--allow` that the error names.",
+    fix: "Revert it, or add the `--allow` flag shown in the error.",
   },
   grants_access: {
     areas: [],
     severity: "warning",
-    when: "a change [grants access](consents.md#changes-that-grant-access) to another host or person",
+    when: "a change [grants access](consents.md#changes-that-grant-access) to another host or user",
     fix: "Check the host or the secret before you approve.",
   },
   config_invalid: {

@@ -5,7 +5,7 @@ export const credentialCodes = {
   credential_role: {
     areas: ["access"],
     severity: "error",
-    when: "the talosconfig lacks the role that the command needs",
+    when: "the talosconfig doesn't have the role that the command requires",
     fix: "Use a talosconfig with that role.",
   },
   credential_expiring: {

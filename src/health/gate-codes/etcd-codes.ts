@@ -42,14 +42,14 @@ export const etcdCodes = {
   etcd_no_leader: {
     areas: ["etcd"],
     severity: "error",
-    when: "enough members run, but none leads",
+    when: "enough members are running, but there is no leader",
     fix: "Try again, then check the network between them.",
   },
   etcd_not_bootstrapped: {
     areas: ["etcd"],
     severity: "error",
-    when: "the control plane nodes wait for a bootstrap",
-    fix: "For a new cluster, run `bootstrap`. For an old one, run `restore`.",
+    when: "the control plane nodes are waiting to be bootstrapped",
+    fix: "For a new cluster, run `bootstrap`. For an existing cluster, run `restore`.",
   },
   etcd_split: {
     areas: ["etcd"],
@@ -90,7 +90,7 @@ export const etcdCodes = {
       {
         severity: "warning",
         when: "`etcd defrag` finds the `NOSPACE` alarm",
-        fix: "Nothing. The operation disarms it at the end.",
+        fix: "No action required. The operation disarms it at the end.",
       },
     ],
   },
@@ -108,7 +108,7 @@ export const etcdCodes = {
   },
   snapshot_refused: {
     areas: [],
-    severity: "error; info if the approved job may get the missing secret",
+    severity: "error; info if the approved job may have access to the missing secret",
     when: "the plan's snapshot would be unencrypted in a public repository, a key is missing, or the snapshot to restore is damaged",
     fix: "See [Snapshots](../guides/snapshots.md).",
   },
@@ -116,7 +116,7 @@ export const etcdCodes = {
     areas: [],
     severity: "warning",
     when: "`latest` is more than 30 hours old, or skips newer files without a valid signature",
-    fix: "Look for a newer snapshot, and give its name.",
+    fix: "Look for a newer snapshot, and specify it by name.",
   },
   snapshot_unsigned: {
     areas: [],

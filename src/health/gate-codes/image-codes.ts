@@ -6,12 +6,12 @@ export const imageCodes = {
     areas: [],
     severity: "error",
     when: "the upgrade skips a minor Talos version, or the installer would refuse the node",
-    fix: "Install each minor version in turn.",
+    fix: "Upgrade one minor version at a time.",
     otherCases: [
       {
         severity: "error",
         when: "the desired version is older than the live one, and doesn't undo the node's last upgrade",
-        fix: "If Git is behind, commit the running version. To go back, check that the older version supports your config, and add `--allow downgrade`.",
+        fix: "If Git is behind, commit the running version. To downgrade, check that the older version supports your config, and add `--allow downgrade`.",
       },
     ],
   },
@@ -25,8 +25,8 @@ export const imageCodes = {
     isAdvice: true,
     areas: [],
     severity: "warning",
-    when: "the Image Factory lacks the image of a schematic that no node runs yet",
-    fix: "Check that the schematic holds no secret. The approved operation submits it.",
+    when: "the Image Factory has no image for a schematic that no node runs yet",
+    fix: "Check that the schematic contains no secrets. The approved operation submits it.",
   },
   release_changes: {
     areas: [],
@@ -37,19 +37,19 @@ export const imageCodes = {
   version_unchecked: {
     areas: [],
     severity: "warning",
-    when: "Talos or Kubernetes is [newer than talos-chatops](../internals/operations.md#newer-versions), or the versions of a left-out worker are unknown",
-    fix: "Make the named check yourself, or update talos-chatops.",
+    when: "Talos or Kubernetes is [newer than talos-chatops](../internals/operations.md#newer-versions), or the versions of a skipped worker are unknown",
+    fix: "Check compatibility manually, or update talos-chatops.",
   },
   image_unverified: {
     areas: [],
     severity: "warning; info for the extensions of a custom installer",
-    when: "the registry doesn't answer or is asked only after the approval, or a [custom installer](../internals/operations.md#custom-installers) can't be checked in advance",
+    when: "the registry is unreachable or is only queried after approval, or a [custom installer](../internals/operations.md#custom-installers) can't be checked in advance",
     fix: "Check that the nodes can pull the image.",
   },
   schematic_drops_extensions: {
     areas: [],
     severity: "error",
-    when: "the new image lacks extensions that the node runs, or its extensions are unknown. If the repository has only the id of the schematic, the Image Factory in the settings is asked for them",
+    when: "the new image is missing extensions that the node runs, or its extensions are unknown. If the repository has only the id of the schematic, the Image Factory in the settings is asked for them",
     fix: "Add them to the schematic. To drop them, add `--allow extensions`.",
   },
   staged_upgrade: {
@@ -68,7 +68,7 @@ export const imageCodes = {
     areas: [],
     severity: "warning",
     when: "a machine joins with an installed Talos that isn't the desired version",
-    fix: "Run `sync` when it has joined.",
+    fix: "Run `sync` after the node joins.",
   },
   rollback_unsafe: {
     areas: [],
@@ -85,7 +85,7 @@ export const imageCodes = {
   fallback_lost: {
     areas: [],
     severity: "error",
-    when: "the node hasn't been ready since its last upgrade, and an install would delete the Talos before it",
+    when: "the node hasn't been ready since its last upgrade, and an install would delete the previous Talos version",
     fix: "Run `rollback` first, or add `--allow lose-fallback`.",
   },
   secure_boot_installer: {

@@ -5,7 +5,7 @@ export const kubernetesCodes = {
   kubernetes_unreadable: {
     areas: ["Kubernetes"],
     severity: "error",
-    when: "the API doesn't answer",
+    when: "the API is unreachable",
     fix: "Restore the API, or [revert the change](../internals/operations.md#repair-a-bad-change) that broke it.",
   },
   leader_election: {
@@ -18,7 +18,7 @@ export const kubernetesCodes = {
     areas: ["Kubernetes"],
     severity: "info",
     when: "a config or a Kubernetes upgrade restarts the only API server. A change of the scheduler does that too",
-    fix: "Expect some minutes without the API.",
+    fix: "Expect the API to be unavailable for a few minutes.",
   },
   budget_blocks_drain: {
     isAdvice: true,
@@ -30,19 +30,19 @@ export const kubernetesCodes = {
       {
         severity: "error",
         when: "a pod has several budgets, so it can never be evicted",
-        fix: "Keep one budget.",
+        fix: "Make sure that only one budget selects the pod.",
       },
       {
         severity: "error",
         when: "a budget blocks the drain of the only node",
-        fix: "Turn the budget off, or [get past it](../internals/operations.md#get-past-a-budget).",
+        fix: "Disable the budget, or [bypass it](../internals/operations.md#get-past-a-budget).",
       },
     ],
   },
   kubernetes_version: {
     areas: ["Kubernetes"],
     severity: "error",
-    when: "Talos doesn't support the version, or `upgrade-k8s` would skip or go back a minor version",
+    when: "Talos doesn't support the version, or `upgrade-k8s` would skip or downgrade a minor version",
     fix: "Upgrade in steps that both support.",
   },
   drain_deletes_pods: {
@@ -55,7 +55,7 @@ export const kubernetesCodes = {
     areas: [],
     severity: "warning; info for an `emptyDir`",
     when: "the drain evicts pods that have no controller, or an `emptyDir`",
-    fix: "Save what you need first.",
+    fix: "Back up any data that you need first.",
   },
   drain_without_target: {
     areas: [],
@@ -72,7 +72,7 @@ export const kubernetesCodes = {
   manifest_kept: {
     areas: [],
     severity: "error or warning",
-    when: "an object differs from the bootstrap manifests, but isn't written; an error if kube-proxy would stay old",
+    when: "an object differs from the bootstrap manifests, but isn't written; an error if kube-proxy would keep its old version",
     fix: "See [Bootstrap manifests](../internals/operations.md#bootstrap-manifests).",
   },
   kubernetes_change: {
@@ -84,7 +84,7 @@ export const kubernetesCodes = {
   kubernetes_skew: {
     areas: ["nodes", "Kubernetes"],
     severity: "error",
-    when: "in a report, a component breaks the [version skew policy](https://kubernetes.io/releases/version-skew-policy/); in a plan, a left-out worker would",
+    when: "in a report, a component breaks the [version skew policy](https://kubernetes.io/releases/version-skew-policy/); in a plan, a skipped worker would",
     fix: "Run `upgrade-k8s`, or sync that worker first.",
   },
   kubernetes_nodes_differ: {

@@ -5,7 +5,7 @@ export const machineCodes = {
   machine_not_found: {
     areas: [],
     severity: "error",
-    when: "no machine answers for a node, or it has the config of another cluster",
+    when: "no machine is reachable at a node's address, or it has the config of another cluster",
     fix: "Boot it from the Talos ISO. Set `maintenanceAddresses` if DHCP gave it another address.",
   },
   machine_too_old: {
@@ -18,7 +18,7 @@ export const machineCodes = {
     isAdvice: true,
     areas: [],
     severity: "warning",
-    when: "a machine in maintenance mode will get the cluster's secrets",
+    when: "a machine in maintenance mode will receive the cluster's secrets",
     fix: "Compare the address and the fingerprint with its console.",
   },
   disk_not_found: {
@@ -42,7 +42,7 @@ export const machineCodes = {
   node_still_running: {
     areas: ["nodes"],
     severity: "error",
-    when: "the machine to replace still answers, or Kubernetes reports it as Ready",
+    when: "the machine to replace is still reachable, or Kubernetes reports it as Ready",
     fix: "Power it off and wait a minute, or use `reset`.",
   },
   etcd_old_member: {

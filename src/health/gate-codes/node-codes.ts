@@ -5,14 +5,14 @@ export const nodeCodes = {
   node_unreachable: {
     areas: ["nodes"],
     severity: "error",
-    when: "a node doesn't answer, or is in maintenance mode",
-    fix: "Check its power, address and config, or [leave the worker out](../guides/fleets.md#leave-a-worker-out).",
+    when: "a node is unreachable, or is in maintenance mode",
+    fix: "Check its power, address and config, or [exclude the worker](../guides/fleets.md#leave-a-worker-out).",
   },
   node_off: {
     areas: ["nodes"],
     severity: "warning",
-    when: "a worker in `operations.mayBeOff` is off, and is left out",
-    fix: "Sync when it is on.",
+    when: "a worker in `operations.mayBeOff` is off, and is skipped",
+    fix: "Sync again when the worker is back online.",
   },
   plan_outdated: {
     areas: [],
@@ -23,14 +23,14 @@ export const nodeCodes = {
   changed_by_hand: {
     isAdvice: true,
     areas: [],
-    severity: "error; warning if a person approves this plan, or the command ends with its `@plan-…`",
-    when: "the plan replaces a value that talos-chatops [hasn't put on the node](../guides/sync.md#what-the-cluster-remembers)",
+    severity: "error; warning if a user approves this plan, or the command ends with its `@plan-…`",
+    when: "the plan replaces a value that talos-chatops [didn't apply to the node](../guides/sync.md#what-the-cluster-remembers)",
     fix: "Commit the node's value, or run the command that the plan offers.",
   },
   node_keeps_bad_change: {
     areas: ["nodes"],
-    severity: "error in `health`; warning in a `sync` that leaves the node as it is",
-    when: "the node has a change that has [failed on another node](../troubleshooting.md#a-change-was-reverted)",
+    severity: "error in `health`; warning in a `sync` that leaves the node unchanged",
+    when: "the node has a change that [failed on another node](../troubleshooting.md#a-change-was-reverted)",
     fix: "Revert the commit, and run `sync`.",
   },
   node_left_out: {
@@ -43,12 +43,12 @@ export const nodeCodes = {
     areas: [],
     severity: "error",
     when: "a worker would exceed [`maxUnavailable`](../guides/fleets.md#change-several-workers-at-once), or a worker in another zone is down",
-    fix: "Bring the other workers back, or leave them out.",
+    fix: "Bring the other workers back, or exclude them.",
   },
   topology_key_unknown: {
     areas: [],
     severity: "warning",
-    when: "no Node has the label that `operations.topologyKey` names, so the workers go one by one",
+    when: "no Node has the label set in `operations.topologyKey`, so the workers are updated one at a time",
     fix: "Correct the setting, or label the Nodes.",
   },
   node_not_ready: {
@@ -63,13 +63,13 @@ export const nodeCodes = {
   node_pressure: {
     areas: ["nodes"],
     severity: "warning in `status` and `health`",
-    when: "a node is short of memory, disk space or process ids",
-    fix: "See what it lacks with `kubectl describe node`.",
+    when: "a node is low on memory, disk space or process IDs",
+    fix: "Check the node's conditions with `kubectl describe node`.",
   },
   node_degraded: {
     areas: ["nodes"],
     severity: "warning",
-    when: "a DaemonSet's pod on the node is not ready. This stops no operation",
+    when: "a DaemonSet's pod on the node is not ready. This doesn't block operations",
     fix: "Look at the pod with `kubectl describe pod`.",
   },
   pod_network_down: {
@@ -83,42 +83,42 @@ export const nodeCodes = {
     areas: ["Kubernetes"],
     severity: "error in `health`, warning in a plan",
     when: "an unfinished operation has drained a node, and apps that were ready there aren't ready on any node",
-    fix: "Fix the apps, or revert the commit and run `sync`. To go on without them, run `abort` and then the command.",
+    fix: "Fix the apps, or revert the commit and run `sync`. To proceed without them, run `abort` and then the command.",
   },
   revert_first: {
     areas: ["nodes"],
     severity: "info",
-    when: "the plan gives nodes the values back that a failed operation has replaced",
-    fix: "Nothing. Other changes of the commit follow after the revert.",
+    when: "the plan restores the values that a failed operation replaced",
+    fix: "No action required. Other changes of the commit follow after the rollback.",
   },
   revert_needs_reboot: {
     areas: ["nodes"],
     severity: "error in `health`, warning in a plan",
-    when: "the node has its previous config again, but Talos keeps a setting of the failed one, such as an MTU",
+    when: "the node was rolled back, but Talos keeps a setting of the failed config, such as an MTU",
     fix: "Run `reboot` for the node.",
   },
   node_unverified: {
     areas: ["nodes"],
     severity: "error in `health`",
-    when: "an operation has failed or paused on the node, and the node hasn't passed its verification since",
+    when: "an operation failed or paused on the node, and the node hasn't passed verification since",
     fix: "Run `continue`, or revert the commit and run `sync`.",
   },
   probe_failed: {
     areas: ["nodes"],
     severity: "error or warning in `health`",
     when: "a node runs, but fails a [probe](verification.md)",
-    fix: "Repair what the message names, or revert the change that broke it.",
+    fix: "Fix the reported problem, or revert the change that caused it.",
   },
   probe_not_run: {
     areas: ["nodes"],
     severity: "warning in `health`",
     when: "a [probe](verification.md#if-a-probe-cant-run) can't run, such as without a route to a node's port 6443",
-    fix: "Give the runner the access that the message names.",
+    fix: "Give the runner the access described in the message.",
   },
   pod_status_unreadable: {
     areas: ["nodes"],
     severity: "warning",
-    when: "Talos can't ask the kubelet about the static pods, so their mirror pods in Kubernetes decide",
+    when: "Talos can't ask the kubelet about the static pods, so their mirror pods in Kubernetes are used instead",
     fix: "Approve the kubelet's serving certificate: see `kubectl get csr`.",
   },
   services_unhealthy: {
@@ -130,7 +130,7 @@ export const nodeCodes = {
   node_damaged: {
     areas: ["nodes"],
     severity: "error",
-    when: "`sync` or `apply` would change healthy nodes, while an unhealthy node stays as it is",
+    when: "`sync` or `apply` would change healthy nodes, while an unhealthy node remains unchanged",
     fix: "Revert the change that broke it. If it has another cause, add `--allow unhealthy-nodes`.",
     otherCases: [
       {
@@ -149,7 +149,7 @@ export const nodeCodes = {
   node_identity: {
     areas: ["nodes"],
     severity: "error",
-    when: "another machine answers at the node's address, the address is the virtual IP, or a new machine would get another node's hostname",
+    when: "another machine responds at the node's address, the address is the virtual IP, or a new machine would get another node's hostname",
     fix: "Correct the address or the hostname.",
   },
   node_role: {
@@ -161,7 +161,7 @@ export const nodeCodes = {
   config_owner: {
     areas: [],
     severity: "info; warning for a reset",
-    when: "an upgrade or a reset changes a cluster whose configs another tool owns",
+    when: "an upgrade or a reset changes a cluster whose configs are managed by another tool",
     fix: "Give that tool [the same versions](../guides/layouts.md#what-your-other-tool-sees).",
   },
   cordoned_by_other: {
@@ -180,7 +180,7 @@ export const nodeCodes = {
     areas: [],
     severity: "warning",
     when: "you chose `powercycle`, but Talos may use kexec",
-    fix: "[Turn kexec off](../internals/operations.md#reboot-mode).",
+    fix: "[Disable kexec](../internals/operations.md#reboot-mode).",
   },
   runner_place_unknown: {
     areas: [],
@@ -191,14 +191,14 @@ export const nodeCodes = {
   canary_unusable: {
     areas: [],
     severity: "error",
-    when: "the node that `--canary` names doesn't change, or its change can't be undone",
-    fix: "Choose [another first node](../guides/sync.md#try-one-node-first), or leave out the flag.",
+    when: "the node selected with `--canary` doesn't change, or its change can't be undone",
+    fix: "Choose [another first node](../guides/sync.md#try-one-node-first), or omit the flag.",
   },
   order_skipped: {
     areas: [],
     severity: "warning",
     when: "a command applies a commit that the clusters under [`after`](../guides/fleets.md#staging-before-production) haven't passed",
-    fix: "Let the merge sync it, unless it is urgent.",
+    fix: "Wait for the automatic sync, unless the change is urgent.",
   },
   outside_window: {
     areas: [],
@@ -209,20 +209,20 @@ export const nodeCodes = {
   lock_held: {
     areas: [],
     severity: "error",
-    when: "a person has locked the cluster",
-    fix: "Ask them, or run `unlock`.",
+    when: "a user has locked the cluster",
+    fix: "Contact the lock holder, or run `unlock`.",
     otherCases: [
       {
         severity: "warning",
-        when: "`etcd defrag --without-lock` finds a person's lock and the `NOSPACE` alarm",
-        fix: "Ask them first. The operation runs, because nobody can unlock until it has.",
+        when: "`etcd defrag --without-lock` finds a manual lock and the `NOSPACE` alarm",
+        fix: "Contact the lock holder first. The operation runs anyway, because the lock can't be released until the alarm is cleared.",
       },
     ],
   },
   lock_unavailable: {
     areas: [],
     severity: "error; warning for a repair",
-    when: "the Kubernetes API, which stores the lock, doesn't answer, or etcd is [out of space](../guides/maintenance.md#if-etcd-is-out-of-space)",
+    when: "the Kubernetes API, which stores the lock, is unreachable, or etcd is [out of space](../guides/maintenance.md#if-etcd-is-out-of-space)",
     fix: "Check the connection. See [Repair](../internals/operations.md#repair-a-bad-change).",
   },
   records_newer: {

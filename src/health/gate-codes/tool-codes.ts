@@ -5,8 +5,8 @@ export const toolCodes = {
   upgrader_at_work: {
     areas: ["Kubernetes"],
     severity: "warning; an operation [waits](verification.md), unless it is a repair or a recovery",
-    when: "tuppr or system-upgrade-controller is at work on any node",
-    fix: "Let it finish. If it is stuck, [turn it off](../guides/from-tuppr.md#keep-both-for-a-while).",
+    when: "tuppr or system-upgrade-controller is running an upgrade on any node",
+    fix: "Let it finish. If it is stuck, [disable it](../guides/from-tuppr.md#keep-both-for-a-while).",
   },
   upgrader_conflict: {
     isAdvice: true,
@@ -18,7 +18,7 @@ export const toolCodes = {
   upgrader_unreadable: {
     areas: ["Kubernetes"],
     severity: "error; warning in `health`, for a repair or a recovery, and with `--without-lock`",
-    when: "Kubernetes answers, but not for the objects, Deployments or Jobs of these tools",
+    when: "Kubernetes is reachable, but fails to list the objects, Deployments or Jobs of these tools",
     fix: "Fix what Kubernetes reports.",
   },
   omni_managed: {

@@ -67,8 +67,8 @@ function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, 
   const lag = minorsBetween(known?.kubeletVersion ?? "", target);
   const talos = reading.kind === "read" ? reading.facts.version : known?.talosVersion;
   const refuse = (why: string): GateFinding[] => {
-    const message = `Kubernetes ${target} would leave ${node.name} behind: ${why}`;
-    const hint = `Sync ${node.name} first. If it is gone for good, remove it from the repository and delete its Node.`;
+    const message = `Kubernetes ${target} would be incompatible with ${node.name}: ${why}`;
+    const hint = `Sync ${node.name} first. If it is permanently gone, remove it from the repository and delete its Node.`;
     return [{ code: "kubernetes_skew", severity: "error", message, evidence: [], hint, node: node.name }];
   };
 
@@ -76,9 +76,9 @@ function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, 
     return refuse(`its kubelet ${known?.kubeletVersion} would be ${lag} minor versions older`);
   }
   if (lag !== undefined && lag < 0) return refuse(`its kubelet ${known?.kubeletVersion} would be newer`);
-  if (talos !== undefined && !supports(talos, target)) return refuse(`its Talos ${talos} doesn't run that version`);
+  if (talos !== undefined && !supports(talos, target)) return refuse(`its Talos ${talos} doesn't support that version`);
   if (lag !== undefined && talos !== undefined) return [];
 
-  const message = `Cannot check that ${node.name} fits Kubernetes ${target}: its versions are unknown`;
+  const message = `Cannot check that ${node.name} is compatible with Kubernetes ${target}: its versions are unknown`;
   return [{ code: "version_unchecked", severity: "warning", message, evidence: [], node: node.name }];
 }

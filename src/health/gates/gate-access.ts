@@ -17,7 +17,7 @@ export function gateRole(
   if (isAllowed && roles.some((role) => readingRoles.includes(role))) return [];
 
   const missing = isAllowed ? "os:reader too" : needed.join(" or ");
-  const message = `${commandName} needs the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
+  const message = `${commandName} requires the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
   const hint = "Use a talosconfig with that role.";
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];
 }

@@ -36,7 +36,7 @@ export function gateBootEntries(
   const startsPending = target === undefined && disrupts && !intent.traits.choosesBootEntry;
   if (!startsPending) return [];
 
-  const hint = `Run \`sync ${node.name}\` first. The sync boots and checks the installed version, or discards it if the repository has another version.`;
+  const hint = `Run \`sync ${node.name}\` first. The sync boots and checks the installed version, or discards it if the repository has a different version.`;
   return [{ ...finding, severity: "warning", hint }];
 }
 
@@ -77,7 +77,7 @@ function gateUnconfirmed(facts: NodeFacts, { node, target }: NodeIntent, { conse
 
   const finding = {
     code: "fallback_lost",
-    message: `An install on ${node.name} deletes ${previous?.version ?? "its other boot entry"}, the last Talos that worked there`,
+    message: `An install on ${node.name} deletes ${previous?.version ?? "its other boot entry"}, the last Talos version that worked on the node`,
     evidence: [`${node.name}: ${facts.version} hasn't been ready since it was installed`],
     hint: `Run \`rollback ${node.name}\` first.`,
     node: node.name,

@@ -65,7 +65,7 @@ function gateBudget(budget: DisruptionBudget, pods: readonly KubernetesPod[], dr
 
 function adviseOnOnlyNode(blocked: readonly KubernetesPod[], { budgets }: Drain): string {
   if (blocked.some((pod) => hasGuardedData(pod, budgets))) {
-    return "Turn the budget off in the chart or operator that creates it, because no other node can take its pods.";
+    return "Disable the budget in the chart or operator that creates it, because no other node can take its pods.";
   }
   return `${offerDeletion(blocked, budgets)} No other node can take pods, so you can also run \`<command> --no-drain\`.`;
 }

@@ -45,7 +45,7 @@ function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes 
 
 function deletes(node: string, pods: readonly KubernetesPod[]): GateFinding {
   const message = `The drain of ${node} may delete pods regardless of their disruption budgets`;
-  const evidence = listPods("deleted if still blocked after the drain's timeout", pods);
+  const evidence = listPods("deleted if still blocked after the drain timeout", pods);
   return { code: "drain_deletes_pods", severity: "info", message, evidence, node };
 }
 
@@ -54,7 +54,7 @@ function skipped(
   pods: readonly KubernetesPod[],
   { skip, byTalos }: DrainPolicy & { readonly byTalos: boolean },
 ): GateFinding {
-  const message = skip ? `${node} goes down without a drain` : `The drain of ${node} leaves excluded pods on it`;
+  const message = skip ? `${node} will go down without a drain` : `The drain of ${node} leaves excluded pods on it`;
   const evidence = listPods("stopped with the node, regardless of disruption budgets", pods);
   if (byTalos) evidence.push("Talos itself still tries to evict them, for up to five minutes");
   return { code: "drain_skipped", severity: "info", message, evidence, node };
@@ -79,5 +79,5 @@ function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly G
     return [{ ...finding, severity: "info", message: `The drain of ${node} deletes emptyDir data` }];
 
   const message = `The drain of ${node} deletes pods without a controller`;
-  return [{ ...finding, severity: "warning", message, hint: "Save what you need first." }];
+  return [{ ...finding, severity: "warning", message, hint: "Back up any data that you need first." }];
 }

@@ -163,7 +163,7 @@ function gateLag(sources: readonly EtcdSource[]): readonly GateFinding[] {
   }
   if (late.length === 0) return [];
 
-  const message = "An etcd member is behind the others";
-  const hint = "Wait until this etcd member has caught up. If it stays behind, check its disk.";
+  const message = "An etcd member is lagging behind the others";
+  const hint = "Wait until this etcd member has caught up. If it keeps lagging, check its disk.";
   return [{ code: "etcd_lag", severity: "error", message, evidence: late, hint }];
 }

@@ -46,7 +46,7 @@ function gateLoss(
   const remaining = voters.filter((member) => member.node?.name !== node.name && member.problem === undefined).length;
   const needed = quorumOf(voters.length);
   if (remaining < needed) {
-    const message = `Without ${node.name} etcd has ${remaining} of ${voters.length} members, its quorum is ${needed}`;
+    const message = `Without ${node.name}, etcd would have ${remaining} of ${voters.length} members, but quorum requires ${needed}`;
     const hint = damagedMemberHint(nodes) ?? "Bring the other members back first.";
     return [{ code: "etcd_quorum", severity: "error", message, evidence, hint, node: node.name }];
   }
@@ -62,7 +62,9 @@ function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: Op
   if (consents.acceptDowntime)
     return [{ code: "downtime_not_accepted", severity: "info", message, evidence, node: node.name }];
 
-  const setting = traits.hasDowntimeSetting ? " For every sync, set `acceptDowntime: true` in the settings." : "";
+  const setting = traits.hasDowntimeSetting
+    ? " To allow this for every sync, set `acceptDowntime: true` in the settings."
+    : "";
   const hint = `To proceed, run \`<command> --accept-downtime\`.${setting}`;
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
 }

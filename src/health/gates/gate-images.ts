@@ -29,7 +29,7 @@ async function gateImageExists(
   const found = await registry.hasImage(image, { signal }).catch(ignoreUserError);
   if (found === true) return [];
   if (found !== false) {
-    const reason = found === "later" ? "its registry is asked only after the approval" : "its registry doesn't answer";
+    const reason = found === "later" ? "its registry is only queried after approval" : "its registry is unreachable";
     const message = `Cannot verify the image ${image}: ${reason}`;
     return [{ code: "image_unverified", severity: "warning", message, evidence: [image] }];
   }
@@ -126,13 +126,13 @@ function gateExtensions(
   const lost = lostExtensions(facts, desired);
   if (lost.length === 0) return [];
 
-  const message = `The new image of ${name} lacks extensions that it runs: ${lost.join(", ")}`;
+  const message = `The new image of ${name} is missing extensions that are currently installed: ${lost.join(", ")}`;
   const evidence = [runs, `the new schematic has ${desired.join(", ") || "none"}`];
   return [requireConsent("extensions", { ...base, message, evidence }, consents)];
 }
 
 function whyUnknown({ schematic, schematicProblem }: NodeTarget): readonly string[] {
-  if (schematic !== undefined) return ["talos-chatops doesn't understand the new schematic"];
+  if (schematic !== undefined) return ["talos-chatops can't parse the new schematic"];
   return schematicProblem === undefined ? [] : [schematicProblem];
 }
 

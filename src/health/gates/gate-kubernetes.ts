@@ -26,7 +26,7 @@ export function gateApiRestart({ nodes }: ClusterObservation, planned: NodeInten
   if (!planned.restartsApiServer || controlPlanes.length > 1) return [];
 
   const { name } = planned.node;
-  const message = `The only API server restarts on ${name}, so the Kubernetes API can be down for some minutes`;
+  const message = `The only API server restarts on ${name}, so the Kubernetes API can be down for a few minutes`;
   const hint = "Running pods keep running. If the node is slow, raise `operations.restartTimeout`.";
   return [{ code: "kubernetes_api_restart", severity: "info", message, evidence: [], hint, node: name }];
 }

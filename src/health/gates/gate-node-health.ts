@@ -26,8 +26,8 @@ export function gateUnlistedNodes(observation: ClusterObservation): readonly Gat
 const lesserFaults: Partial<Record<ConditionType, Pick<GateFinding, "code" | "severity"> & { lead: string }>> = {
   PodNetworkReady: { code: "pod_network_down", severity: "error", lead: "New pods can't work on" },
   ResourcesAvailable: { code: "node_pressure", severity: "warning", lead: "The kubelet may evict pods on" },
-  DaemonSetsReady: { code: "node_degraded", severity: "warning", lead: "A DaemonSet fails on" },
-  OtherServicesHealthy: { code: "services_unhealthy", severity: "warning", lead: "A service fails on" },
+  DaemonSetsReady: { code: "node_degraded", severity: "warning", lead: "A DaemonSet is failing on" },
+  OtherServicesHealthy: { code: "services_unhealthy", severity: "warning", lead: "A service is failing on" },
 };
 
 /** Reports the faults with which a node stays up. Such a fault is often on many nodes, so each type gets one finding. */
@@ -87,7 +87,7 @@ function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["ku
  */
 function gateMaintenance({ node }: ObservedNode, kubernetesNode: KubernetesNode | undefined): GateFinding {
   const isNew = kubernetesNode === undefined && node.role === "worker";
-  const message = `${node.name} is in maintenance mode${isNew ? ", and Kubernetes does not know it yet" : ""}`;
+  const message = `${node.name} is in maintenance mode${isNew ? ", and hasn't joined Kubernetes yet" : ""}`;
   const evidence = [`${node.name}: reachable, but has no config`];
   return { code: "node_unreachable", severity: isNew ? "warning" : "error", message, evidence, node: node.name };
 }
@@ -118,7 +118,9 @@ function gatePodStatus(
   const { name } = node;
   const message = `Talos cannot read the status of the static pods from the kubelet of ${name}`;
   const source =
-    kubernetesNode === undefined ? "Kubernetes can't tell either" : "the mirror pods in Kubernetes count instead";
+    kubernetesNode === undefined
+      ? "Kubernetes doesn't report their status either"
+      : "the mirror pods in Kubernetes are used instead";
   const hint = servingCertificateHint;
   return [
     { code: "pod_status_unreadable", severity: "warning", message, evidence: [`${name}: ${source}`], hint, node: name },
@@ -126,7 +128,7 @@ function gatePodStatus(
 }
 
 const otherCordons = {
-  node: "has cordoned itself, and Talos uncordons it after its boot",
+  node: "was cordoned by Talos, and will be uncordoned after it boots",
   client: "was cordoned by talosctl or a similar tool, and stays cordoned until you or that tool uncordon it",
   unmarked: "was cordoned outside talos-chatops and stays cordoned",
 };
@@ -142,6 +144,6 @@ function gateCordon(name: string, kubernetesNode: KubernetesNode | undefined): r
 
   const { operation, at } = kubernetesNode.cordon;
   const message = `${name} has been cordoned by operation ${operation} since ${at}`;
-  const hint = "Run `continue` if that operation was interrupted, or `sync` if it was given up.";
+  const hint = "Run `continue` if that operation was interrupted, or `sync` if it was aborted.";
   return [{ code: "cordoned_by_other", severity: "warning", message, evidence, hint, node: name }];
 }

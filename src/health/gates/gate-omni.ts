@@ -15,7 +15,8 @@ export function gateOmni({ nodes }: ClusterObservation): readonly GateFinding[] 
 
   const connected = withLink("connected");
   if (connected.length > 0) {
-    const message = "Omni manages this cluster. It sets the nodes' configs and versions, and would undo our changes";
+    const message =
+      "Omni manages this cluster. It sets the nodes' configs and versions, and would undo any change made here";
     const evidence = [`SideroLink is connected on ${shortList(connected, 6)}`];
     const hint = "Make the change in Omni. Read-only commands and `etcd snapshot` still work.";
     return [{ code: "omni_managed", severity: "error", message, evidence, hint }];

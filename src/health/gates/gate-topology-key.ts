@@ -14,7 +14,7 @@ export function gateTopologyKey(
   if (keys.has(topologyKey)) return [];
 
   const nearest = nearestName(topologyKey, [...keys]);
-  const message = `No Node has the label ${topologyKey}, so the workers go one by one`;
+  const message = `No Node has the label ${topologyKey}, so the workers are updated one at a time`;
   const hint = nearest
     ? `Check \`operations.topologyKey\`. Did you mean ${nearest}?`
     : "Label the Nodes, or remove `operations.topologyKey`.";

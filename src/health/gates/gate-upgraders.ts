@@ -19,7 +19,7 @@ export function gateUpgraderWork(
   const reading = kubernetes.kind === "read" ? kubernetes.facts.upgraders : undefined;
   if (reading?.kind === "problem") {
     const { message: cause, hint } = reading.problem;
-    const message = "Cannot tell whether tuppr or system-upgrade-controller is at work";
+    const message = "Cannot determine whether tuppr or system-upgrade-controller is running an upgrade";
     const severity = withoutLock ? "warning" : "error";
     return [{ code: "upgrader_unreadable", severity, message, evidence: [cause], hint }];
   }
@@ -28,7 +28,7 @@ export function gateUpgraderWork(
     const { tool, work } = upgrader;
     if (work === undefined) return [];
 
-    const message = `${tool} is at work on ${work.length === 0 ? "the cluster" : shortList(work, 3)}`;
+    const message = `${tool} is running an upgrade on ${work.length === 0 ? "the cluster" : shortList(work, 3)}`;
     const hint = `Let it finish. If it is stuck, ${describeRemedy(upgrader)}.`;
     return [{ code: "upgrader_at_work", severity: "error", message, evidence: [describeObject(upgrader)], hint }];
   });
@@ -77,7 +77,7 @@ function listSelected({ selector, product }: Upgrader, { kubernetes }: ClusterOb
 
 function describeObject({ kind, namespace, name, version }: Upgrader): string {
   const object = `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
-  return version === undefined ? object : `${object} asks for ${version}`;
+  return version === undefined ? object : `${object} specifies ${version}`;
 }
 
 function describeRemedy({ tool, kind, name }: Upgrader): string {

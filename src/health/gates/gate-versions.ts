@@ -133,7 +133,7 @@ function gatePath(running: readonly Component[], target: string): readonly GateF
   const skipping = steps.find(({ distance }) => distance > 1);
   if (skipping !== undefined) {
     const message = `Upgrading Kubernetes from ${skipping.version} to ${target} skips a minor version`;
-    return refuse(message, "Upgrade to each minor version in turn.");
+    return refuse(message, "Upgrade one minor version at a time.");
   }
 
   const back = steps.find(({ distance }) => distance < 0);
@@ -179,7 +179,7 @@ function mismatch(name: string, talos: string, kubernetes: string, found: readon
   return {
     code: "kubernetes_version",
     severity: "error",
-    message: `${name}: Talos ${talos} does not run Kubernetes ${kubernetes}${supported}`,
+    message: `${name}: Talos ${talos} does not support Kubernetes ${kubernetes}${supported}`,
     evidence: found.map((component) => `${component.name}: ${component.version}`),
     hint: "Upgrade Kubernetes and Talos in steps that both support.",
   };

@@ -124,7 +124,7 @@ function textsOf(value: unknown): Readonly<Record<string, string>> {
 }
 
 function isFalse(check: HealthCheck, wrong: readonly string[], total: number): GateFinding {
-  const message = `The ${checkTitle(check)} doesn't pass${total === 1 ? "" : ` for ${wrong.length} of ${total} objects`}`;
+  const message = `The ${checkTitle(check)} is failing${total === 1 ? "" : ` for ${wrong.length} of ${total} objects`}`;
   return refuse("check_false", message, [check.expr, ...wrong]);
 }
 
@@ -165,6 +165,6 @@ export function skippedChecks(checks: readonly unknown[]): readonly GateFinding[
 
 /** Reports a check Job for a command that only reads. A check that didn't run hasn't passed. */
 export function describeUnrunJob({ file }: JobSetting): GateFinding {
-  const message = `The check Job ${file} wasn't run, because only an operation creates Jobs`;
+  const message = `The check Job ${file} wasn't run, because Jobs only run during an operation`;
   return { code: "check_not_run", severity: "warning", message, evidence: [] };
 }

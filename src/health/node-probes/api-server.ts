@@ -8,7 +8,7 @@ const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
   schedulers: () => ({ user: "system:kube-scheduler", path: "/api/v1/pods" }),
 };
 
-export const noRoute: Outcome = { state: "unknown", whyUntested: "the runner got no usable answer on port 6443" };
+export const noRoute: Outcome = { state: "unknown", whyUntested: "the runner can't reach port 6443" };
 
 export const apiClients: Probe = {
   topic: "the node's own API server",
@@ -37,7 +37,7 @@ const failedRequest: Outcome = {
 /** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
 export const kubeletRoute: Probe = {
   topic: "access to the kubelet",
-  seen: "The API server reaches the node's kubelet, as `kubectl logs` needs it",
+  seen: "The API server reaches the node's kubelet, as `kubectl logs` requires",
   isSlow: true,
   use: "health",
   describeProbeFailure: () => "the API server cannot reach its kubelet",

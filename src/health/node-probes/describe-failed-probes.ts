@@ -49,7 +49,7 @@ function findUntested(results: readonly { name: string; tested: readonly ProbeRe
   const untested = results.flatMap(({ name, tested }) => describeUntested(tested).map((text) => ({ name, text })));
   return [...Map.groupBy(untested, ({ text }) => text)].map(([text, alike]) => {
     const names = alike.map(({ name }) => name);
-    const message = `Not tested on ${shortList(names, 3)}: ${text}`;
+    const message = `Probes skipped on ${shortList(names, 3)}: ${text}`;
     return { code: "probe_not_run", severity: "warning", message, evidence: [] };
   });
 }

@@ -9,7 +9,7 @@ import { type Probe, type ProbeSource, toOutcome } from "./probe.ts";
 
 export const names: Probe = {
   topic: "nameservers",
-  seen: "A nameserver answers the node",
+  seen: "The node can reach a nameserver",
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,
@@ -22,7 +22,7 @@ const maxRegistries = 5;
 /** Its subject is a repository that the node uses, because registries refuse to say anything about other ones. */
 export const registries: Probe = {
   topic: "registries",
-  seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
+  seen: `The node can reach the registries of its pods through its mirrors (up to ${maxRegistries})`,
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,
@@ -85,11 +85,11 @@ const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), us
  */
 export const time: Probe = {
   topic: "time servers",
-  seen: "One of its time servers answers the node",
+  seen: "The node can reach at least one of its time servers",
   needsOtherHost: true,
   use: "health",
   onlyWarns: true,
-  describeProbeFailure: () => "none of its time servers answers",
+  describeProbeFailure: () => "none of its time servers is reachable",
   test: async (source) => {
     const { node, nodes, signal } = source;
     const [[sync], [status]] = await Promise.all([
@@ -98,7 +98,7 @@ export const time: Probe = {
     ]);
     const servers = status?.spec.timeServers ?? [];
     if (servers.length === 0 || sync?.spec.syncDisabled) return { state: "works" };
-    if (status?.spec.useNTS) return { state: "works", whyUntested: "Talos has no call that asks a server with NTS" };
+    if (status?.spec.useNTS) return { state: "works", whyUntested: "Talos has no API for querying an NTS server" };
 
     const answers = await Promise.all(servers.map((server) => nodes.reachesTimeServer(node, server, { signal })));
     return toOutcome(answers.includes(true));

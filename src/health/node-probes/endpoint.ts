@@ -13,14 +13,14 @@ const onControlPlane = ({ node }: ProbeSource) => (node.role === "controlplane" 
 
 export const endpoint: Probe = {
   topic: "the cluster's endpoint",
-  seen: "The cluster's endpoint answers the runner",
+  seen: "The runner can reach the cluster's endpoint",
   needsOtherHost: true,
   isShared: true,
   use: "health",
   onlyWarns: true,
   consents: ["control-plane", "identity", "network"],
   subjects: onControlPlane,
-  describeProbeFailure: () => "the cluster's endpoint doesn't answer",
+  describeProbeFailure: () => "the cluster's endpoint is unreachable",
   test: async ({ kubernetes, signal }) => {
     const answer = await kubernetes.reachesEndpoint({ signal });
     if (answer === "unresolved") return { state: "unknown", whyUntested: "the runner can't resolve its name" };
@@ -34,8 +34,7 @@ export const virtualIpLink: Probe = {
   seen: "The link of each virtual IP exists and is up, so that the node could hold it",
   use: "always",
   subjects: onControlPlane,
-  describeProbeFailure: () =>
-    "it can't hold the virtual IP, because the link that its config names for it is missing or down",
+  describeProbeFailure: () => "it can't hold the virtual IP, because the configured link is missing or down",
   test: async (source) => {
     const wanted = await readVirtualIps(source);
     if (wanted.length === 0) return { state: "works" };

@@ -25,7 +25,7 @@ export const podStart: Probe = {
   use: "change",
   isSlow: true,
   podChecks: () => [],
-  describeProbeFailure: () => "a new pod doesn't start there",
+  describeProbeFailure: () => "new pods don't start",
   test: async (_source, _subject, runPod) => startOutcomes[(await runPod()).result.kind],
 };
 
@@ -38,7 +38,7 @@ export const podNetwork: Probe = {
   seen: "A new pod reaches a pod on another node, by its address",
   use: "change",
   isSlow: true,
-  describeProbeFailure: () => "a new pod there can't reach the pods on other nodes",
+  describeProbeFailure: () => "new pods can't reach pods on other nodes",
   podChecks: podEgress.podChecks,
   test: async (source, subject, runPod) => {
     const outcome = await podEgress.test(source, subject, runPod);
@@ -66,7 +66,7 @@ export const clusterNames: Probe = {
   seen: "A new pod resolves `kubernetes.default`",
   use: "change",
   isSlow: true,
-  describeProbeFailure: () => "a new pod there can't resolve the names of Services",
+  describeProbeFailure: () => "new pods can't resolve Service names",
   ...inTestPod(
     ({ farDns, suspectDns }) => ["service", ...toChecks("dns", [...farDns, ...suspectDns])],
     ([resolves, ...reaches], { ownDns, farDns, suspectDns }) => {
@@ -88,7 +88,7 @@ export const outsideNames: Probe = {
   use: "change",
   isSlow: true,
   needsOtherHost: true,
-  describeProbeFailure: () => "a new pod there can't resolve names outside the cluster",
+  describeProbeFailure: () => "new pods can't resolve names outside the cluster",
   ...inTestPod(
     ({ ownDns, farDns }) => toChecks("upstream", [...ownDns, ...farDns]),
     (passed, { ownDns, farDns }) => {
@@ -109,7 +109,7 @@ export const searchList: Probe = {
   isSlow: true,
   needsOtherHost: true,
   describeProbeFailure: () =>
-    "a new pod there can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
+    "new pods can't resolve names through its search domains, which all have to answer unknown names with NXDOMAIN",
   ...inTestPod(
     () => ["search", "wildcard"],
     ([isRight, isWrong]) => {

@@ -25,7 +25,7 @@ export const daemonSets: Probe = {
     const [pod] = findFailedDaemons(pods, (one) => isSteady(one, source.steadySince));
     if (pod === undefined) return { state: "works" };
 
-    const otherCause = subjectOf(pod) === subject ? undefined : "and has just got a new version";
+    const otherCause = subjectOf(pod) === subject ? undefined : "and was just updated";
     return { state: "fails", since: pod.readyChangedAt, pod, otherCause };
   },
 };
@@ -56,7 +56,7 @@ export const resources: Probe = {
   seen: conditionTypes.ResourcesAvailable.holds,
   use: "change",
   isSlow: true,
-  describeProbeFailure: () => "it is short of disk, memory or processes",
+  describeProbeFailure: () => "it is low on disk, memory or processes",
   test: async ({ node, facts, reading }) => {
     if (reading.kind !== "read") return { state: "unknown" };
 

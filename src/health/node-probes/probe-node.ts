@@ -77,7 +77,7 @@ export function runProbes(source: ProbeSource, probeTargets: readonly ProbeTarge
 function toMissingAnswer(error: unknown): Outcome {
   if (!(error instanceof UserError) || error.code === "lock_held") throw error;
   if (error.code !== "credential_invalid") return { state: "unknown" };
-  return { state: "unknown", whyUntested: "the talosconfig lacks the permission" };
+  return { state: "unknown", whyUntested: "the talosconfig doesn't have the required permission" };
 }
 
 async function runPod(source: ProbeSource, probeTargets: readonly ProbeTarget[]): Promise<PodRun> {
@@ -93,5 +93,5 @@ async function runPod(source: ProbeSource, probeTargets: readonly ProbeTarget[])
 /** Completes "The node is unhealthy: …" for a probe that fails, or may fail. */
 export function describeProbeFailure({ probe, subject, state, text }: ProbeResult): string {
   const failure = probe.describeProbeFailure(subject);
-  return text ?? (state === "unknown" ? `no answer rules out that ${failure}` : failure);
+  return text ?? (state === "unknown" ? `the probe was inconclusive, so it is possible that ${failure}` : failure);
 }

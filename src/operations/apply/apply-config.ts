@@ -82,7 +82,7 @@ function summarize(
   if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
   if (mode === "try")
-    return `${what}, in try mode: kept if the node stays healthy, else reverted after ${revertAfterSeconds} seconds plus the stabilization time`;
+    return `${what}, in try mode: kept if the node stays healthy, otherwise rolled back after ${revertAfterSeconds} seconds plus the stabilization time`;
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
 }
 
@@ -108,7 +108,9 @@ async function dryRun(context: NodeContext, { config }: ConfigChange) {
   return context.step("check", async (detail) => {
     const ask = () => ports.nodeControl.apply(node, { config, mode: "auto", dryRun: true }, { signal });
     const { resolved } = await retryNode(ask, context);
-    detail(resolved === "reboot" ? "the node says that it needs a reboot" : "the node says that no reboot is needed");
+    detail(
+      resolved === "reboot" ? "the node reports that it needs a reboot" : "the node reports that no reboot is needed",
+    );
     return resolved;
   });
 }

@@ -98,7 +98,7 @@ async function sendTry(
     // After the end of the try, the old config wouldn't prove anything.
     const seconds = (endsAt - context.clock.now()) / 1000;
     if ((await poll(() => compareActive(context, config), context, seconds)) === "different") throw error;
-    return ["the node didn't answer"];
+    return ["the node didn't respond"];
   }
 }
 

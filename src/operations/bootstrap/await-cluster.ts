@@ -46,7 +46,7 @@ export async function awaitCluster(check: Check, context: StageContext, options:
 
     const { isMet, text } = check(observation);
     last = text;
-    context.detail(isMet && seconds > 0 ? `${text}; has to stay so for ${seconds} s` : text);
+    context.detail(isMet && seconds > 0 ? `${text}; must remain stable for ${seconds} s` : text);
     return isMet ? undefined : text;
   };
 
@@ -62,7 +62,7 @@ async function findStuck(nodes: readonly ObservedNode[], context: StageContext):
   const bare = unread.filter((_, index) => machines[index]?.kind === "maintenance");
   if (bare.length > 0) {
     return {
-      message: `Cannot go on without a config for ${describeNodes(bare, () => "in maintenance mode")}`,
+      message: `Cannot continue without a config for ${describeNodes(bare, () => "in maintenance mode")}`,
       hint: `Run \`bootstrap --confirm ${context.cluster.name}\` to get a new plan with these machines. If one has installed Talos already, remove its ISO and restart it first.`,
     };
   }
@@ -72,7 +72,7 @@ async function findStuck(nodes: readonly ObservedNode[], context: StageContext):
   );
   const hint =
     "Check the addresses and the talosconfig. If a machine has another cluster's config, wipe it from the ISO.";
-  return refusals === "" ? undefined : { message: `Cannot sign in to ${refusals}`, hint };
+  return refusals === "" ? undefined : { message: `Cannot authenticate to ${refusals}`, hint };
 }
 
 /** Lists nodes by state: `m01, m02: Ready; m03: not registered`. Nodes without a state aren't listed. */

@@ -7,7 +7,7 @@ import type { Stage, StageSource } from "./stage.ts";
 
 /** Plans the stage `kubeconfig`. Without a file, it only waits for the Kubernetes API. */
 export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
-  const unsaved = "the Kubernetes API answers; to get a kubeconfig, run talos-chatops kubeconfig";
+  const unsaved = "the Kubernetes API is available; to get a kubeconfig, run talos-chatops kubeconfig";
   return {
     summary: file ? `save an admin's kubeconfig in ${file.path}` : "wait for the Kubernetes API",
     digestText: "",

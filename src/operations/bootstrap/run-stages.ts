@@ -37,7 +37,7 @@ export async function runStages(stages: readonly SelectedStage[], execution: Exe
     if (kubeconfig) await runUnlessDone(kubeconfig, execution);
     return { state: "succeeded" };
   } catch (error) {
-    return execution.signal.aborted ? cancelled("Cancelled in the middle of a stage") : fail(error, execution);
+    return execution.signal.aborted ? cancelled("Canceled in the middle of a stage") : fail(error, execution);
   }
 }
 
@@ -70,7 +70,7 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
 
 /** Runs a stage within its timeout. The error for a timeout quotes the last progress text. */
 async function runInTime({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
-  let lastDetail = "no answer yet";
+  let lastDetail = "no response yet";
   let deadline: AbortSignal | undefined;
   let running: Promise<string> | undefined;
   const detail = (text: string) => {

@@ -142,6 +142,6 @@ async function queueForLock(
   const seconds = Math.min(maxQueueSeconds, (ports.timeLimitSeconds ?? Infinity) / 2);
   return poll(attempt, { clock, signal }, seconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
-    throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });
+    throw new UserError("Canceled while waiting for the cluster lock", { code: "cancelled", cause });
   });
 }

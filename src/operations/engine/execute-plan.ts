@@ -347,7 +347,7 @@ async function changeNodes(
 function lostAgain({ nodes }: OperationRecord): UserError {
   const current = nodes.find(({ phase, attempt }) => phase.kind === "changing" && attempt);
   const step = current ? `the step ${current.attempt?.step} on ${current.name}` : "the same step";
-  return new UserError(`The runner was lost twice at ${step}, so the change itself may be the cause`, {
+  return new UserError(`The workflow run was interrupted twice at ${step}, so the change itself may be the cause`, {
     code: "node_failed",
     hint: "Check the runner, and the cluster with `status`. To try again, run `continue`.",
   });
@@ -418,7 +418,7 @@ function noNextRun(pause: Reason, { message, hint }: UserError): Reason {
   const resume = "Run `continue` to resume the operation.";
   return {
     code: noNextRunCode,
-    message: `${pause.message}, and no run continues it. ${message}`,
+    message: `${pause.message}, and no workflow run will resume it. ${message}`,
     hint: hint === undefined ? resume : `${hint} ${resume}`,
   };
 }

@@ -36,14 +36,15 @@ export function describeGivenUp({ id, nodes, carryover, rounds = [] }: Operation
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const tried = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
 
-  const sentences = [`Operation ${id} is given up, and no longer blocks other commands`];
-  if (behind.length > 0) sentences.push(`It hasn't finished ${shortList(behind, 4)}`);
+  const sentences = [`Operation ${id} was aborted and no longer blocks other commands`];
+  if (behind.length > 0) sentences.push(`It didn't finish on ${shortList(behind, 4)}`);
   if (cordoned.length > 0) {
     sentences.push(
-      `The cordon stays on ${shortList(cordoned, 4)}. When a node is healthy again, \`sync\` uncordons it`,
+      `${shortList(cordoned, 4)} will stay cordoned. Run \`sync\` to uncordon each node once it is healthy`,
     );
   }
-  if (tried.length > 0) sentences.push(`Talos restores the previous config of ${shortList(tried, 4)} by itself`);
+  if (tried.length > 0)
+    sentences.push(`Talos will automatically restore the previous config of ${shortList(tried, 4)}`);
   if (carryover.afterJobsDue) sentences.push("The final Jobs haven't run, so the next operation runs them");
   return sentences.join(". ");
 }

@@ -28,7 +28,7 @@ export async function recordBadChanges(
     else await addAffectedNodes(lock, execution);
     return result;
   } catch (error) {
-    const note = "The cluster couldn't be told which nodes keep the change, so `status` won't name them";
+    const note = "Failed to record which nodes still have the change, so `status` won't list them";
     const reason = result.reason && { ...result.reason, message: `${result.reason.message}. ${note}` };
     return { ...result, reason, bug: result.bug ?? bugOf(error, execution.signal) };
   }

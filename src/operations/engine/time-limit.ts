@@ -12,7 +12,7 @@ import type { TimeLimit } from "./planning/operation-spec.ts";
 const timeIsUp: Reason = {
   code: timeLimitCode,
   message: "Paused before the job's time limit",
-  hint: "A new run continues under the same approval. To stop the operation, run `abort`. If no new run starts, run `continue`.",
+  hint: "A new run will resume the operation under the same approval. To stop the operation, run `abort`. If no new run starts, run `continue`.",
 };
 
 /**

@@ -70,9 +70,9 @@ async function stopOperation(lock: ClusterLock, requester: string, options: Abor
 
   const { name, identity } = after.holder;
   if (isRequested && identity === before.holder.identity) {
-    return `${name} received the abort and stops after the current nodes`;
+    return `Aborting. The operation started by ${name} will stop when the nodes in progress are finished`;
   }
-  throw notConfirmed(`${name} has acquired the lock`);
+  throw notConfirmed(`${name} acquired the lock`);
 }
 
 /** Gives up the journal of a lock that no operation holds. */
@@ -85,7 +85,7 @@ async function abortIdle(
   if (record === undefined) throw nothingToAbort(state, options);
 
   const { signal, clock, onCancel } = options;
-  if (!(await giveUp(lock, record.id, requester, { signal }))) throw notConfirmed("another operation has run");
+  if (!(await giveUp(lock, record.id, requester, { signal }))) throw notConfirmed("another operation ran");
   if (!isStopped(record)) await onCancel?.(record);
   return describeGivenUp(record, clock.now());
 }
@@ -94,7 +94,7 @@ function nothingToAbort(state: LockState, { suspends }: AbortOptions): UserError
   const code = "nothing_to_continue";
   if (state.kind === "operation") {
     const hint = "Run `unlock` to release the lock.";
-    return new UserError(`No process received the abort: ${state.holder.name} has stopped renewing the lock`, {
+    return new UserError(`No process received the abort: ${state.holder.name} stopped renewing the lock`, {
       code,
       hint,
     });

@@ -65,7 +65,7 @@ async function awaitMember(context: StepContext, detail: Detail): Promise<EtcdFa
 
   const facts = await poll(attempt, context, limits.rebootSeconds);
   if (facts !== undefined) return facts;
-  throw new UserError(`etcd on ${node.name} isn't back after its defragmentation: ${problem}`, {
+  throw new UserError(`etcd on ${node.name} didn't recover after defragmentation: ${problem}`, {
     code: "node_timeout",
     hint: `Read its log: \`talosctl -n ${node.address} logs etcd\`. Run \`<command>\` when the member is healthy.`,
   });

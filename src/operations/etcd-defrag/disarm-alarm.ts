@@ -22,7 +22,7 @@ export async function disarmAlarm(execution: Execution): Promise<void> {
 
     if (await watchFor(findAlarm, execution, cluster.operations.stabilizationSeconds)) throw stillFull();
     await awaitHealthy(execution, detail);
-    detail("the NOSPACE alarm is off");
+    detail("the NOSPACE alarm is cleared");
   });
 }
 

@@ -48,5 +48,5 @@ function gateSource({ nodes }: ClusterObservation): readonly GateFinding[] {
   if (code !== "etcd_quorum_lost") return [outage];
 
   const hint = "Copy the database file instead: `talosctl copy /var/lib/etcd/member/snap/db .`";
-  return [{ ...outage, message: `${message}, and no member can give a snapshot`, hint }];
+  return [{ ...outage, message: `${message}, and no member can provide a snapshot`, hint }];
 }

@@ -96,7 +96,7 @@ export function reasonOf(error: unknown, signal: AbortSignal): Reason {
   }
 
   if (!signal.aborted) return { code: "bug", message: "Internal error. See the log for details" };
-  return { code: "cancelled", message: "Cancelled in the middle of a step", hint: "Run `continue` to resume." };
+  return { code: "cancelled", message: "Canceled in the middle of a step", hint: "Run `continue` to resume." };
 }
 
 /** Returns the reason for an error as `reasonOf` does, but turns an outage into a reason to pause. */
@@ -153,7 +153,7 @@ export function checkStop({ stop, signal, journal }: Execution, pause?: Reason):
   const by = journal.abortedBy();
   if (by === undefined && !stop.aborted && !signal.aborted) return undefined;
 
-  const stopped = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current nodes`;
+  const stopped = by === undefined ? "Stopped before the next node" : `Aborted by ${by}`;
   const message = pause?.code === waitingCode ? `${stopped}. ${pause.message}` : stopped;
   return { state: "cancelled", reason: { code: "cancelled", message, by } };
 }

@@ -298,7 +298,7 @@ function whoAborted(held: HeldLock | undefined): string | undefined {
 }
 
 function unfinished({ id, command }: OperationRecord): UserError {
-  return new UserError(`Kubernetes answers again, and the operation ${id} (${command}) is unfinished`, {
+  return new UserError(`Kubernetes is reachable again, and the operation ${id} (${command}) is unfinished`, {
     code: "gate_refused",
     hint: "Run `continue` to finish it, or run `<command>` to take over.",
   });

@@ -16,7 +16,7 @@ export function gateJoin(observation: ClusterObservation, node: Node, replaces: 
   const outage = findEtcdOutage(nodes);
   if (outage !== undefined) return [outage];
   if (kubernetes.kind === "problem") {
-    const message = `Cannot check whether ${node.name} still runs: the Kubernetes API doesn't answer`;
+    const message = `Cannot check whether ${node.name} still runs: the Kubernetes API is unreachable`;
     return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message] }];
   }
 
@@ -45,7 +45,7 @@ export function gateOldMachine(observation: ClusterObservation, node: Node): rea
     const hint = repair
       ? `${repair} To replace the machine instead, power it off first.`
       : `Power the old machine off. If this is the new machine, run \`join ${name}\`.`;
-    return [{ ...finding, message: `${name} still answers at ${address}`, hint }];
+    return [{ ...finding, message: `${name} is still reachable at ${address}`, hint }];
   }
 
   if (oldNodeObject(observation, node)?.ready !== true) return [];
@@ -92,6 +92,6 @@ function gateOtherMembers(observation: ClusterObservation, node: Node): readonly
   if (evidence.length === 0) return [];
 
   const message = `etcd may not accept ${node.name} while another member is unhealthy`;
-  const hint = "Repair or replace that member next. Then both join.";
+  const hint = "Repair or replace that member next. Then both nodes can join.";
   return [{ code: "etcd_degraded", severity: "warning", message, evidence, hint }];
 }

@@ -64,7 +64,7 @@ function planWait(observed: ObservedNode, observation: ClusterObservation): Reco
   const { node } = observed;
   const isReady = findKubernetesNode(observed, observation.kubernetes)?.ready === true;
   const unchanged = isReady && (node.role === "worker" || whyUnhealthy(observed) === undefined);
-  const summary = unchanged ? "has joined already" : "has its config, and has yet to join";
+  const summary = unchanged ? "has already joined" : "has its config, but hasn't joined yet";
   const outage = findEtcdOutage(observation.nodes);
 
   return {

@@ -72,7 +72,7 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
   const own = open && isScheduled(journal) && isFor(journal?.approval, open) ? journal : undefined;
   const nodes = own?.nodes.map((entry) => ({ name: entry.name, state: nodeStateOf(entry, own) })) ?? [];
   if (open && isAborted(open.at, state.abortedAt))
-    return tell(open, { kind: "cancelled", reason: "It was aborted", nodes });
+    return tell(open, { kind: "cancelled", reason: "The sync was aborted", nodes });
   // Its run was cancelled or killed before it could report.
   if (own && isStopped(own)) return tell(open, { kind: stateOf(own) === "failed" ? "failed" : "cancelled", nodes });
 
@@ -87,7 +87,7 @@ async function decideNew(context: SyncContext, known?: OperationPlan): Promise<S
   const { cluster, open, sha, stored } = context;
   if (!open && (cluster.onMerge !== "sync" || stored?.applied?.syncedCommit === sha)) return idle(nothingWaits);
 
-  if (!open && context.suspendedAt !== undefined) return idle("No sync starts by itself since an abort");
+  if (!open && context.suspendedAt !== undefined) return idle("Automatic sync is suspended after an abort");
 
   const hold = open && context.suspendedAt === undefined ? await findHold(context) : undefined;
   if (hold !== undefined) return tell(open, { kind: "held", reason: hold });
@@ -178,7 +178,7 @@ async function findApproval(
 ): Promise<JournalApproval | string> {
   const { cluster, open, recent, startedAt } = context;
   if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
-  if (applied === undefined) return "No control plane node has given the key that signs an approval";
+  if (applied === undefined) return "Cannot read the approval signing key from any control plane node";
 
   const reason = whyPlanAsks(plan, conflicts);
   if (reason !== undefined) return reason;
@@ -265,7 +265,7 @@ async function decideUnfinished(journal: SignedJournal, context: SyncContext): P
 
 function awaitWindow(journal: OperationRecord, push: Push | undefined, { cluster, ports }: SyncContext) {
   if (pauseReasonOf(journal) !== "outside_window" || isWindowOpen(cluster.windows, ports.clock.now())) return undefined;
-  return tell(push, { kind: "waiting", reason: `Operation ${journal.id} waits for the next maintenance window` });
+  return tell(push, { kind: "waiting", reason: `Operation ${journal.id} is waiting for the next maintenance window` });
 }
 
 function resume(

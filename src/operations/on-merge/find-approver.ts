@@ -24,7 +24,7 @@ export async function findApprover(merge: Push & { readonly pull: MergedPull }, 
   const sync = recordedCommand({ command: "sync" });
   const permitted = await keep([by, ...reviewers], (person) => branch.history.mayRun(person, sync));
   const [requester] = permitted;
-  if (requester === undefined) return `${by.login} has no permission to run sync`;
+  if (requester === undefined) return `${by.login} doesn't have permission to run sync`;
 
   const consenting = pull.isAutoMerge ? reviewers : [by, ...reviewers];
   const approver = await findReviewer(pull, { consenting, permitted }, branch);
@@ -62,11 +62,11 @@ async function findReviewer(
   );
   const approver = independent[0] ?? candidates.find(isSeconded);
   if (approver) return approver;
-  return `${candidates[0]?.login} may have pushed to the branch, so a second person had to approve or merge it too`;
+  return `${candidates[0]?.login} may have pushed to the branch, so a second user had to approve or merge it too`;
 }
 
 function nameApprover({ approvals, environment }: Cluster): string {
-  return approvals.change === "comment" ? "person with permission" : `reviewer of ${environment}`;
+  return approvals.change === "comment" ? "user with permission" : `reviewer of ${environment}`;
 }
 
 async function keep(people: readonly Identity[], test: (person: Identity) => Promise<boolean>) {

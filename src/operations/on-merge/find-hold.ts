@@ -14,7 +14,7 @@ export async function findHold(
   for (const name of cluster.after ?? []) {
     const report = await context.readReport(name, soakMs);
     const reason = report && isCurrent(report, sha, ports.clock.now()) ? findHoldReason(report, soakMs) : noReport;
-    if (reason !== undefined) return `${cluster.name} waits for ${name}, which ${reason}`;
+    if (reason !== undefined) return `${cluster.name} is waiting for ${name}, which ${reason}`;
   }
   return undefined;
 }
@@ -35,5 +35,5 @@ function findHoldReason(report: FleetReport, soakMs: number): string | undefined
   if (report.kind === "confirmed" && report.at >= end) return undefined;
 
   const minute = new Date(Math.ceil(end / 60_000) * 60_000).toISOString().slice(0, 16).replace("T", " ");
-  return `has to stay healthy with this commit until ${minute} UTC`;
+  return `must stay healthy with this commit until ${minute} UTC`;
 }

@@ -36,17 +36,17 @@ function describeCause(cause: Conflict["cause"], conflicts: readonly Conflict[],
   const changes = nameChanges(conflicts, plan);
   switch (cause) {
     case "by_hand":
-      return `The sync would undo a change by hand to ${changes}. To keep that change, commit it`;
+      return `The sync would overwrite a manual change to ${changes}. To keep that change, commit it`;
     case "failed":
       // These are the nodes that lack the change, and most of them have never got it.
-      return `An operation with this change of ${nameFields(conflicts, plan)} has failed before`;
+      return `This change to ${nameFields(conflicts, plan)} has failed before`;
     case "no_record":
-      return `There is no record yet of ${changes}, so the sync could undo a change by hand`;
+      return `There is no record yet of ${changes}, so the sync could overwrite a manual change`;
     case "not_from_git":
-      return `No commit has changed ${changes}. Either a secret has changed in its store, or a command has applied another branch`;
+      return `No commit changed ${changes}. Either a secret changed in its store, or a command applied another branch`;
     case "trial": {
       const pulls = shortList([...new Set(conflicts.map(({ trial }) => `#${trial?.pullRequest}`))], 3);
-      return `The sync would undo what ${pulls} has set: ${changes}. To keep that change, merge it`;
+      return `The sync would overwrite a change applied from ${pulls}: ${changes}. To keep that change, merge it`;
     }
     default:
       return cause satisfies never;

@@ -85,7 +85,7 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
     isUnattended: true,
     approvalFor: ({ configs }) => withDesired(origin, configs),
     onEarlierAbort(abortedAt) {
-      if (isAborted(origin.at, abortedAt)) throw new UserError("It was aborted", { code: "cancelled" });
+      if (isAborted(origin.at, abortedAt)) throw new UserError("The sync was aborted", { code: "cancelled" });
     },
     async reasonToPause() {
       if (hold !== undefined) return { code: "held", message: hold, hint: "Each scheduled run checks again." };
@@ -101,7 +101,7 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
 
   // After another operation, the decision is out of date. A later run decides again.
   const refuseToQueue = async () => {
-    throw new UserError("Another operation has started first", { code: "lock_held" });
+    throw new UserError("Another operation started first", { code: "lock_held" });
   };
   return { ...ports, onQueued: refuseToQueue, onDequeued: refuseToQueue };
 }
@@ -120,7 +120,7 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
 
     const push = await findPush({ ...branch, sha });
     if (push === undefined || push.id === (await findPush(branch))?.id) return undefined;
-    return { code: "superseded", message: `The default branch has got ${nameOf(push)} in the meantime`, hint };
+    return { code: "superseded", message: `The default branch received ${nameOf(push)} in the meantime`, hint };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { code: "superseded", message: "Cannot read the default branch", hint: "Run `continue`." };
@@ -156,7 +156,7 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
 
   // A push with the same desired state has no comment of its own yet, and the pause can last for days.
   if (end.reason?.code === waitingCode && open && !isFor(origin, open)) {
-    await history.notify(open, { kind: "waiting", reason: `An earlier sync has paused. ${end.reason.message}` });
+    await history.notify(open, { kind: "waiting", reason: `An earlier sync is paused. ${end.reason.message}` });
   }
 
   // The operation has started the next run itself.
@@ -208,7 +208,7 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
  */
 export async function cancelOpenPush(requester: string, branch: StoredBranch): Promise<string | undefined> {
   const { open: push } = await readPushes(branch);
-  if (push) await report(push, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
+  if (push) await report(push, { kind: "cancelled", reason: `${requester} aborted the sync`, nodes: [] }, branch);
   return push && nameOf(push);
 }
 

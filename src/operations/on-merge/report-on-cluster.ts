@@ -30,7 +30,7 @@ type Examination = Obstacle | { readonly kind: "healthy"; readonly desiredStateH
 const busy = (reason: string): Obstacle => ({ kind: "busy", reason });
 const broken = (reason: string): Obstacle => ({ kind: "broken", reason });
 const held = (reason: string): SoakStatus => ({ kind: "held", reason });
-const failedSync = broken("has failed to sync this commit");
+const failedSync = broken("failed to sync this commit");
 
 /** Reports on the cluster, and starts or ends its soak. Until a soak is `soakMs` old, no node or secret is read. */
 export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<FleetReport> {
@@ -100,8 +100,8 @@ function checkLastOperation(record: OperationRecord, push: Push | undefined, { c
   const awaitsCheckJobs = checkJobsOf(cluster).some(guardsAll) && record.nodes.some(baselineOf);
   if (awaitsCheckJobs) return broken("has a change that its check Jobs haven't passed");
   const awaitsApps = record.carryover.evictedApps.length > 0 && record.status.kind !== "discarded";
-  if (awaitsApps) return broken("has apps that aren't ready again since a drain");
-  return record.carryover.afterJobsDue ? broken("has yet to run its Jobs after an operation") : undefined;
+  if (awaitsApps) return broken("has apps that haven't recovered from a drain");
+  return record.carryover.afterJobsDue ? broken("hasn't run the final Jobs of an operation yet") : undefined;
 }
 
 const approvalOfFailedSync = (record: OperationRecord | undefined) =>
@@ -123,7 +123,7 @@ async function checkHealth({ observation }: OperationPlan, ignored: readonly str
   // Healthy control plane nodes don't prove that the commit is safe for workers.
   const workers = observation.nodes.filter(({ node }) => node.role === "worker");
   const lacksWorkers = workers.length > 0 && workers.every(({ node }) => ignored.includes(node.name));
-  return lacksWorkers ? broken("has left out all its workers") : undefined;
+  return lacksWorkers ? broken("skipped all its workers") : undefined;
 }
 
 function compareWithGit(plan: OperationPlan, ignored: readonly string[], record?: OperationRecord): Examination {

@@ -19,7 +19,7 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
   const { cluster, history, stored } = context;
   const { pull } = push;
   const signer = openSigner(plan.configs);
-  if (!pull || !signer) return "It was pushed without a pull request, so no reviewer has seen a plan";
+  if (!pull || !signer) return "The commit was pushed without a pull request, so no reviewer has seen a plan";
 
   const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: pull.headSha };
   const receipts = (await history.listPlans(pull)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
@@ -29,7 +29,7 @@ export async function verifyMerge(push: Push, plan: OperationPlan, context: Sync
 
   const matching = timely.filter(({ matches }) => matches);
   const last = matching.at(-1);
-  if (last === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";
+  if (last === undefined) return "The configs, secrets, images or nodes on the default branch differ from the plan";
 
   const changes = compareFields(plan.configs, signer.sign).flatMap(({ node, fields }) =>
     fields.filter(isChange).map(({ name }) => ({ node: node.name, field: name })),

@@ -111,7 +111,7 @@ const volumeSchema = z.object({
 
 async function describeVolumes({ observation, access, revision }: RecoverySource): Promise<readonly string[]> {
   if (observation.kubernetes.kind !== "read")
-    return ["Deletes all PersistentVolumes. They can't be listed, because Kubernetes doesn't answer."];
+    return ["Deletes all PersistentVolumes. They can't be listed, because Kubernetes is unreachable."];
 
   const found = await access.kubernetes.resources({ apiVersion: "v1", kind: "PersistentVolume" }, revision.context);
   const volumes = found.map((object) => {

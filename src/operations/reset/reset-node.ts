@@ -106,7 +106,7 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
 }
 
 function membersUnknown({ name }: Node): UserError {
-  return new UserError(`Cannot tell whether ${name} has left etcd: no member answers`, {
+  return new UserError(`Cannot determine whether ${name} has left etcd: no member is reachable`, {
     code: "unreachable",
     hint: "Run `continue` when `etcd status` lists the members again.",
   });
@@ -114,8 +114,8 @@ function membersUnknown({ name }: Node): UserError {
 
 function checkRequest({ name }: Node, { partitions }: ResetRequest): void {
   if (partitions.length > 0 && partitions.every((label) => label !== "")) return;
-  throw new UserError(`Cannot reset ${name}: no partition is named, and that would wipe the whole disk`, {
+  throw new UserError(`Cannot reset ${name}: no partition is specified, which would wipe the whole disk`, {
     code: "operation_refused",
-    hint: "Name the partitions: STATE, EPHEMERAL.",
+    hint: "Specify the partitions: STATE, EPHEMERAL.",
   });
 }

@@ -99,7 +99,7 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
     read.map((observed) => findEtcdStart([observed], access.machines, revision.context)),
   );
   const evidence = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
-  const message = "Cannot tell which nodes have etcd data";
+  const message = "Cannot determine which nodes have etcd data";
   const finding: GateFinding = {
     code: "etcd_unreadable",
     severity: "error",
@@ -143,7 +143,7 @@ function describeDataLoss(
   const time = signed && takenAt ? `${takenAt.slice(0, 16).replace("T", " ")} UTC, the time` : "the state";
 
   return [
-    `All Kubernetes objects go back to ${time} of ${name}.`,
+    `All Kubernetes objects are restored to ${time} of ${name}.`,
     onEphemeral &&
       `Wipes EPHEMERAL on ${onEphemeral}, with the pods' local data: host paths, local volumes and container images.`,
     names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,

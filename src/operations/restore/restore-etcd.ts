@@ -56,11 +56,11 @@ export async function restoreEtcd(plan: RestorePlan, execution: Execution): Prom
 /** Refuses a restore while etcd works. Any sign of a quorum counts. */
 export function gateRestore({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
   const evidence = nodes.filter(seesQuorum).map(({ node }) => `etcd works on ${node.name}`);
-  if (kubernetes.kind === "read" && !nodes.some(etcdOf)) evidence.push("the Kubernetes API answers");
+  if (kubernetes.kind === "read" && !nodes.some(etcdOf)) evidence.push("the Kubernetes API is available");
   if (evidence.length === 0) return [];
 
   const hint =
-    "Use `replace` for a dead node. Going back to a snapshot anyway needs a reset of the cluster, which deletes the data on all nodes. After an interrupted restore, run `status`: the other nodes join by themselves.";
+    "Use `replace` for a dead node. Restoring a snapshot anyway requires a reset of the cluster, which deletes the data on all nodes. After an interrupted restore, run `status`: the other nodes join automatically.";
   return [
     { code: "etcd_has_quorum", severity: "error", message: "Cannot restore while etcd has a quorum", evidence, hint },
   ];
@@ -93,7 +93,7 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
   const mayRecover = survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd);
   if (mayRecover) {
     await progress.step(undefined, "check", (detail) => {
-      detail(`giving etcd ${electionSeconds} seconds to recover by itself`);
+      detail(`waiting ${electionSeconds} seconds for etcd to recover`);
       return clock.sleep(electionSeconds * 1000, signal);
     });
   }
@@ -138,7 +138,7 @@ async function waitUntilEmpty(context: WaitContext, step: "install" | "reboot"):
   await waitFor(context, step, async (observed) => {
     const { reading } = observed;
     if (reading.kind === "maintenance") return "it is in maintenance mode";
-    if (reading.kind !== "read") return "it does not answer";
+    if (reading.kind !== "read") return "it is unreachable";
     if (isSameBoot(context, reading.facts.bootTime)) return "it is shutting down";
 
     const start = await findEtcdStart([observed], ports.machines, context);
@@ -169,7 +169,7 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
     );
     if (isSent) return detail(snapshot.name);
 
-    const hint = "Run `etcd status`, and find out who else works on the cluster.";
+    const hint = "Run `etcd status`, and find out who else is working on the cluster.";
     throw new UserError("The snapshot was not restored: etcd was started in the meantime", {
       code: "gate_refused",
       hint,
@@ -189,7 +189,7 @@ function waitForApi(context: WaitContext): Promise<void> {
     if (problem !== undefined) return problem;
 
     const { kind } = await context.ports.probes.kubernetes.observe({ signal: context.signal, podsOn: [] });
-    return kind === "read" ? undefined : "etcd is restored, but the Kubernetes API does not answer";
+    return kind === "read" ? undefined : "etcd is restored, but the Kubernetes API is unreachable";
   });
 }
 
@@ -203,7 +203,8 @@ function waitFor(
 
   return context.step(step, async (detail) => {
     const problem = await waitWhile(check, context, setupSeconds(context), detail);
-    if (problem === undefined) return detail(step === "verify" ? "etcd and Kubernetes answer" : "waits for etcd");
+    if (problem === undefined)
+      return detail(step === "verify" ? "etcd and Kubernetes are available" : "waits for etcd");
     throw new UserError(`${node.name} isn't ready after ${setupSeconds(context)} seconds: ${problem}`, {
       code: "node_timeout",
       hint: runAgain,

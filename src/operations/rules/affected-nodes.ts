@@ -74,7 +74,7 @@ export function summarizeAffectedNodes(failures: Failures, scope: RolloutScope):
   const undone = [...scope.nodes.values()].filter(isUndone).map(({ name }) => name);
   const left = findAffectedNodes(failures, scope).map(({ name }) => name);
   return [
-    ...(undone.length > 0 ? [`The change was also taken off ${undone.join(", ")}`] : []),
-    ...(left.length > 0 ? [`The change is still on ${left.join(", ")}`] : []),
+    ...(undone.length > 0 ? [`The change was also rolled back on ${undone.join(", ")}`] : []),
+    ...(left.length > 0 ? [`The change is still applied to ${left.join(", ")}`] : []),
   ];
 }

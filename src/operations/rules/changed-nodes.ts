@@ -45,7 +45,7 @@ function listVerified(scope: RolloutScope): readonly RolloutNode[] {
 
 /** Says that a node has failed after it was verified. */
 export function describeLate(name: string, symptom: string | undefined): string {
-  return `${name} has failed since it was changed: ${symptom}`;
+  return `${name} became unhealthy after the change: ${symptom}`;
 }
 
 /** Waits for each verified node that doesn't answer. It may just have been switched off. */
@@ -93,11 +93,11 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
   const { name, entry, observed } = node;
   if (!isSettled(observed.reading)) {
     // A revert needs a node that takes writes.
-    const message = `${name} has rebooted by itself, and hasn't finished its boot`;
+    const message = `${name} rebooted unexpectedly and is still booting`;
     return waitOrPause([{ obstacle: "no_answer", message }], scope, now);
   }
 
-  const text = `it has rebooted by itself${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;
+  const text = `it rebooted unexpectedly${entry.verified?.hasRestarted ? " twice" : ", as an earlier node did"}`;
   const hint = "If the change makes nodes crash, revert its commit and run `sync`. Otherwise run `continue`.";
   const failure = { code: "node_failed", message: describeLate(name, text), hint, action: "watch" } as const;
   return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };

@@ -91,14 +91,14 @@ export function awaitChecks(
 
 function cannotRun({ nodes }: RolloutScope): Wait {
   const drained = [...nodes.values()].find(({ isDrained }) => isDrained);
-  const cause = drained ? `${drained.name} is drained` : "the Kubernetes API doesn't answer";
+  const cause = drained ? `${drained.name} is drained` : "the Kubernetes API is unreachable";
   const message = `Cannot run the checks while ${cause}`;
   return { obstacle: "no_answer", message };
 }
 
 /** Turns a failing check into a wait for its timeout. */
 export function toWait({ check, finding, seconds, log }: FailedCheck): Wait {
-  const accept = "To go on without the checks, run `<command> --allow failing-checks`.";
+  const accept = "To proceed without the checks, run `<command> --allow failing-checks`.";
   const advice = finding.hint ?? "If the check only needs more time, raise its `timeout`.";
   return {
     obstacle: obstacleOf(finding) ?? "check_unreadable",

@@ -34,9 +34,9 @@ function toWarning(failed: readonly FailedCheck[]): GateFinding {
   return {
     code: "check_still_false",
     severity: "warning",
-    message: `${plural(failed.length, "check")} didn't pass after the last node. ${messages.join(". ")}`,
+    message: `${plural(failed.length, "check")} failed after the last node was updated. ${messages.join(". ")}`,
     // The first line is the expression.
     evidence: failed.flatMap(({ finding }) => finding.evidence.slice(1)),
-    hint: "Find out why. If a commit is the cause, revert it and run `sync`. If that needs a reboot, run `sync --allow failing-checks`.",
+    hint: "Investigate the failure. If a commit is the cause, revert it and run `sync`. If that needs a reboot, run `sync --allow failing-checks`.",
   };
 }

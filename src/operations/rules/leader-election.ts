@@ -116,10 +116,11 @@ export function evaluateLeaderTest(
     seconds,
   });
 
-  if (endedTerms >= maxEndedTerms) return { regression: toRegression("stops each time that it leads", 0) };
+  if (endedTerms >= maxEndedTerms) return { regression: toRegression("stops whenever it becomes the leader", 0) };
   // Further elections would only put the working instances into back-off.
   const isLeftFree = term !== undefined && term.idleLooks * lookSeconds >= freeAfterSeconds(term);
-  if (isLeftFree) return { regression: toRegression("doesn't lead although no other instance does", 0) };
+  if (isLeftFree)
+    return { regression: toRegression("doesn't become the leader, although there is no other leader", 0) };
   if (term?.isOwn && (term.aliveAt ?? 0) - term.seenAt >= leadSeconds * 1000) return {};
 
   const needsElection = term?.isOwn === false && term.aliveAt !== undefined;
@@ -127,5 +128,8 @@ export function evaluateLeaderTest(
     return { regression: toRegression(`hasn't won any of ${elections} elections`, 0) };
   }
   const count = elections === 0 ? "" : ` (election ${elections})`;
-  return { regression: toRegression(`has yet to lead${count}`, limits.settings.restartSeconds), needsElection };
+  return {
+    regression: toRegression(`hasn't become the leader yet${count}`, limits.settings.restartSeconds),
+    needsElection,
+  };
 }

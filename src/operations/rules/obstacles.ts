@@ -46,7 +46,7 @@ const table = {
     consent: "no-effect",
   },
   not_in_effect: {
-    seen: "What runs on a node doesn't follow its new config",
+    seen: "A node's new config doesn't take effect",
     meaning: "harm",
     consent: "no-effect",
   },
@@ -56,15 +56,15 @@ const table = {
     consent: "no-effect",
   },
   locked_out: {
-    seen: "A node with a new config accepts no new connection",
+    seen: "A node with a new config doesn't accept new connections",
     meaning: "harm",
   },
   node_lost: {
-    seen: "A node doesn't come back from its change",
+    seen: "A node doesn't come back after a change",
     meaning: "harm",
   },
   nodes_crash: {
-    seen: "For the second time, a changed node that isn't under `mayBeOff` has rebooted by itself. A power cut counts once",
+    seen: "For the second time, a changed node that isn't under `mayBeOff` rebooted unexpectedly. A power cut counts once",
     meaning: "harm",
   },
   rolled_back: {
@@ -77,12 +77,12 @@ const table = {
     consent: "failing-checks",
   },
   broken_elsewhere: {
-    seen: "A changed node fails a probe for what may be another cause, such as one that other nodes fail too, or another node breaks while a config is in try mode",
+    seen: "A changed node fails a probe for a possibly unrelated reason (for example, other nodes fail it too), or another node breaks while a config is in try mode",
     meaning: "not-yet",
     limit: "restartTimeout",
   },
   controller_backing_off: {
-    seen: "A controller has failed with the previous config, and Talos has yet to start it again",
+    seen: "A controller failed with the previous config, and Talos hasn't restarted it yet",
     meaning: "not-yet",
   },
   check_false: {
@@ -92,13 +92,13 @@ const table = {
     codes: ["check_false", "check_matches_nothing"],
   },
   apps_missing: {
-    seen: "An app that was ready before a drain isn't ready again on any node",
+    seen: "An app that was ready before a drain hasn't recovered on any node",
     meaning: "not-yet",
     limit: "rebootTimeout",
     codes: ["apps_missing"],
   },
   drain_blocked: {
-    seen: "A pod or a volume can't leave the node",
+    seen: "A pod can't be evicted, or a volume can't be detached",
     meaning: "not-yet",
     codes: ["drain_blocked"],
   },
@@ -122,7 +122,7 @@ const table = {
     codes: ["etcd_lag", "etcd_learner", "etcd_members_differ"],
   },
   other_upgrader: {
-    seen: "tuppr or system-upgrade-controller is at work on a node",
+    seen: "tuppr or system-upgrade-controller is running an upgrade on a node",
     meaning: "not-yet",
     limit: "rebootTimeout",
     codes: ["upgrader_at_work"],
@@ -142,7 +142,7 @@ const table = {
     refusesStart: "command",
   },
   damaged: {
-    seen: "A node is unhealthy in a way that this operation hasn't caused, and a config could pass that on",
+    seen: "A node is unhealthy in a way that this operation hasn't caused, and a config could spread the problem",
     meaning: "not-yet",
     limit: "rebootTimeout",
     consent: "unhealthy-nodes",
@@ -156,7 +156,7 @@ const table = {
     codes: ["check_error", "check_not_run"],
   },
   no_answer: {
-    seen: "A node, etcd or the Kubernetes API doesn't answer",
+    seen: "A node, etcd or the Kubernetes API is unreachable",
     meaning: "not-yet",
     limit: "rebootTimeout",
     codes: [

@@ -56,7 +56,7 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
   const own = nodes.find((node) => endsRunner(node) && !state.failures.has(node.name));
   if (own === undefined) return { kind: "start", actions: nodes.map(toRevert) };
 
-  const message = `Cannot finish the revert of ${own.name}: the runner is on that node`;
+  const message = `Cannot finish the rollback of ${own.name}: the runner is on that node`;
   const hint = "Run `continue` from another node, or from outside the cluster.";
   return { kind: "blame", nodes: [own.name], failure: { code: "canary_not_reverted", message, hint } };
 }
@@ -140,6 +140,6 @@ function afterCheck(reason: Reason, stillFailing: string | undefined): Reason {
       hint: "Fix or revert the change, then run `<command>`. If the check only needed more time, raise its `timeout`.",
     };
   }
-  const message = `${reason.message}. The revert hasn't helped: ${stillFailing}`;
+  const message = `${reason.message}. The rollback didn't help: ${stillFailing}`;
   return { ...reason, message, hint: `Find out why the check fails. ${revertHint}` };
 }

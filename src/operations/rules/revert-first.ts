@@ -23,7 +23,7 @@ export function reopenDeferred(scope: RolloutScope): Decision | undefined {
 }
 
 const guardHint =
-  "The revert waits, because its next reboot could put data at risk. If the change itself keeps the check false, and your storage can do without another node, run `<command> --allow failing-checks`.";
+  "The rollback is waiting, because its next reboot could put data at risk. If the change itself makes the check fail, and your storage can tolerate losing another node, run `<command> --allow failing-checks`.";
 
 /**
  * Lists what a revert waits for before it takes a working node down.

@@ -151,7 +151,7 @@ function readStatus(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: nu
 
   const mayLackKubernetes = plan.intent.consents.withoutLock || (priority === "repair" && isApiDown(state.cluster));
   const lacksKubernetes = state.cluster.kubernetes.kind !== "read" && !mayLackKubernetes;
-  if (lacksKubernetes) return waitForAnswer("The Kubernetes API doesn't answer");
+  if (lacksKubernetes) return waitForAnswer("The Kubernetes API is unreachable");
 
   const { reading } = observed;
   if (entry.attempt?.disruption !== undefined) {
@@ -183,11 +183,11 @@ function awaitBoot(
 
   const hasTime =
     bootSecondsLeft(entry.attempt?.disruption, plan.settings, now) > 0 || now - state.startedAt < resumeSeconds * 1000;
-  if (hasTime) return waitForAnswer(`${name} hasn't finished its boot`, undefined, Number.POSITIVE_INFINITY);
+  if (hasTime) return waitForAnswer(`${name} is still booting`, undefined, Number.POSITIVE_INFINITY);
   if (reading.kind === "read") return undefined;
 
   const why = reading.kind === "problem" ? reading.problem.message : "it is in maintenance mode";
-  const hint = "Check the node's console. Run `continue` when it is up.";
+  const hint = "Check the node's console. Run `continue` when the node is back.";
   return { kind: "refuse", reason: { code: "node_timeout", message: `Cannot resume on ${name}: ${why}`, hint } };
 }
 

@@ -24,8 +24,8 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
 
   const seconds = secondsOf(overdue, scope);
   const limit = hasLasted(overdue.message, seconds, scope, now)
-    ? `The limit for this wait is ${formatLimit(seconds)}`
-    : `The reason for the wait keeps changing, and the wait hasn't ended in ${formatLimit(maxLimits * seconds)}`;
+    ? `Timed out after ${formatLimit(seconds)}`
+    : `The status kept changing, and the wait timed out after ${formatLimit(maxLimits * seconds)}`;
   return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
 }
 
@@ -35,7 +35,7 @@ function blameLatest(wait: Wait, scope: RolloutScope): Decision {
   const reason = { code: "node_failed", message: describeWait(wait), hint: wait.hint };
   if (nodes.length === 0) return { kind: "stop", reason, failed: new Map() };
 
-  const message = `${reason.message} since the change of ${nodes.join(", ")}`;
+  const message = `${reason.message} after the change to ${nodes.join(", ")}`;
   const hint = `${revertHint} Otherwise run \`continue\` when the check passes.`;
   return { kind: "blame", nodes, failure: { ...reason, message, hint, symptoms: [{ kind: "check", text: message }] } };
 }
@@ -96,7 +96,7 @@ function pauseOrStop(reason: Reason, cordoned: readonly RolloutNode[], code: Err
   return { kind: "stop", reason: failure, failed: new Map(cordoned.map(({ name }) => [name, failure])) };
 }
 
-/** Describes a wait in one line: `The check "Ceph" doesn't pass (store: status.ceph.health is HEALTH_WARN)`. */
+/** Describes a wait in one line: `The check "Ceph" is failing (store: status.ceph.health is HEALTH_WARN)`. */
 export function describeWait({ message, evidence }: Wait): string {
   return evidence === undefined ? message : `${message} (${evidence})`;
 }

@@ -46,7 +46,7 @@ export async function findInvalidReason(
 export function describeInvalidReason(invalidReason: InvalidReason, { requester }: JournalApproval): string {
   const texts: Readonly<Record<InvalidReason, string>> = {
     aborted: "The operation was aborted after its approval",
-    expired: `The approval has expired after ${approvalDays} days`,
+    expired: `The approval expired after ${approvalDays} days`,
     rules_changed: "The settings for approvals have changed",
     on_merge_changed: "The setting `onMerge` has changed",
     push_ended: "The sync of the merge has already ended",
@@ -74,4 +74,4 @@ export function rulesOf({ approvals, environment = "" }: ApprovalFacts["cluster"
 
 /** What an abort means for a cluster with `onMerge: sync`. The last sentence has no period. */
 export const suspensionText =
-  "While the nodes differ from Git, nothing syncs by itself, not even a later commit. To go on, revert what you don't want, then run `sync`";
+  "Automatic sync is suspended while the nodes differ from Git, even for later commits. To resume it, revert any unwanted commits, then run `sync`";

@@ -61,7 +61,7 @@ export function describeBadChanges(
 /** Says that a node keeps a bad change, and how to get it off. */
 export function describeAffectedNode(name: string, failedOn: string | undefined): Problem {
   return {
-    message: `${name} still has the change that has failed on ${failedOn}`,
+    message: `${name} still has the change that failed on ${failedOn}`,
     hint: "Revert the commit, then run `sync`.",
   };
 }

@@ -23,7 +23,7 @@ export function pendingReboot(
 /** Says that a revert isn't in effect, and how to finish it. */
 export function describePendingReboot(name: string, { reason }: PendingReboot): Required<Problem> {
   return {
-    message: `The revert of ${name} isn't in effect yet. ${reason}`,
-    hint: `Run \`reboot ${name}\` to finish the revert.`,
+    message: `The rollback of ${name} isn't in effect yet. ${reason}`,
+    hint: `Run \`reboot ${name}\` to finish the rollback.`,
   };
 }

@@ -4,9 +4,9 @@ import { shortList } from "../../shared/plain-text.ts";
 import { hasActivated } from "./node-attempt.ts";
 import { type NodeRecord, type OperationRecord, openChangeOf, unverifiedBaseline } from "./operation-record.ts";
 
-export const revertHint = "If a commit has caused this, revert it and run `sync`.";
+export const revertHint = "If a commit caused this, revert it and run `sync`.";
 
-export const missingAppsHint = `${revertHint} To go on without these apps, run \`abort\` and then \`<command>\`.`;
+export const missingAppsHint = `${revertHint} To proceed without these apps, run \`abort\` and then \`<command>\`.`;
 
 /** Adds the advice to a hint that doesn't mention a revert, if a node of the journal has an unverified change. */
 export function withRevertHint(
@@ -17,7 +17,7 @@ export function withRevertHint(
   const isRevert = record?.rounds ? record.rounds[0]?.isRevert : Boolean(record?.nodesToRevert.length);
   const mayBeCause =
     !isRevert && Boolean(record?.changedValues.hashes.length) && record?.nodes.some(hasActiveUnverifiedChange);
-  return mayBeCause && !/revert/i.test(hint ?? "") ? [hint, advice].filter(Boolean).join(" ") : hint;
+  return mayBeCause && !/revert|the rollback/i.test(hint ?? "") ? [hint, advice].filter(Boolean).join(" ") : hint;
 }
 
 function hasActiveUnverifiedChange(entry: NodeRecord): boolean {
@@ -28,7 +28,7 @@ function hasActiveUnverifiedChange(entry: NodeRecord): boolean {
 
 /** Says how a change comes off the nodes that the operation couldn't revert. A push can have several commits. */
 export function gitRevertHint(names: readonly string[], { revision }: Pick<OperationRecord, "revision">): string {
-  const advice = `To take the change off ${shortList(names, 10)}, revert it in Git and run \`sync\`.`;
+  const advice = `To roll back the change on ${shortList(names, 10)}, revert it in Git and run \`sync\`.`;
   if (revision === "working-tree") return advice;
-  return `${advice} If the operation's commit has made the change, use \`git revert ${revision.slice(0, 7)}\`.`;
+  return `${advice} If the operation's commit introduced the change, use \`git revert ${revision.slice(0, 7)}\`.`;
 }

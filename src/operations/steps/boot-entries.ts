@@ -64,7 +64,7 @@ export async function awaitInstaller(context: StepContext, before: NodeFacts, pe
   const { node, ports, clock, signal } = context;
   const isInstalled = pending.state === "installed";
   await context.write("install", async (detail) => {
-    detail(isInstalled ? `${pending.version} is installed already` : "an earlier install has an unknown result");
+    detail(isInstalled ? `${pending.version} is already installed` : "an earlier install has an unknown result");
     const remainingMs = Math.min(installerMs, pending.startedAt + installerMs - clock.now());
     if (!isInstalled && remainingMs > 0) await clock.sleep(remainingMs, signal);
 

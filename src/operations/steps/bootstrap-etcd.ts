@@ -59,7 +59,7 @@ export async function bootstrapEtcd(
   const problem = await waitWhile(attempt, execution, execution.cluster.operations.rebootSeconds, detail);
   if (problem === undefined) return isSent;
 
-  const hint = "All control plane nodes must answer and wait for etcd. Fix that, then run `<command>`.";
+  const hint = "All control plane nodes must be reachable and waiting for etcd. Fix the problem, then run `<command>`.";
   throw new UserError(`etcd was not bootstrapped: ${problem}`, { code: "node_timeout", hint });
 }
 
@@ -76,7 +76,7 @@ async function confirmStart(execution: Execution): Promise<EtcdStart> {
   const start = await observeStart(execution);
   if (start.kind !== "waiting" || kubernetes.kind !== "read") return start;
 
-  throw new UserError("etcd was not bootstrapped: the Kubernetes API answers, so other machines run etcd", {
+  throw new UserError("etcd was not bootstrapped: the Kubernetes API is available, so other machines run etcd", {
     code: "gate_refused",
     hint: "Add all control plane nodes to the repository, or power the old ones off.",
   });

@@ -154,9 +154,9 @@ async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | unde
 }
 
 function leaderUnknown(name: string): UserError {
-  return new UserError(`Cannot check whether ${name} leads etcd: it doesn't answer`, {
+  return new UserError(`Cannot check whether ${name} leads etcd: the node is unreachable`, {
     code: "unreachable",
-    hint: "Run `continue` when it answers again.",
+    hint: "Run `continue` when the node is reachable again.",
   });
 }
 

@@ -187,19 +187,19 @@ async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<V
       if (!isOutage || drain.clock.now() >= deadline(drain)) throw error;
     }
 
-    report("Kubernetes does not answer", drain);
+    report("Kubernetes is unreachable", drain);
     await sleep(backOff.firstMs, drain);
   }
 }
 
 const terminationHint =
-  "Find out why they don't terminate with `kubectl describe pod`, or raise `operations.drainTimeout`. " +
-  "To go on without waiting for terminating pods whose grace period has ended, run `continue`.";
+  "Find out why the pods aren't terminating with `kubectl describe pod`, or raise `operations.drainTimeout`. " +
+  "To proceed without waiting for terminating pods whose grace period has ended, run `continue`.";
 
 function timedOut(blocked: readonly LeavingPod[], pods: readonly KubernetesPod[], drain: Drain): UserError {
   const { nodeName, seconds, budgets = [], exclude } = drain;
   const left = nextToLeave(entriesOf(drain), budgets).map(describeLeaving);
-  const message = `Cannot drain ${nodeName}, because no pod has left for ${seconds} s: ${left.join("; ")}`;
+  const message = `Cannot drain ${nodeName}: ${left.join("; ")} (no progress for ${seconds} s)`;
 
   const blockedPods = blocked.map(({ pod }) => pod);
   const hint = blocked.length > 0 ? adviseOnBlocked(blockedPods, { pods, budgets, exclude }) : terminationHint;

@@ -66,7 +66,7 @@ async function gateConfig(
     {
       ...refusal(node, `its other boot entry ${entry}, which can't read its config`),
       evidence: errors.map(({ message }) => message),
-      hint: "Give the node a config that the older Talos can read, then run `<command>`.",
+      hint: "Apply a config that the older Talos can read, then run `<command>`.",
     },
   ];
 }

@@ -8,7 +8,7 @@ import { mustStillPass } from "../rules/attribute-regressions.ts";
 /** Notes the probes that couldn't run, unless a consent has turned them off. */
 export function noteUntested(probeTargets: readonly ProbeResult[], { progress, intent }: Execution): void {
   const wanted = probeTargets.filter((one) => mustStillPass(one, intent.consents));
-  for (const text of describeUntested(wanted)) progress.note(`Not tested on every node: ${text}.`);
+  for (const text of describeUntested(wanted)) progress.note(`Probes skipped on one or more nodes: ${text}.`);
 }
 
 /** Notes the probes that won't run after a change, because the node hasn't passed them before. The test pod has its own notes. */
@@ -26,5 +26,7 @@ export function noteLeftOut(
 }
 
 function whyLeftOut({ state }: ProbeResult): string {
-  return state === "fails" ? "the test failed even without the change" : "there was no answer before the change";
+  return state === "fails"
+    ? "the probe was already failing before the change"
+    : "the probe was inconclusive before the change";
 }

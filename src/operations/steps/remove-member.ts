@@ -77,7 +77,7 @@ async function readMembers(context: WaitContext): Promise<readonly EtcdMember[] 
 }
 
 function noPeer({ name }: Node): UserError {
-  return new UserError(`Cannot tell whether ${name} left etcd: no other member answers`, {
+  return new UserError(`Cannot determine whether ${name} left etcd: no other member is reachable`, {
     code: "operation_refused",
     hint: `Run \`etcd status\`. If ${name} is still a member, remove it with talosctl etcd remove-member.`,
   });

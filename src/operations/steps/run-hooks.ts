@@ -35,7 +35,7 @@ export async function runBeforeJobs(execution: Execution): Promise<void> {
       throw new UserError(describe(job, result), {
         code: result.kind === "failed" ? "job_failed" : waitingCode,
         log: formatLog(job, result),
-        hint: "Fix the cause, then run `continue`. To go on without hooks, run `<command> --allow no-hooks`.",
+        hint: "Fix the cause, then run `continue`. To proceed without hooks, run `<command> --allow no-hooks`.",
       });
     }
     passedJobs.add(job);
@@ -57,7 +57,7 @@ export async function runAfterJobs(result: ExecutionResult, execution: Execution
     } catch (error) {
       bug ??= bugOf(error, signal);
       const cause = signal.aborted ? "" : ` (${reasonOf(error, signal).message})`;
-      failures.push({ message: describe(job, { text: `has yet to run${cause}` }) });
+      failures.push({ message: describe(job, { text: `hasn't run yet${cause}` }) });
     }
   }
 

@@ -144,7 +144,7 @@ async function toJobResult(
       return { kind: "unknown", text: `hasn't started ${inTime}${reason ? ` (${reason})` : ""}`, log: [] };
     }
     case "gone":
-      return { kind: "unknown", text: `has no result (something else has deleted ${jobTitle(copy)})`, log: [] };
+      return { kind: "unknown", text: `has no result (something else deleted ${jobTitle(copy)})`, log: [] };
   }
 }
 
@@ -173,7 +173,7 @@ async function redact(all: readonly string[], { ports, signal }: Execution): Pro
   if (lines.length === 0) return [];
 
   const text = await ports.redactJobText(lines, { signal });
-  if (text.kind === "withheld") return [`not shown, because ${text.node} doesn't answer and its secrets are unknown`];
+  if (text.kind === "withheld") return [`not shown, because ${text.node} is unreachable and its secrets are unknown`];
   return text.lines.map((line) => line.slice(0, maxLineLength));
 }
 

@@ -62,7 +62,7 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
   const reading = await poll(inspect, execution, answerSeconds);
   if (reading?.kind === "maintenance" && identityOf(reading.machine) === identityOf(machine)) return;
 
-  const why = reading === undefined ? "no longer answers" : "or its disks have changed since the plan";
+  const why = reading === undefined ? "is no longer reachable" : "or its disks have changed since the plan";
   throw new UserError(`Cannot set up ${node.name}: the machine at ${machine.endpoint} ${why}`, {
     code: reading === undefined ? "unreachable" : "plan_changed",
     hint: "Run `<command>`, and check the new plan.",

@@ -38,7 +38,7 @@ async function saveFromFirst(
   detail: Detail,
 ) {
   const retry: Retry = (call) => retryOutage(call, { clock, signal });
-  let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
+  let failure = new UserError("Cannot take a snapshot: no etcd member is reachable", {
     code: "operation_refused",
     hint: "Run `etcd status`.",
   });

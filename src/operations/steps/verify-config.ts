@@ -85,10 +85,10 @@ export async function compareActive({ node, ports, signal }: StepContext, config
 
 /** Creates the error for a node that doesn't answer when its config is verified. */
 export function configUnknown({ node }: StepContext): UserError {
-  return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node doesn't answer`, {
+  return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node is unreachable`, {
     node,
-    symptoms: [{ kind: "silent", text: "it does not answer" }],
+    symptoms: [{ kind: "silent", text: "it is unreachable" }],
     code: "unreachable",
-    hint: "Check the node's console. Run `diff` when it answers again.",
+    hint: "Check the node's console. Run `diff` when the node is reachable again.",
   });
 }

@@ -15,7 +15,7 @@ export interface EffectSample {
   readonly mismatches: readonly Mismatch[];
 }
 
-export const lockedOut: Symptom = { kind: "locked-out", text: "it accepts no new connection from this runner" };
+export const lockedOut: Symptom = { kind: "locked-out", text: "it doesn't accept new connections from this runner" };
 
 /**
  * Lists what keeps a node's config from being in effect, and wasn't there before its change.

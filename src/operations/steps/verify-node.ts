@@ -45,7 +45,7 @@ const podStatusSeconds = 15;
 const unusableApi: Symptom = {
   kind: "static-pod",
   name: "kube-apiserver",
-  text: "kube-apiserver runs, but no longer answers requests",
+  text: "kube-apiserver is running, but no longer responds to requests",
 };
 
 const podsUnknown: Symptom = {
@@ -136,7 +136,7 @@ function watchForCrashLoop(): (symptoms: readonly Symptom[]) => Symptom | undefi
     // A pod with a new manifest counts from zero.
     if (first?.name !== only.name || only.restarts < (first?.restarts ?? 0)) first = only;
     const crashes = only.restarts - (first?.restarts ?? 0);
-    return crashes >= maxCrashes ? { ...only, text: `${only.name} exits at each start` } : undefined;
+    return crashes >= maxCrashes ? { ...only, text: `${only.name} is crash-looping` } : undefined;
   };
 }
 
@@ -176,17 +176,17 @@ function introduce(name: string, symptom: Symptom | undefined) {
   if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
   if (symptom?.kind === "ability")
     return {
-      lead: `${name} no longer does what it did before its change`,
+      lead: `${name} is degraded after the change`,
       hint: `${revertHint} ${intendedRegressionHint}`,
     };
   if (symptom?.kind === "elsewhere") return { lead: `Cannot verify ${name}`, hint: elsewhereHint };
   return { lead: `${name} is unhealthy`, hint: unhealthyHint };
 }
 
-export const intendedRegressionHint = "If the loss is intended, run `<command> --allow no-effect`.";
+export const intendedRegressionHint = "If this is intended, run `<command> --allow no-effect`.";
 
 export const elsewhereHint =
-  "Run `continue` when that works again. To go on without it, run `<command> --allow no-effect`. If a commit has caused it, revert the commit and run `sync`.";
+  "Run `continue` when the problem is resolved. To proceed anyway, run `<command> --allow no-effect`. If a commit caused it, revert the commit and run `sync`.";
 
 /**
  * How many times `restartTimeout` a try lasts if it restarts Kubernetes components.
@@ -209,7 +209,7 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
   const seconds = watchSeconds(node, limits);
   const stableAt = clock.now() + seconds * 1000;
   const findPending = trackRegressions(context, stableAt, options, detail);
-  if (seconds > 0) detail(`has to stay healthy for ${seconds} s`);
+  if (seconds > 0) detail(`must stay healthy for ${seconds} s`);
 
   for (let { facts } = first; ; ) {
     const [pending] = await findPending(facts);
@@ -356,7 +356,7 @@ function findNewIdentity(node: Node, before: Baseline | undefined, reading: Node
   }
 
   const isNewMember = etcd !== undefined && etcd.memberId !== (before.memberId ?? etcd.memberId);
-  return isNewMember ? [{ kind: "identity", text: "it has another etcd member than before" }] : [];
+  return isNewMember ? [{ kind: "identity", text: "its etcd member ID changed" }] : [];
 }
 
 function findLostExtensions(before: Baseline | undefined, reading: NodeReading): readonly Symptom[] {
@@ -364,7 +364,7 @@ function findLostExtensions(before: Baseline | undefined, reading: NodeReading):
 
   const running = reading.facts.extensions.map(({ name }) => name);
   const lost = before?.extensions?.filter((name) => !running.includes(name)) ?? [];
-  return lost.map((name) => ({ kind: "machine", text: `its new image lacks the extension ${name}` }));
+  return lost.map((name) => ({ kind: "machine", text: `its new image is missing the extension ${name}` }));
 }
 
 /**
@@ -373,7 +373,7 @@ function findLostExtensions(before: Baseline | undefined, reading: NodeReading):
  * A program that crashes can be up again by the next sample.
  */
 function findRestarts(first: NodeFacts, now: NodeFacts): readonly Symptom[] {
-  if (hasRebooted(first.bootTime, now.bootTime)) return [{ kind: "machine", text: "it has rebooted" }];
+  if (hasRebooted(first.bootTime, now.bootTime)) return [{ kind: "machine", text: "it rebooted" }];
 
   return (now.staticPods ?? [])
     .filter(({ name, restarts }) => first.staticPods?.some((pod) => pod.name === name && pod.restarts < restarts))

@@ -2,7 +2,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { StepContext } from "../execution/node-task.ts";
 import { waitWhile } from "../execution/poll.ts";
 
-const silent = "it does not answer";
+const silent = "it is unreachable";
 
 /** A machine without a config asks DHCP for an address. If that is another one, we would wait until the timeout. */
 const usualSilenceMs = 50_000;

@@ -57,11 +57,11 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
   if (isRegression(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
   throw new UnhealthyNodeError(
-    `${node.name} is not back after ${durationText(seconds * 1000)} of waiting. Last seen: ${symptoms[0]?.text}`,
+    `${node.name} didn't come back within ${durationText(seconds * 1000)}: ${symptoms[0]?.text}`,
     {
       code: "node_timeout",
       hint: symptoms.some(isMissingAnswer)
-        ? "Check the node's console. Run `continue` when it is healthy."
+        ? "Check the node's console. Run `continue` when the node is back."
         : unhealthyHint,
       limit: "rebootTimeout",
       node,
@@ -97,8 +97,8 @@ async function whyStaysAway(context: WaitContext, reading: NodeReading): Promise
   const { node, ports } = context;
   if ((await ports.machines.inspect(node, context)).kind !== "maintenance") return undefined;
   return {
-    message: `${node.name} has started without its config, and is in maintenance mode`,
-    hint: "Check the node's console. If it has started from an ISO, remove the ISO and restart it. Then run `continue`.",
+    message: `${node.name} booted without its config and is in maintenance mode`,
+    hint: "Check the node's console. If it booted from an ISO, remove the ISO and restart it. Then run `continue`.",
   };
 }
 
@@ -154,7 +154,7 @@ function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptio
   const hasTargetVersion = target.version === undefined || target.version === facts.version;
   const found = hasTargetVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
   detail(`it came back ${found}`);
-  throw new UnhealthyNodeError(`${node.name} came back ${found}: it was rolled back`, {
+  throw new UnhealthyNodeError(`${node.name} came back ${found}: Talos rolled back the upgrade`, {
     node,
     symptoms: [{ kind: "system", text: `it came back ${found}` }],
     code: "node_rolled_back",
@@ -179,7 +179,7 @@ export async function waitUntilGone(context: WaitContext): Promise<void> {
       failedReads = reading.kind === "read" ? 0 : failedReads + 1;
       if (reading.kind !== "maintenance" && failedReads < minFailedReads) return undefined;
 
-      detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer answers");
+      detail(reading.kind === "maintenance" ? "in maintenance mode" : "is no longer reachable");
       return (await isSeenGone(context, reading)) ? true : undefined;
     };
 

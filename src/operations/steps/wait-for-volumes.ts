@@ -96,6 +96,6 @@ function stillMounted(nodeName: string, note: string, { limits }: StepContext): 
     code: "drain_blocked",
     hint:
       "Check the CSI driver's pod on the node, or raise `operations.drainTimeout`. " +
-      "To go on with these volumes mounted, run `continue`. Their pods have stopped.",
+      "To proceed with these volumes mounted, run `continue`. Their pods have stopped.",
   });
 }

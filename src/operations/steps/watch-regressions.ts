@@ -34,7 +34,7 @@ interface RegressionWatch {
 }
 
 const describeNoRoom = ({ name }: Node) =>
-  `New pods weren't fully checked on ${name}, because the limit of pods (maxPods) left no room for the test pod.`;
+  `New pods weren't fully checked on ${name}, because the pod limit (maxPods) left no room for the test pod.`;
 
 /** Returns a function for each look at the node. It doesn't repeat a probe that has passed. */
 export function watchRegressions(
@@ -81,7 +81,7 @@ function keepFailure(current: ProbeResult, earlier: readonly ProbeResult[]): Pro
   if (current.state !== "no-room" || failure === undefined) return current;
   // A pod that the kubelet has rejected got past the API server.
   if (failure.isByApiServer) return current;
-  return { ...failure, otherCause: "and its limit of pods (maxPods) leaves no room for another test pod" };
+  return { ...failure, otherCause: "and its pod limit (maxPods) leaves no room for another test pod" };
 }
 
 const maxPauseMs = 30_000;

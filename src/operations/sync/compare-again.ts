@@ -44,7 +44,7 @@ async function requireMatch({ goals, hasInactiveChanges }: SyncGoals, execution:
   }
 
   if (drifts.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
-  const scope = absent.length === 0 ? "" : ", apart from the workers that were left out";
+  const scope = absent.length === 0 ? "" : ", apart from the skipped workers";
   return `${hasInactiveChanges ? "the configs match, but not all changes are active yet" : "the nodes match the repository"}${scope}`;
 }
 
@@ -54,11 +54,11 @@ function findDifference(drift: NodeDrift, withKubernetes: boolean): string | und
   const pending = pendingInstall(facts);
 
   if (target !== undefined && !runsTarget(facts, target))
-    return `${name} runs another image, with Talos ${facts.version}`;
+    return `${name} runs a different image, with Talos ${facts.version}`;
   if (target !== undefined && pending !== undefined) return describePending(name, pending);
-  if (documents.length > 0) return `${name} has another config`;
-  if (replacesStaged(drift)) return `${name} has another config on disk`;
-  return withKubernetes && hasOtherKubernetes(drift) ? `${name} has another Kubernetes version` : undefined;
+  if (documents.length > 0) return `${name} has a different config`;
+  if (replacesStaged(drift)) return `${name} has a different config on disk`;
+  return withKubernetes && hasOtherKubernetes(drift) ? `${name} has a different Kubernetes version` : undefined;
 }
 
 function hasOtherKubernetes({ desired, config }: NodeDrift): boolean {

@@ -136,10 +136,10 @@ export function gateWindow({ windows }: Cluster, now: number) {
   const next = nextWindow(windows, now);
   if (next === undefined) return undefined;
 
-  const message = `Reboots and Kubernetes upgrades wait for the next maintenance window: ${next.text}`;
+  const message = `Reboots and Kubernetes upgrades will wait for the next maintenance window: ${next.text}`;
   return {
     code: "outside_window",
     message,
-    hint: "Config changes in the same sync may wait too. To start before that window, run `<command> --now`.",
+    hint: "Config changes in the same sync may wait too. To start immediately, run `<command> --now`.",
   } as const;
 }

@@ -277,7 +277,7 @@ function findConflict(drifts: readonly NodeDrift[], versions: readonly string[])
     return {
       code: "kubernetes_version",
       severity: "error",
-      message: `Talos ${facts.version} does not run Kubernetes ${version}`,
+      message: `Talos ${facts.version} does not support Kubernetes ${version}`,
       evidence: [`${desired.node.name}: Talos ${facts.version} supports 1.${range.oldest} to 1.${range.newest}`],
       hint: `Set Kubernetes 1.${nearest} or Talos 1.${talos} in the repository, then sync all nodes.`,
     };

@@ -294,8 +294,10 @@ function warnOfKeptKubernetes(drifts: readonly NodeDrift[]): GateFinding {
   return {
     code: "kubernetes_change",
     severity: "warning",
-    message: "The repository has another Kubernetes version, but these nodes keep theirs",
-    evidence: [...new Set(waiting.map((one) => `${one.component} gets the ${describeOption(one)} with the upgrade`))],
+    message: "The repository has a different Kubernetes version, but these nodes keep theirs",
+    evidence: [
+      ...new Set(waiting.map((one) => `${one.component} receives the ${describeOption(one)} with the upgrade`)),
+    ],
     hint: "Run `sync` without nodes afterwards to upgrade Kubernetes.",
   };
 }

@@ -12,8 +12,8 @@ export function desiredKubernetesVersion(nodes: readonly DesiredState[]): string
   const versions = nodes[0]?.versions;
   if (versions?.kubernetes !== undefined) return versions.kubernetes.version;
   if (versions !== undefined) {
-    const hint = "Set versions.kubernetes, or name the version, as in `upgrade-k8s v1.35.4`.";
-    throw new UserError("The settings name no Kubernetes version", { code: "version_invalid", hint });
+    const hint = "Set versions.kubernetes, or specify the version, as in `upgrade-k8s v1.35.4`.";
+    throw new UserError("The settings don't specify a Kubernetes version", { code: "version_invalid", hint });
   }
 
   const images = nodes.filter(hasConfig).flatMap((desired) =>

@@ -29,7 +29,7 @@ function gatePath(from: string, to: string, { kubernetes }: ClusterObservation):
 
   const message = `Cannot upgrade Kubernetes from ${from} to ${to}: it must be the same or the next minor version`;
   const evidence = [`lowest version of a component: ${from}`];
-  const hint = "Upgrade to each minor version in turn.";
+  const hint = "Upgrade one minor version at a time.";
   return [{ code: "kubernetes_version", severity: "error", message, evidence, hint }];
 }
 

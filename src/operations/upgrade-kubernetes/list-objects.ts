@@ -134,7 +134,7 @@ function gateProxy(
   const { change, needs } = kept;
   const message = "kube-proxy would keep its old version";
   const evidence = [`${objectTitle(change)}: ${change.detail}`];
-  const hint = `Update or delete its DaemonSet yourself${needs ? `, or run \`<command> --allow ${needs.join()}\`` : ""}.`;
+  const hint = `Update or delete its DaemonSet manually${needs ? `, or run \`<command> --allow ${needs.join()}\`` : ""}.`;
   return [{ code: "manifest_kept", severity: "error", message, evidence, hint }];
 }
 
@@ -162,7 +162,7 @@ const kindsWithData = [
   "StatefulSet",
 ];
 const dataHint =
-  "Check what they hold before you delete them yourself, because deleting some of them also deletes data.";
+  "Check what they contain before you delete them manually, because deleting some of them also deletes data.";
 
 function explainKept(consents: string | undefined): Problem {
   const command = `\`<command> --allow ${consents}\``;

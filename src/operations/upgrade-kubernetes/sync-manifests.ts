@@ -152,12 +152,12 @@ async function requireStable(workloads: readonly ManifestObject[], sync: Sync): 
   const findUnavailable = async () => {
     for (const object of workloads) {
       const status = rolloutStatus(await read(objectName(object), sync), await sync.readStranded?.());
-      if (status.kind !== "done") return `${titleOf(object)} has failed after its rollout: ${status.reason}`;
+      if (status.kind !== "done") return `${titleOf(object)} failed after its rollout: ${status.reason}`;
     }
     return undefined;
   };
 
-  sync.detail(`the workloads have to stay available for ${sync.stabilizationSeconds} s`);
+  sync.detail(`the workloads must stay available for ${sync.stabilizationSeconds} s`);
   const watch = () => watchFor(findUnavailable, sync, sync.stabilizationSeconds);
   const problem = await waitWhile(watch, sync, sync.restartSeconds, sync.detail);
   if (problem === undefined) return;

@@ -160,7 +160,7 @@ async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: Com
 
   const { ports, signal } = execution;
   const pods = await ports.kubernetesControl.podsOn(plan.kubernetesName, { signal }).catch(ignoreOutage);
-  if (pods === undefined) return "the Kubernetes API does not answer";
+  if (pods === undefined) return "the Kubernetes API is unreachable";
 
   const componentPods = pods.filter((pod) => componentOf(pod) === component);
   const current = componentPods.find(({ images, deleting }) => images[component] === image && !deleting);
@@ -179,12 +179,12 @@ async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }
   if (images.kubelet !== image) return "Talos hasn't applied the image yet";
 
   const reading = await ports.probes.nodes.observe(node, { signal });
-  if (reading.kind !== "read") return "the node does not answer";
+  if (reading.kind !== "read") return "the node is unreachable";
   const service = reading.facts.services.find(({ id }) => id === "kubelet");
   if (service?.state !== "Running" || !service.healthy) return "its service is starting";
 
   const kubernetes = await observeInKubernetes({ node, reading }, ports.probes, { signal });
-  if (kubernetes.kind === "problem") return "the Kubernetes API does not answer";
+  if (kubernetes.kind === "problem") return "the Kubernetes API is unreachable";
   const found = findKubernetesNode({ node, reading }, kubernetes);
   if (found?.kubeletVersion !== versionOf(image)) return `its node reports ${found?.kubeletVersion ?? "no version"}`;
   return found?.ready ? undefined : "its node is not Ready";

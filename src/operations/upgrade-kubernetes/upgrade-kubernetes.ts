@@ -209,7 +209,7 @@ async function verify({ plan: { to }, observation, execution }: Upgrade, reposit
   await progress.step(undefined, "verify", async (detail) => {
     const other = await waitInStages(findOtherVersion, execution, execution.cluster.operations.restartSeconds);
     const subject =
-      absent.length === 0 ? "everything runs" : "the control plane and the kubelets that weren't left out run";
+      absent.length === 0 ? "everything runs" : "the control plane and the kubelets that weren't skipped run";
     if (other === undefined) return detail(`${subject} ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
     throw new UserError(`A Kubernetes component still runs ${other}, not ${to}`, {
       code: "node_timeout",

@@ -98,7 +98,7 @@ function summarize(
   const staysWithFactory = target.schematicId !== undefined && facts?.schematicId !== undefined;
   const change = staysWithFactory ? step : `${step} (${target.image})`;
   const start = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
-  if (facts !== undefined && isStaged(facts, target)) return `${change} is installed already, ${start}`;
+  if (facts !== undefined && isStaged(facts, target)) return `${change} is already installed, ${start}`;
 
   const isRunning = facts !== undefined && runsTarget(facts, target);
   const pending = facts && pendingInstall(facts);

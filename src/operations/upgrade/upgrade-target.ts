@@ -33,7 +33,7 @@ export function upgradeTarget(
   if (target !== undefined) return target;
 
   const [reason, setting] = configs?.desired?.versions
-    ? ["the settings name no Talos version", "versions.talos"]
+    ? ["the settings don't specify a Talos version", "versions.talos"]
     : ["its config has no install image", "machine.install.image"];
   const hint = `Set ${setting}, or run \`<command> --version <version>\`.`;
   throw new UserError(`Cannot upgrade ${name}: ${reason}`, { code: "config_invalid", hint });

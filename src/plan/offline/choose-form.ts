@@ -69,7 +69,7 @@ function noteOlderForm(form: string): Note {
   return {
     code: "older_form",
     severity: "warning",
-    message: `This diff keeps the form of Talos ${form.slice(1, -2)}, because no valid config could be built in the newer form`,
-    hint: "With a topf that is built for the newer Talos, check that the patches fit its documents before you apply them.",
+    message: `This diff keeps the config format of Talos ${form.slice(1, -2)}, because no valid config could be built in the newer format`,
+    hint: "With a topf that is built for the newer Talos, check that the patches match its documents before you apply them.",
   };
 }

@@ -148,7 +148,7 @@ function mayBeHidden(change: FileChange, cluster: Cluster, built: readonly Desir
 function noteSame(change: FileChange, covered: ReadonlySet<string | undefined>): Note {
   const [file = ""] = pathsOf(change);
   const message = covered.has(file)
-    ? "Every node gets the same config as before"
+    ? "The rendered config is unchanged for every node"
     : "Only comments or formatting differ";
   return { code: "same_configs", severity: "info", message, location: { file } };
 }

@@ -138,7 +138,7 @@ function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cl
 function doubtVersion(note: Note): Note {
   if (note.severity !== "error" || !versionCodes.includes(note.code)) return note;
 
-  const hint = "This Talos version is the install image's. Check what the nodes run, and update the image.";
+  const hint = "This Talos version comes from the install image. Check what the nodes run, and update the image.";
   return { ...note, severity: "warning", hint };
 }
 

@@ -50,10 +50,10 @@ export function noteGaps(cluster: Cluster): readonly Note[] {
   if (questions.length > maxQuestions) messages.push(`Open questions not shown: ${questions.length - maxQuestions}`);
 
   const names = listUnknownNames(cluster);
-  if (names.length > 0) messages.push(`Placeholders stand for values that aren't in Git: ${listSome(names)}`);
+  if (names.length > 0) messages.push(`Placeholders are used for values that aren't in Git: ${listSome(names)}`);
 
   const unset = cluster.detected?.unset ?? [];
-  if (unset.length > 0) messages.push(`No value was found for ${listSome(unset)}, so templates see none`);
+  if (unset.length > 0) messages.push(`No value was found for ${listSome(unset)}, so templates see no value`);
   const toNotes = (code: string, texts: readonly string[] = []) =>
     texts.map((message): Note => ({ code, severity: "info", message }));
   return [...toNotes("node_moved", cluster.detected?.moves), ...toNotes("layout_gap", messages)];

@@ -27,7 +27,7 @@ describe("gateBudgets()", () => {
         severity: "warning",
         message: "PodDisruptionBudget media/web blocks the drain of talos-w01: 1 healthy, 1 needed",
         evidence: ["media/web: 0 disruptions allowed, 1 healthy, 1 needed", "media/web-1 on talos-w01"],
-        hint: "Add a replica, or allow one disruption in the budget. To delete the pod after the drain's timeout, run `<command> --drain-delete app=web`, or set `operations.drainDelete`.",
+        hint: "Add a replica, or allow one disruption in the budget. To delete the pod after the drain timeout, run `<command> --drain-delete app=web`, or set `operations.drainDelete`.",
         node: "talos-w01",
       },
     ]);

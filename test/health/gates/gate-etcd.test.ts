@@ -118,5 +118,5 @@ test("gateOperation() still counts a silent member after it has predicted a remo
 
   const messages = gateOperation(observation, intent("reset", planned)).map(({ message }) => message);
 
-  expect(messages).toContain("Without talos-m04 etcd has 2 of 4 members, its quorum is 3");
+  expect(messages).toContain("Without talos-m04, etcd would have 2 of 4 members, but quorum requires 3");
 });

@@ -19,7 +19,10 @@ describe("gateNodeHealth()", () => {
     ["stage booting", withFacts({ stage: "booting" })],
     ["Talos is not ready", withFacts({ ready: false })],
     ["kube-scheduler is absent", withFacts({ staticPods: [{ name: "kube-scheduler", state: "absent", restarts: 0 }] })],
-    ["kube-apiserver accepts no connections", { ...withFacts({ reachesApi: false }), kubernetes: silentKubernetes }],
+    [
+      "kube-apiserver isn't accepting connections",
+      { ...withFacts({ reachesApi: false }), kubernetes: silentKubernetes },
+    ],
     ["Kubernetes has no node talos-m01", cluster(noNodes)],
   ])("reports that %s", (reason, observation) => {
     expect(judge(observation)).toMatchObject([

@@ -37,7 +37,7 @@ describe("gateNode() before a downgrade", () => {
   test.each<[string, ClusterChanges, string[]?]>([
     ["Git reverts its upgrade", alone(installed(after, before, after))],
     ["the upgrade's result is unknown", alone(installed(after, before, after, { state: "started" }))],
-    ["the older version is installed already", alone(installed(after, after, before, { bootId: "2" }))],
+    ["the older version is already installed", alone(installed(after, after, before, { bootId: "2" }))],
     ["the upgrade has damaged the node", alone(upgraded), ["talos-w01"]],
     ["Talos has reverted another node", beside(installed(before, before, after))],
     ["another node was taken back", beside(installed(before, after, before))],
@@ -54,7 +54,7 @@ describe("gateNode() before a downgrade", () => {
     ["another node hasn't tried the upgrade", beside({ version: before })],
     ["another node has only staged it", beside(installed(before, before, after, { bootId: "2" }))],
     ["another node failed from another version", beside(installed("v1.13.6", "v1.13.6", after))],
-    ["another node doesn't answer", { ...alone(upgraded), readings: { "talos-w02": silent } }],
+    ["another node is unreachable", { ...alone(upgraded), readings: { "talos-w02": silent } }],
   ])("needs consent if %s", (_, changes, repairs) => {
     expect(judge("talos-w01", before, changes, repairs)).toMatchObject([{ severity: "error", consent: "downgrade" }]);
   });
@@ -87,6 +87,6 @@ test("gateKubernetesVersion() compares with Talos even if Kubernetes can't be re
   const observation = { ...observedCluster(names), kubernetes: silentKubernetes };
 
   expect(gateKubernetesVersion(observation, "v1.24.0")).toMatchObject([
-    { severity: "error", message: expect.stringMatching(/does not run Kubernetes v1.24.0, it supports 1\./) },
+    { severity: "error", message: expect.stringMatching(/does not support Kubernetes v1.24.0, it supports 1\./) },
   ]);
 });

@@ -136,7 +136,7 @@ describe("operate() apply --mode try", () => {
     scene.world.defects = ({ config }) => (text(config) === live ? [] : [{ part: "node" }]);
     const result = await scene.operate("apply m2 --mode try --for 90s");
     expect(result?.progress).toMatchObject({ state: "failed", reason: { code: "canary_failed" } });
-    expect(result?.progress.reason?.message).toContain("went back");
+    expect(result?.progress.reason?.message).toContain("was rolled back");
     expect(text(scene.world.at("m2").config)).toBe(live);
   });
 

@@ -157,7 +157,7 @@ describe("the revert", () => {
     scene.world.defects = () => [{ part: "kubelet" }];
     expect((await scene.operate("sync"))?.progress.reason).toMatchObject({
       code: "canary_not_reverted",
-      message: expect.stringContaining("w1 hasn't recovered after its revert"),
+      message: expect.stringContaining("w1 didn't recover after the rollback"),
     });
   });
 
@@ -221,13 +221,16 @@ describe("the revert after a kill", () => {
 
   it("rolls Talos back, and says that the previous config is lost", async () => {
     const { reason } = await continueAfter(syncing({}, { talos: "v1.13.9", machine: needsNoReboot }), 2);
-    expect(reason?.message).toContain("w1 went back to v1.13.8. w1 keeps the new config");
-    expect(reason?.hint).toMatch(/off w1.*git revert 0000000/);
+    expect(reason?.message).toContain("w1 was rolled back to v1.13.8. w1 keeps the new config");
+    expect(reason?.hint).toMatch(/change on w1.*git revert 0000000/);
   });
 
   it("writes nothing if a revert would need the lost config", async () => {
     const { scene, reason } = await continueAfter(syncing({}, { machine: needsReboot }), 2);
-    expect(reason).toMatchObject({ code: "canary_not_reverted", hint: expect.stringMatching(/off w1.*git revert/) });
+    expect(reason).toMatchObject({
+      code: "canary_not_reverted",
+      hint: expect.stringMatching(/change on w1.*git revert/),
+    });
     expect(changesIn(scene)).toEqual(["apply-staged w1", "reboot w1"]);
   });
 });

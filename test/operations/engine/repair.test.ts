@@ -248,7 +248,7 @@ it("a repair has the lock while it watches the first node", async () => {
   const holders = new Set<string | undefined>();
   await operate("sync", {
     onOperation: ({ nodes }) => {
-      if (nodes[0]?.steps.at(-1)?.detail?.startsWith("has to stay")) holders.add(world.lease?.process.holder.name);
+      if (nodes[0]?.steps.at(-1)?.detail?.startsWith("must stay")) holders.add(world.lease?.process.holder.name);
     },
   });
   expect([...holders]).toEqual(["laptop"]);

@@ -55,7 +55,7 @@ describe("a new schematic", () => {
 
   test.each([
     { name: "can't build it", options: { builds: false } },
-    { name: "gives it another id", options: { givenId: "b".repeat(64) } },
+    { name: "returned a different ID", options: { givenId: "b".repeat(64) } },
   ])("changes no node if the factory $name", async ({ options }) => {
     const { world, execute } = await newSchematic(options);
     expect((await execute())?.progress.reason?.code).toBe("factory_failed");

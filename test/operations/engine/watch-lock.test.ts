@@ -19,6 +19,6 @@ it.each([0, 3_600_000])("abortOperation() gives up an operation that was killed 
   await scene.operate("reboot w1", { process });
   await scene.world.time.elapse(elapsedMs);
 
-  expect(await abort(scene)).toContain("The cordon stays on w1");
+  expect(await abort(scene)).toContain("w1 will stay cordoned");
   expect(scene.world).toMatchObject({ lease: undefined, record: { status: { kind: "discarded", by: "bob" } } });
 });

@@ -108,7 +108,7 @@ describe("an etcd member doesn't count as removed", () => {
 
     const result = await operate("reset m2 --confirm m2 --no-graceful", { process });
 
-    expect(result?.progress.reason?.message).toContain("Cannot tell whether m2 left etcd");
+    expect(result?.progress.reason?.message).toContain("Cannot determine whether m2 left etcd");
   });
 
   it("if etcd still lists it, so replace sends no config", async () => {

@@ -168,7 +168,7 @@ describe("a change by hand", () => {
 
       await scene.run();
       const next = await follow(scene, { names: ["a"] });
-      const asked = { notice: { kind: "asked", reason: expect.stringContaining("by hand") } };
+      const asked = { notice: { kind: "asked", reason: expect.stringContaining("manual change") } };
       expect([push, next, sysctls(scene), await scene.command("sync")]).toMatchObject([
         asked,
         asked,
@@ -215,7 +215,7 @@ describe("a change by hand", () => {
     await scene.run(process);
 
     expect((await follow(scene, { talos: "v1.13.10" })).notice).toMatchObject({
-      reason: expect.stringContaining("by hand"),
+      reason: expect.stringContaining("manual change"),
     });
   });
 

@@ -88,29 +88,37 @@ describe("a merge", () => {
 
   it.each<[string, (scene: MergeScene, pull: Pull) => unknown, string]>([
     ["the setting is ask", (scene) => Object.assign(scene.cluster, { onMerge: "ask" }), "onMerge: ask"],
-    ["the person lacks permission", (scene) => scene.permitted.clear(), "alice has no permission"],
+    ["the person lacks permission", (scene) => scene.permitted.clear(), "alice doesn't have permission"],
     ["there is no plan", (_, pull) => Object.assign(pull, { plans: [] }), "had no plan"],
     [
       "the plan's receipt was edited",
       (_, pull) => edit(pull, (text) => text.replace("receipt 1", "receipt 0")),
-      "other configs",
+      "default branch differ from the plan",
     ],
     [
       "the plan is from another pull request",
       async (scene, pull) => Object.assign(pull, { plans: (await scene.open(upgrade)).plans }),
-      "other configs",
+      "default branch differ from the plan",
     ],
     [
       "the plan is newer than the merge",
       (_, pull) => edit(pull, (text) => text.replace("receipt 1", "receipt 2")),
       "had no plan",
     ],
-    ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
-    ["a live config has changed", (scene) => scene.drift("m2"), 'by hand to machine.sysctls."vm.max_map_count" on m2.'],
     [
-      "a node runs another image",
+      "the default branch has another change",
+      (scene) => scene.push({ sysctl: 2 }),
+      "default branch differ from the plan",
+    ],
+    [
+      "a live config has changed",
+      (scene) => scene.drift("m2"),
+      'manual change to machine.sysctls."vm.max_map_count" on m2.',
+    ],
+    [
+      "a node runs a different image",
       ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
-      "by hand to the version of Talos on w1.",
+      "manual change to the version of Talos on w1.",
     ],
   ])("asks for approval if %s", async (_, interfere, reason) => {
     const scene = await mergeScene();
@@ -161,7 +169,7 @@ describe("a merge", () => {
     const filesAt = (sha: string) => memoryFiles({ "talos/base.yaml": withoutKey(scene.configAt(sha)) }, sha);
     const context = scene.contextOf(scene.process());
     await followMerges({ ...context, history: { ...context.history, filesAt } });
-    expect([pull, scene.world.log]).toMatchObject([asked("key that signs"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("signing key"), []]);
   });
 
   it("is ignored if the setting is plan", async () => {

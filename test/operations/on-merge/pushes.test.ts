@@ -165,7 +165,7 @@ describe("a change by hand", () => {
     await scene.run();
     await scene.run();
     expect([push, push.checks.length, scene.world.log]).toMatchObject([
-      asked('by hand to machine.sysctls."vm.max_map_count" on m2.'),
+      asked('manual change to machine.sysctls."vm.max_map_count" on m2.'),
       1,
       [],
     ]);
@@ -198,7 +198,7 @@ describe("a change by hand", () => {
 
     const next = scene.push({ sysctl: 3 });
     await scene.run();
-    expect(next).toMatchObject(asked("by hand"));
+    expect(next).toMatchObject(asked("manual change"));
   });
 
   it("doesn't become ours through an upgrade of its node", async () => {
@@ -207,7 +207,7 @@ describe("a change by hand", () => {
     const push = scene.push({ ...upgrade, sysctl: 2 });
     await scene.command("upgrade m2");
     await scene.run();
-    expect(push).toMatchObject(asked("by hand"));
+    expect(push).toMatchObject(asked("manual change"));
   });
 
   it("isn't undone by a sync that has paused after that node", async () => {
@@ -219,7 +219,7 @@ describe("a change by hand", () => {
     scene.world.at("w1").runs = runs;
     await scene.world.time.elapse(dayMs - 30 * 60_000);
     await scene.run();
-    expect([push, reboots(scene)]).toMatchObject([asked("by hand to the version of Talos on w1"), 1]);
+    expect([push, reboots(scene)]).toMatchObject([asked("manual change to the version of Talos on w1"), 1]);
   });
 
   it("can't be ruled out without a record, until a command has synced the nodes", async () => {

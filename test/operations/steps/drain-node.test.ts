@@ -36,7 +36,7 @@ function scene(pods: readonly KubernetesPod[], options: FakePodOptions = {}) {
 
 const blocked = { kind: "blocked" } as const;
 const database = pod("db", { labels: { app: "db" } });
-const unreachable = new UserError("Kubernetes does not answer", { code: "kubernetes_unreachable" });
+const unreachable = new UserError("Kubernetes is unreachable", { code: "kubernetes_unreachable" });
 const names = (pods: readonly { readonly name: string }[]) => pods.map(({ name }) => name);
 
 describe("drainNode()", () => {
@@ -134,7 +134,7 @@ describe("drainNode()", () => {
     await expect(drain({ seconds: 60 })).rejects.toMatchObject({
       code: "drain_blocked",
       message:
-        "Cannot drain talos-w01, because no pod has left for 60 s: media/db is blocked by its disruption budget; media/slow is still terminating",
+        "Cannot drain talos-w01: media/db is blocked by its disruption budget; media/slow is still terminating (no progress for 60 s)",
       hint: expect.stringContaining("`<command> --drain-delete app=db"),
     });
     expect(fake.deletions).toEqual([]);
@@ -235,7 +235,7 @@ describe("drainNode()", () => {
     });
     const { evicted } = await drain();
     expect(names(evicted)).toEqual(["jellyfin"]);
-    expect(details[0]).toBe("Kubernetes does not answer");
+    expect(details[0]).toBe("Kubernetes is unreachable");
   });
 
   test("fails at its deadline when Kubernetes does not answer", async () => {

@@ -288,7 +288,7 @@ describe("sync --canary", () => {
   function expectBack(scene: Scene, result: OperationResult | undefined, { version, config }: SceneOptions) {
     expect(result?.progress.reason).toMatchObject({
       code: "canary_failed",
-      message: expect.stringContaining("went back"),
+      message: expect.stringContaining("was rolled back"),
     });
     expect(statesOf(result)).toEqual(["failed", "not-started", "not-started", "not-started"]);
     expect(scene.world.at("m3")).toMatchObject({ runs: { version }, cordon: undefined, staged: undefined });

@@ -36,7 +36,7 @@ describe.each(lines)("%s, with only the schematic's id", (line) => {
   it.each([
     { name: "loses an extension", desired: schematic("siderolabs/zfs"), says: "the new schematic has siderolabs/zfs" },
     { name: "can't be read", desired: undefined, says: "the factory doesn't answer" },
-    { name: "can't be parsed", desired: "future: true\n", says: "talos-chatops doesn't understand the new schematic" },
+    { name: "can't be parsed", desired: "future: true\n", says: "talos-chatops can't parse the new schematic" },
   ])("needs consent if the schematic $name", async ({ desired, says }) => {
     const { scene, factory } = await withNewId(iscsi, desired);
     expect((await scene.prepare(line, { factory })).findings[0]).toMatchObject({

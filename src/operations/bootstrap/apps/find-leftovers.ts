@@ -26,9 +26,9 @@ export async function findLeftovers({ cluster, context: { files } }: StageSource
     {
       code: "bootstrap_step_missing",
       severity: "warning",
-      message: "Your recipes have steps that bootstrap doesn't do",
+      message: "Your recipes have steps that bootstrap doesn't run",
       evidence: await findOtherSteps(layout, isUsed, files),
-      hint: "Run them yourself. If one has to come before Flux, run the stages up to crds first.",
+      hint: "Run them manually. If one has to come before Flux, run the stages up to crds first.",
     },
   ];
   return findings.filter(({ evidence }) => evidence.length > 0);

@@ -66,7 +66,7 @@ async function resolveVariables(variables: HelmfileCall["variables"], source: St
 }
 
 function unsetVariable([name, file]: readonly [string, string]): GateFinding {
-  const message = `${file} uses the variable ${name}, which helmfile won't get`;
+  const message = `${file} uses the variable ${name}, which isn't passed to helmfile`;
   const hint = `Add ${name} to bootstrap.variables in the settings. If it may be empty, set it to "".`;
   return { code: "bootstrap_variable_unset", severity: "warning", message, evidence: [], hint };
 }

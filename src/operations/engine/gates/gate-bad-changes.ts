@@ -5,7 +5,8 @@ import { describeBadChanges } from "../../state/bad-changes.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import type { LockReading } from "./gate-lock.ts";
 
-const hint = "The repository has that change too. After this sync, `status` and `health` no longer name the node.";
+const hint =
+  "The repository also contains that change. After this sync, `status` and `health` no longer report the node.";
 
 /** Warns of each node that keeps a bad change, and that the sync has no work for. It never blocks the repair. */
 export function gateBadChanges({ prepared }: ExecutablePlan, lock: LockReading): readonly GateFinding[] {

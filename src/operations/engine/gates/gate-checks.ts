@@ -37,7 +37,7 @@ export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFind
   const exempt = listExempt(failing, plan);
   const isAwaited =
     !failing.check || isWorse(failing, plan.carryover?.checkBaseline) || hasDisruptiveWork(plan, exempt);
-  const effect = `${describeEffect(failing, exempt, isAwaited)} To go on without the checks, run \`<command> --allow failing-checks\`.`;
+  const effect = `${describeEffect(failing, exempt, isAwaited)} To proceed without the checks, run \`<command> --allow failing-checks\`.`;
   return { ...asWarning(finding), isAwaited, hint: finding.hint ? `${finding.hint} ${effect}` : effect };
 }
 
@@ -53,12 +53,12 @@ function listExempt(
 
 function describeEffect({ check }: FailingCheck, exempt: readonly string[], isAwaited: boolean): string {
   if (check !== undefined && !guardsAll(check)) {
-    const exception = exempt.length === 0 ? "" : ` The change of ${exempt.join(", ")} starts anyway.`;
-    return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if that takes too long.${exception}`;
+    const exception = exempt.length === 0 ? "" : ` The change to ${exempt.join(", ")} starts anyway.`;
+    return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if the wait times out.${exception}`;
   }
   if (exempt.length > 0)
     return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
 
-  if (isAwaited) return "The operation waits for the check before each node, and pauses if that takes too long.";
-  return "These changes need no reboot, so the operation waits for the check only if it gets worse.";
+  if (isAwaited) return "The operation waits for the check before each node, and pauses if the wait times out.";
+  return "These changes don't require a reboot, so the operation waits for the check only if it gets worse.";
 }

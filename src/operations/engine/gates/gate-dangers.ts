@@ -106,7 +106,7 @@ function gateStranded(dangers: readonly Danger[], { absences }: PlanInputs): rea
   const names = absences.flatMap(({ name, reason }) => (reason === "new" ? [] : [name]));
   if (changes.size === 0 || names.length === 0) return [];
 
-  const message = `This change can cut off the workers that are left out: ${names.join(", ")}`;
+  const message = `This change can cut off the skipped workers: ${names.join(", ")}`;
   const hint =
     "A later sync may not reach these workers. Include them now, or be ready to reset them at their console.";
   return [{ code: "dangerous_change", severity: "warning", message, evidence: [...changes], hint }];

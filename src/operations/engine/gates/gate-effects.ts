@@ -19,7 +19,7 @@ export function gateUnverified({ rollouts = [] }: ExecutablePlan): readonly Gate
 
   const message = `talos-chatops can't check whether these changes take effect: ${[...fields].join(", ")}`;
   const hint =
-    "Test these changes yourself. The operation checks only that the node stays healthy and passes its probes.";
+    "Test these changes manually. The operation checks only that the node stays healthy and passes its probes.";
   return [{ code: "change_not_verified", severity: "info", message, evidence: [], hint }];
 }
 
@@ -34,7 +34,7 @@ export function gateElections(
   const leaders = findLeaders([...planned, ...inherited], nodes, settings, intent.consents);
   if (leaders.length === 0) return [];
 
-  const message = `The changed ${leaders.join(" and ")} must lead on the first node, so the operation starts elections`;
+  const message = `The changed ${leaders.join(" and ")} must become the leader on the first node, so the operation starts elections`;
   const evidence = [
     ...leaders.map((name) => `writes to the Lease kube-system/${name}`),
     "each election restarts the leader, and pauses its work for about 15 seconds",

@@ -73,7 +73,7 @@ export function gateFirewall(
   });
   if (evidence.length === 0) return [];
 
-  const message = "The firewall shuts out other nodes of the cluster";
+  const message = "The firewall blocks other nodes of the cluster";
   const hint =
     "Existing connections stay open, so the cluster would break later, when they close. Add the nodes' subnet to the rules.";
   return [requireConsent("network", { code: "dangerous_change", message, evidence, hint }, intent.consents)];

@@ -63,11 +63,13 @@ async function findHandChanges(
 }
 
 function describeFinding(changes: readonly Conflict[], { prepared }: ExecutablePlan, spec: OperationSpec): GateFinding {
-  const message = `This undoes a change by hand to ${nameChanges(changes, prepared)}`;
+  const message = `This overwrites a manual change to ${nameChanges(changes, prepared)}`;
   const finding = { code: "changed_by_hand", message, evidence: [] } as const;
   const keep = "To keep that change, commit it first.";
   if (spec.isReviewed) return { ...finding, severity: "warning", hint: keep };
 
-  const undo = spec.previous ? "For a new plan that undoes it, run `<command>`." : "To undo it, run `<command>`.";
+  const undo = spec.previous
+    ? "For a new plan that overwrites it, run `<command>`."
+    : "To overwrite it, run `<command>`.";
   return { ...finding, severity: "error", hint: `${keep} ${undo}` };
 }

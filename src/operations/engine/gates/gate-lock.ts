@@ -59,15 +59,16 @@ export function passesPersonLock({ prepared }: ExecutablePlan): boolean {
 /** While etcd is out of space, `unlock` can't write. So the one command that repairs that gets past the lock. */
 function gatePerson({ prepared: { command, observation } }: ExecutablePlan, name: string): GateFinding {
   const finding = { code: "lock_held", message: `${name} has locked the cluster`, evidence: [] } as const;
-  if (!isOutOfSpace(observation.nodes)) return { ...finding, severity: "error", hint: "Ask them, or run `unlock`." };
+  if (!isOutOfSpace(observation.nodes))
+    return { ...finding, severity: "error", hint: "Contact the lock holder, or run `unlock`." };
 
-  const stuck = { ...finding, evidence: ["Nobody can unlock it while etcd has the NOSPACE alarm"] };
+  const stuck = { ...finding, evidence: ["The lock can't be released while etcd has the NOSPACE alarm"] };
   const isRepair = command.name === "etcd defrag" && command.withoutLock;
   if (!isRepair) return { ...stuck, severity: "error", hint: defragmentHint(observation.nodes) };
   return {
     ...stuck,
     severity: "warning",
-    hint: "Ask the lock's holder first. This operation runs anyway, and their lock stays.",
+    hint: "Contact the lock holder first. This operation runs anyway, and their lock stays.",
   };
 }
 
@@ -80,12 +81,12 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
 
   if (command.withoutLock) return [{ ...finding, ...runsWithoutLock }];
   if (repairsApi(plan)) {
-    const message = "No Kubernetes API server runs, so the repair starts without the cluster lock";
+    const message = "No Kubernetes API server is running, so the repair starts without the cluster lock";
     const hint = "The repair waits a minute for the API first, and acquires the lock as soon as the API is back.";
     return [{ ...finding, severity: "warning", message, hint }];
   }
 
-  const message = "The cluster lock needs the Kubernetes API, which doesn't answer";
+  const message = "The cluster lock requires the Kubernetes API, which is unreachable";
   return [{ ...finding, severity: "error", message, hint: unavailableHint(plan.intent.traits) }];
 }
 
@@ -100,7 +101,7 @@ function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan):
 
 /** Says what to do if the command can't reach the lock. */
 export function unavailableHint({ lock }: OperationTraits): string {
-  const check = "Check that this machine reaches the Kubernetes API.";
+  const check = "Check that this machine can reach the Kubernetes API.";
   if (lock !== "optional") return check;
   return `${check} ${revertHint} If no one else is changing the cluster, you can run \`<command> --without-lock\`.`;
 }

@@ -87,6 +87,6 @@ function gatePowerCycle(
 
   const message = `${node.name} may reboot with kexec: Talos has no power cycle option for this ${command.name}`;
   const hint =
-    'Turn kexec off first if the node hangs in it: set `kernel.kexec_load_disabled: "1"` in `machine.sysctls`.';
+    'Disable kexec first if the node hangs during kexec: set `kernel.kexec_load_disabled: "1"` in `machine.sysctls`.';
   return [{ code: "powercycle_unsupported", severity: "warning", message, evidence: [], hint, node: node.name }];
 }

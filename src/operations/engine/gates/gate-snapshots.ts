@@ -46,6 +46,6 @@ export function gateLatest(
 
   const message = `Newer backups than ${name} may be missing`;
   const hint =
-    "Check `etcd snapshots` and the runs of the schedule. If you have a newer snapshot, restore it by its name.";
+    "Check `etcd snapshots` and the scheduled workflow runs. If you have a newer snapshot, restore it by its name.";
   return [{ code: "snapshot_outdated", severity: "warning", message, evidence, hint }];
 }

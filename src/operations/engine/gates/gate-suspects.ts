@@ -40,12 +40,12 @@ export function gateSuspects(
     .filter(suspectsOf(absenceInputs));
   if (names.length === 0) return [];
 
-  const message = `No answer from ${names.join(", ")}, which an unfinished operation has changed`;
+  const message = `Cannot reach ${names.join(", ")}, which an unfinished operation changed`;
   const finding = { code: "operation_unfinished", message, evidence: [] } as const;
   const ruleOut =
-    "Check whether the change broke the worker, because a later sync can give the same change to other workers.";
+    "Check whether the change broke the worker, because a later sync can apply the same change to other workers.";
   if (intent.repairs?.length || !canLeaveOut(command)) return [{ ...finding, severity: "warning", hint: ruleOut }];
 
   const line = formatCommand({ ...command, exclude: [...(command.exclude ?? []), ...names] });
-  return [{ ...finding, severity: "error", hint: `${ruleOut} To go on, run \`${line}\`.` }];
+  return [{ ...finding, severity: "error", hint: `${ruleOut} To proceed, run \`${line}\`.` }];
 }

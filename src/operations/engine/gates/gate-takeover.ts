@@ -26,9 +26,9 @@ export async function gateTakeover(
 function noteReverts({ nodesToRevert = [] }: ExecutablePlan): readonly GateFinding[] {
   if (nodesToRevert.length === 0) return [];
 
-  const message = `The failed change comes off ${shortList(nodesToRevert, 8)} first, one node at a time`;
+  const message = `The failed change will be rolled back on ${shortList(nodesToRevert, 8)} first, one node at a time`;
   const hint =
-    "Harmed nodes and missing apps don't hold the revert up. The rules that protect etcd's quorum and your data do.";
+    "Degraded nodes and unavailable apps don't block the rollback, but the checks that protect etcd quorum and your data still apply.";
   return [{ code: "revert_first", severity: "info", message, evidence: [], hint }];
 }
 
@@ -56,12 +56,12 @@ async function gateApps(
   const overdue = carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missing = listMissing(await readAppStatuses(overdue, { ...source, observation }));
   const isAwaited = plan.carryover?.evictedApps.some(({ isOverdue }) => isOverdue);
-  const hint = isAwaited ? describeWait(plan) : "The operation goes on without these apps.";
+  const hint = isAwaited ? describeWait(plan) : "The operation won't wait for these apps.";
   return missing.length === 0 ? [] : [{ ...asWarning(describeMissingApps(missing)), hint, isAwaited }];
 }
 
 function describeWait({ nodesToRevert = [] }: ExecutablePlan): string {
-  if (nodesToRevert.length > 0) return "The operation waits for these apps after the revert.";
+  if (nodesToRevert.length > 0) return "The operation waits for these apps after the rollback.";
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
 }
 
@@ -76,6 +76,6 @@ export function withRevertHints(
 
   // A sync would be refused too while a node doesn't answer.
   const hasSilentNode = errorsOf(findings).some(({ code }) => code === "node_unreachable");
-  const advice = hasSilentNode ? "If a commit has caused this, revert it before the next sync." : undefined;
+  const advice = hasSilentNode ? "If a commit caused this, revert it before the next sync." : undefined;
   return [{ ...first, hint: withRevertHint(first.hint, unfinished, advice) }, ...others];
 }

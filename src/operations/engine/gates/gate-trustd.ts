@@ -99,7 +99,7 @@ async function gateWayBack(
   const evidence = (await pMap(workers, nameIfStrict, { concurrency: concurrencyOf(ports) })).flat();
   if (evidence.length === 0) return [];
 
-  const message = `A worker with ${field} gets no certificate from the older Talos`;
+  const message = `A worker with ${field} can't obtain a certificate from the older Talos version`;
   const hint = "Remove that field from these workers first, or their Talos API can be lost at their next boot.";
   return [requireConsent("downgrade", { code: "dangerous_change", message, evidence, hint }, intent.consents)];
 }
@@ -122,7 +122,7 @@ function refusal({ name }: Node, older: readonly string[], { isRepair = false } 
   return {
     code: "config_invalid",
     severity: "error",
-    message: `${name} can get ${field} only after the control plane runs Talos ${firstWith("trustd-key-usage")}`,
+    message: `${name} can use ${field} only after the control plane runs Talos ${firstWith("trustd-key-usage")}`,
     evidence: [],
     hint: `Set the field to false for now${otherWay}.`,
     node: name,

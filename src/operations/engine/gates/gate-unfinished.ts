@@ -43,22 +43,22 @@ function gateLeftovers(
   const finding = { code: "operation_unfinished", evidence: [] } as const;
   const isRepair = (intent.repairs ?? []).length > 0;
   if (observation.kubernetes.kind !== "read" && !isRepair) {
-    const message = `Cannot check what the unfinished operation ${title} left: the Kubernetes API doesn't answer`;
-    return { ...finding, severity: "error", message, hint: "Try again when it answers." };
+    const message = `Cannot check what the unfinished operation ${title} left: the Kubernetes API is unreachable`;
+    return { ...finding, severity: "error", message, hint: "Try again when the API is available." };
   }
 
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
   const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
   if (status.kind === "discarded") {
-    const message = describe(`This operation takes over from ${title}, which ${status.by} has given up`, leftovers);
+    const message = describe(`This operation takes over from ${title}, which ${status.by} aborted`, leftovers);
     const isSettled = leftovers.every(({ node }) => included.includes(node));
     if (isSettled) return { ...finding, severity: "info", message };
     return { ...finding, severity: "warning", message, hint: "Run `sync` when those nodes are healthy." };
   }
   if (orphans.length > 0 && !isRepair) {
     const names = [...new Set(orphans.map(({ node }) => node))].join(", ");
-    const hint = `Run \`continue\`, or a command that includes ${names}. To give the operation up, run \`abort\` and then \`<command>\`.`;
+    const hint = `Run \`continue\`, or a command that includes ${names}. To discard the operation, run \`abort\` and then \`<command>\`.`;
     return { ...finding, severity: "error", message: describe(`Operation ${title} is unfinished`, orphans), hint };
   }
 

@@ -204,7 +204,7 @@ function gateKeptVersion(
     version === undefined
       ? `${name} keeps its installed Talos, which may not be the repository's ${desired}`
       : `${name} keeps Talos ${version}, but the repository has ${desired}`;
-  const hint = `Run \`sync ${name}\` when it has joined.`;
+  const hint = `Run \`sync ${name}\` after the node joins.`;
   return [{ code: "version_kept", severity: "warning", message, evidence: [], hint, node: name }];
 }
 
@@ -219,7 +219,7 @@ function gateFingerprints(installs: readonly Install[]): readonly GateFinding[] 
     return [{ code: "node_identity", severity: "error", message: "Two nodes are the same machine", evidence, hint }];
   }
 
-  const message = "A machine in maintenance mode can't prove who it is, and its config has the cluster's secrets";
+  const message = "A machine in maintenance mode can't be authenticated, and its config contains the cluster's secrets";
   const hint = "Check the address, and compare the fingerprint with the one on the machine's console.";
   return [{ code: "machine_unverified", severity: "warning", message, evidence, hint }];
 }
@@ -231,7 +231,7 @@ function gateMissing({ node: { name }, reading }: ObservedNode, found: MachineRe
   if (found.kind === "unreachable") {
     const hint =
       "Boot the machine from the Talos ISO. If its console shows another address, add that to `maintenanceAddresses` in the settings.";
-    return [{ ...finding, message: `No machine answers for ${name}`, evidence: [found.message], hint }];
+    return [{ ...finding, message: `Cannot reach the machine for ${name}`, evidence: [found.message], hint }];
   }
 
   const evidence = reading.kind === "problem" ? [reading.problem.message] : [];
@@ -241,7 +241,7 @@ function gateMissing({ node: { name }, reading }: ObservedNode, found: MachineRe
 }
 
 function describeInstall({ name }: Node, disk: MachineDisk | undefined, needsInstall: boolean) {
-  if (disk === undefined) return { summary: "gets its config", consequences: [] };
+  if (disk === undefined) return { summary: "receives its config", consequences: [] };
 
   const title = describeDisk(disk);
   const volumes = disk.volumes?.map(describeVolume).join(", ");

@@ -100,7 +100,7 @@ function requireWorkers(absent: readonly Absence[], { nodes, kubernetes }: Clust
 
   const disguised = nodes.find((observed) => names.has(observed.node.name) && isControlPlane(observed));
   if (disguised === undefined) return;
-  throw new UserError(`Cannot leave out ${disguised.node.name}: the cluster knows it as a control plane node`, {
+  throw new UserError(`Cannot exclude ${disguised.node.name}: it is registered as a control plane node`, {
     code: "input_invalid",
     hint: `Correct its role or address in the repository. If it is dead, run \`replace ${disguised.node.name}\`.`,
   });
@@ -114,7 +114,7 @@ function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Ab
   if (reasons.length > names.length) names.push(`and ${reasons.length - names.length} more`);
   throw new UserError(`No node is left to change: ${names.join(", ")}`, {
     code: "input_invalid",
-    hint: "Select other nodes. To change a worker that the settings leave out, give its name.",
+    hint: "Select other nodes. To change a worker that the settings exclude, specify it by name.",
   });
 }
 
@@ -174,16 +174,16 @@ const isAbout =
 function describeWorkaround(worker: ObservedNode, line: string, known: AbsenceInputs): string {
   const { name } = worker.node;
   const kubernetesNode = findKubernetesNode(worker, known.observation.kubernetes);
-  const without = `To go on without it, run \`${line}\`.`;
+  const without = `To proceed without it, run \`${line}\`.`;
 
   if (kubernetesNode && hasOurCordon(kubernetesNode)) {
     const { unfinished } = known;
     const isBlocked = typeof unfinished === "object" && unfinished.status.kind !== "discarded";
-    const steps = isBlocked ? `To go on without it, run \`abort\` and then \`${line}\`.` : without;
-    return `An operation has left ${name} cordoned, and may have broken it. ${steps}`;
+    const steps = isBlocked ? `To proceed without it, run \`abort\` and then \`${line}\`.` : without;
+    return `An operation left ${name} cordoned, and may have broken it. ${steps}`;
   }
   if (known.unfinished !== "unknown" && suspectsOf(known)(name)) {
-    return `An unfinished operation has changed ${name}. Check whether that change broke the node. ${without}`;
+    return `An unfinished operation changed ${name}. Check whether that change broke the node. ${without}`;
   }
   if (kubernetesNode?.ready && worker.reading.kind === "problem") {
     return `Kubernetes shows ${name} as Ready, so check the route to it. ${without}`;

@@ -18,9 +18,9 @@ const droppedJobs: GateFinding = {
   code: "job_skipped",
   severity: "warning",
   message:
-    "An earlier operation has yet to run its Jobs with `when: after`. If you start this operation, those Jobs won't run",
+    "An earlier operation hasn't run its Jobs with `when: after`. If you start this operation, those Jobs won't run",
   evidence: [],
-  hint: "If you still need those Jobs, run them yourself.",
+  hint: "If you still need those Jobs, run them manually.",
 };
 
 /**
@@ -84,7 +84,7 @@ function tryParse(setting: JobSetting): KubernetesJob | GateFinding {
 
     const { message, location, hint = "" } = error;
     const evidence = location === undefined ? [] : [formatLocation(location)];
-    const skip = `To go on without the Job, run \`<command> --allow ${consents[setting.when]}\`.`;
+    const skip = `To proceed without the Job, run \`<command> --allow ${consents[setting.when]}\`.`;
     return { code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() };
   }
 }

@@ -65,7 +65,7 @@ function unknownPartition({ name }: Node, label: string, present: readonly strin
 
 function unreadable({ name }: Node, cause: UserError): GateFinding {
   const message = `Cannot read the partitions of ${name}`;
-  const hint = "Try again when the node answers.";
+  const hint = "Try again when the node is reachable.";
   return { code: "node_unreachable", severity: "error", message, evidence: [cause.message], hint, node: name };
 }
 
@@ -73,7 +73,7 @@ function unreadable({ name }: Node, cause: UserError): GateFinding {
 export function gateReinstall(cluster: Cluster): readonly GateFinding[] {
   if (hasConfigs(cluster)) return [];
 
-  const message = "Git has only versions, so talos-chatops can't give a wiped node its config again";
+  const message = "The repository contains only versions, so talos-chatops can't reapply the config to a wiped node";
   const hint = "Check that the tool that builds your configs can install the node.";
   return [{ code: "config_owner", severity: "warning", message, evidence: [], hint }];
 }

@@ -71,16 +71,16 @@ function describeSubmission({ image, schematic }: Submission, host: string): Gat
     severity: "warning",
     message: `The operation submits ${schematic.file} to ${host}, and checks its image before any node changes`,
     evidence: [image],
-    hint: "Check that the schematic holds no secret. Anyone who knows its id can download the image.",
+    hint: "Check that the schematic contains no secrets. Anyone who knows its id can download the image.",
   };
 }
 
 async function submit({ image, schematic }: Submission, factory: ImageFactory, { signal }: Abortable): Promise<void> {
   const id = await factory.submit(schematic.text, { signal });
   if (id !== schematic.id) {
-    throw new UserError(`Cannot use ${schematic.file}: the Image Factory gives it another id`, {
+    throw new UserError(`Cannot use ${schematic.file}: the Image Factory returned a different ID`, {
       code: "factory_failed",
-      hint: "Submit it yourself, and write the factory's id in the install image.",
+      hint: "Submit it manually, and write the factory's id in the install image.",
     });
   }
 

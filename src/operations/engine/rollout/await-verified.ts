@@ -40,13 +40,13 @@ async function testAgain(node: Node, keys: readonly string[], execution: Executi
   const findRegressions = watchRegressions(node, { probeTargets: { keys, at: clock.now() } }, execution, { onNoRoom });
   const findProblem = async () => {
     const reading = await ports.probes.nodes.observe(node, execution);
-    return reading.kind === "read" ? (await findRegressions(reading.facts))[0]?.text : "it does not answer";
+    return reading.kind === "read" ? (await findRegressions(reading.facts))[0]?.text : "it is unreachable";
   };
   if ((await findProblem()) === undefined) return hasRoom ? "passed" : "no-room";
 
   const problem = await waitWhile(findProblem, execution, limitOf("broken_elsewhere", cluster.operations));
   if (problem === undefined) return "recovered";
-  throw new UserError(`${node.name} no longer passes its test pod: ${problem}`, {
+  throw new UserError(`${node.name} now fails the test pod probe: ${problem}`, {
     code: waitingCode,
     hint: elsewhereHint,
   });

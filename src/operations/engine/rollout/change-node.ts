@@ -47,7 +47,7 @@ class StaleDecision extends Error {}
 
 const stillUnhealthyHint =
   "The node had this problem before the change. If other damaged nodes are the cause, run `<command>` to repair them. " +
-  "To go on without this node, run `<command> --allow unhealthy-nodes`.";
+  "To proceed without this node, run `<command> --allow unhealthy-nodes`.";
 
 /**
  * Does what is left of a node's work, and returns when the node is verified.

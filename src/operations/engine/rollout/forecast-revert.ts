@@ -22,7 +22,7 @@ export function findKeptChange(task: NodeTask, live: LiveNode, boot: string | un
   if (fields.length === 0) return undefined;
 
   const [note] = explainReboot(compare(intent.node, changed, live.config), live.version);
-  const reason = note?.message ?? `Talos keeps the change of ${shortList(fields, 4)} until the node reboots`;
+  const reason = note?.message ?? `Talos keeps the change to ${shortList(fields, 4)} until the node reboots`;
   return { reason, config: sha256(live.config), boot };
 }
 

@@ -27,6 +27,6 @@ export function noteStalePods(context: NodeContext, since: number | undefined, {
 
   const names = shortList(stale.map(podTitle).sort(), maxPods);
   progress.note(
-    `These pods started on ${node.name} under the reverted config, and may keep its settings, such as a nameserver, until you restart them: ${names}.`,
+    `These pods started on ${node.name} under the faulty config, and may keep its settings, such as a nameserver, until you restart them: ${names}.`,
   );
 }

@@ -35,9 +35,12 @@ export function findPreviousConfig(
 /** The node can't go back, because this process doesn't have its previous config. */
 export class LostConfigError extends UserError {
   constructor(name: string, { journal }: Execution) {
-    super(`${name} keeps the new config, because only the run that has changed it had the previous one`, {
-      code: "node_failed",
-      hint: gitRevertHint([name], journal.current()),
-    });
+    super(
+      `${name} keeps the new config, because the previous config was only available to the run that changed the node`,
+      {
+        code: "node_failed",
+        hint: gitRevertHint([name], journal.current()),
+      },
+    );
   }
 }

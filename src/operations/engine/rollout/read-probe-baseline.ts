@@ -177,5 +177,5 @@ function describeUnchecked({ probe, text }: ProbeResult, namespace: string): str
     return `New pods weren't checked on every node, because ${text ?? "the test pod doesn't run"}, even without the change.`;
   if (probe === searchList)
     return "Search domains weren't checked on every node, because a search domain had a wildcard record or didn't answer with NXDOMAIN, even without the change.";
-  return `The network and DNS of new pods weren't fully checked, because the test pod lacked some of that before the change too. A network policy in the namespace ${namespace} can cause this.`;
+  return `The network and DNS of new pods weren't fully checked, because the test pod already failed some of these probes before the change. A network policy in the namespace ${namespace} can cause this.`;
 }

@@ -105,7 +105,7 @@ async function openNodeContext(task: NodeTask, execution: Execution): Promise<No
     const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
     const { stage } = factsOf(node, view.reading);
     if (stage === "running" || stage === "booting") return view;
-    throw new UserError("It hasn't finished its reboot", { code: "node_busy" });
+    throw new UserError("The node is still rebooting", { code: "node_busy" });
   };
   const view = await retry(observe, execution, apiSeconds);
 
@@ -175,10 +175,10 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
   const { version, config } = await readLive(context);
   if (sha256(config) !== before?.config) {
     const { message, hint } = new LostConfigError(node.name, execution);
-    return { message: `${node.name} went back to ${version}. ${message}`, hint };
+    return { message: `${node.name} was rolled back to ${version}. ${message}`, hint };
   }
   const target = context.task.intent.disrupts ? `${version} and its previous config` : "its previous config";
-  return { message: `${node.name} went back to ${target}, and is healthy` };
+  return { message: `${node.name} was rolled back to ${target}, and is healthy again` };
 }
 
 /** The previous config may not have been in effect either. Only the controllers have to be as they were. */

@@ -50,11 +50,11 @@ export async function revertInconclusive(
   const unfinished = await needsReboot(revert, execution);
   if (unfinished !== undefined) return unfinished;
 
-  const back = `${message}. ${name} went back to its previous config`;
+  const back = `${message}. ${name} was rolled back to its previous config`;
   const before = baselineOf(entry);
   if (before?.probeTargets?.hasOlderRegression) {
     journal.note(name, { kind: "restored" });
-    return new UserError(`${back}. It has yet to pass with an earlier change`, {
+    return new UserError(`${back}. An earlier change to the node still hasn't passed verification`, {
       code: waitingCode,
       hint: failure?.hint,
       log,
@@ -65,14 +65,14 @@ export async function revertInconclusive(
   if (proof !== undefined) {
     journal.note(name, { kind: "revert", cause: "harm", failure: message, before });
     const hint = "Fix or revert the change, then run `<command>`.";
-    return new UserError(`${back}. ${proof}, so the change has caused it`, { code: "canary_failed", hint, log });
+    return new UserError(`${back}. ${proof}, so the change is the cause`, { code: "canary_failed", hint, log });
   }
 
   journal.note(name, { kind: "restored" });
   const earlier = journal.current().carryover.inconclusiveAttempts;
   journal.update({ carryover: { inconclusiveAttempts: [...earlier, { node: name, at: execution.clock.now() }] } });
-  const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
-  return new UserError(`${back}. Nothing shows that the change is the cause`, { code: waitingCode, hint, log });
+  const hint = "Run `continue` to retry the change when the cluster is healthy.";
+  return new UserError(`${back}. There is no evidence that the change is the cause`, { code: waitingCode, hint, log });
 }
 
 /** Says what shows that the change is to blame, as a sentence without its full stop. */
@@ -82,11 +82,11 @@ async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | und
   const changedAt = before?.probeTargets?.at ?? 0;
   if (hasOtherRebooted(view.node, changedAt, await execution.observer.all())) return undefined;
 
-  if (isHealed) return "The problem is gone without it";
+  if (isHealed) return "The problem disappeared after the rollback";
 
   // Workers that change together can all meet one outage.
   const isRepeat = execution.journal.current().carryover.inconclusiveAttempts.some(({ at }) => at <= changedAt);
-  return isRepeat ? "An earlier try has ended in the same way" : undefined;
+  return isRepeat ? "An earlier attempt failed in the same way" : undefined;
 }
 
 async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {

@@ -25,7 +25,7 @@ interface Revert extends Restoration {
 
 function fixHint({ symptom, limit }: Revert): string {
   if (isMismatch(symptom)) return effectHint;
-  const slow = limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : "";
+  const slow = limit ? ` If the node was just slow, raise \`operations.${limit}\`.` : "";
   const intended = symptom?.kind === "ability" ? ` ${intendedRegressionHint}` : "";
   return `Fix or revert the change, then run \`<command>\`.${intended}${slow}`;
 }
@@ -72,7 +72,7 @@ export async function undoChange(
   const revert = {
     task,
     cause: "other-node",
-    failure: `The change of ${node.name} has failed on another node`,
+    failure: `The change applied to ${node.name} failed on another node`,
   } as const;
   if (!isUndoing(entry) && !(await beginLateRevert(node, revert, execution))) return () => undefined;
 
@@ -137,7 +137,7 @@ export function notReverted(revert: Revert, error: unknown, execution: Execution
 function describeExtent({ task }: Revert, { journal }: Execution): string {
   const { name } = task.intent.node;
   const brokeBoot = baselineOf(journal.entry(name))?.effects?.brokeBoot;
-  return `${brokeBoot ? `Talos refuses the previous config too, so don't reboot ${name}. ` : ""}No further node was started`;
+  return `${brokeBoot ? `Talos rejects the previous config too, so don't reboot ${name}. ` : ""}The rollout was stopped`;
 }
 
 /** Tells a revert that didn't help from one that couldn't be made. */
@@ -147,16 +147,17 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
   const entry = journal.entry(name);
   if (symptom !== undefined && isRegression(symptom) && isChangeGone(name, journal.current())) {
-    const hint = "Fix that, then run `<command>`. If it is only slow after a boot, raise `operations.rebootTimeout`.";
-    const state = `${name} has the problem without the change too, so the change may be good: ${symptom.text}`;
+    const hint =
+      "Fix the problem, then run `<command>`. If the node is just slow to start, raise `operations.rebootTimeout`.";
+    const state = `${name} still has the problem after the rollback, so the change may not be the cause: ${symptom.text}`;
     return { state, hint: withPodAdvice(symptom, hint) };
   }
 
   const next = "Revert the commit, then run `sync`.";
   if (symptom !== undefined) {
     const otherwise = mayHaveRebooted(entry) ? "the change isn't its only cause" : `run \`reboot ${name}\``;
-    const hint = withPodAdvice(symptom, `${next} If the problem stays, ${otherwise}.`);
-    return { state: `${name} hasn't recovered after its revert: ${symptom.text}`, hint };
+    const hint = withPodAdvice(symptom, `${next} If the problem persists, ${otherwise}.`);
+    return { state: `${name} didn't recover after the rollback: ${symptom.text}`, hint };
   }
 
   const kept = baselineOf(entry)?.keptUntilReboot;
@@ -166,7 +167,7 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
   }
 
   const hasOwnHint = ["gate_refused", "waiting"].includes(error.code) && error.hint !== undefined;
-  return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
+  return { state: `The rollback failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
 }
 
 /** Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one. */
