@@ -30,7 +30,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   ],
   canary_not_reverted: [
     "A node failed after the change, and the rollback didn't fix it.",
-    "If the report says that the problem also occurs without the change, fix that problem. Otherwise revert the commit. Then run `sync`.",
+    "If the report says that the node still has the problem after the rollback, fix that problem. Otherwise revert the commit. Then run `sync`.",
   ],
   cancelled: ["A user or GitHub stopped the command.", "Run `continue` to resume with the remaining nodes."],
   cluster_unknown: [
@@ -115,8 +115,8 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   kubernetes_unreachable: ["The Kubernetes API is unreachable.", "Check access to port 6443, and run `etcd status`."],
   label_refused: ["This command can't be run with a label.", "Use a comment."],
   layout_unknown: [
-    "It isn't clear which files make up each node's config.",
-    "Write or complete the [settings](settings.md) manually.",
+    "It isn't clear which files make up each node's config, or `setup` found an error in one of them.",
+    "Fix the files that the error lists. Otherwise, write or complete the [settings](settings.md) manually.",
   ],
   line_too_long: ["The command's line is too long.", "Select nodes with a glob or a group."],
   lock_held: [

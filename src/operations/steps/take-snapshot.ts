@@ -41,7 +41,7 @@ async function saveFromFirst(
 ) {
   const retry: Retry = (call) =>
     retryOutage(call, { clock, signal }, (error) => isOutage(error) && !needsNewName(error));
-  let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
+  let failure = new UserError("Cannot take a snapshot: no etcd member is reachable", {
     code: "operation_refused",
     hint: "Run `etcd status`.",
   });
