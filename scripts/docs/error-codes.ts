@@ -25,7 +25,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
     "Update the branch, read the new plan and repeat the command.",
   ],
   canary_failed: [
-    "A node failed after the change and was [rolled back](../concepts.md#revert). No further node was changed.",
+    "A node failed after the change and was [rolled back](../concepts.md#rollback). No further node was changed.",
     "Fix or revert the commit, then run `sync`.",
   ],
   canary_not_reverted: [
@@ -224,20 +224,17 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   ],
   snapshot_store_failed: [
     "The snapshots' destination is full, or can't be read or written.",
-    "Check its [settings and credentials](../guides/snapshots.md#2-choose-a-destination), or [free up space](../guides/snapshots.md#what-can-go-wrong).",
+    "Check its [settings and credentials](../guides/snapshots.md#choose-a-destination), or [free up space](../guides/snapshots.md#troubleshooting).",
   ],
   snapshot_unknown: ["The snapshot doesn't exist.", "List the names with `etcd snapshots`."],
   stage_timeout: [
     "A stage of `bootstrap` timed out, or is blocked by something that requires manual action.",
-    "[Fix the cause](../guides/bootstrap.md#what-can-go-wrong), then run it again.",
+    "[Fix the cause](../guides/bootstrap.md#troubleshooting), then run it again.",
   ],
-  superseded: [
-    "A new commit paused an automatic sync.",
-    "Wait for [the next run](../guides/sync.md#what-happens-next).",
-  ],
+  superseded: ["A new commit paused an automatic sync.", "Wait for [the next run](../guides/sync.md#the-schedule)."],
   time_limit: [
     "The operation paused before its job's time limit.",
-    "Wait for [the next run](../guides/fleets.md#run-longer-than-a-job).",
+    "Wait for [the next run](../guides/fleets.md#long-running-operations).",
   ],
   next_run_missing: [
     "The operation paused before its job's time limit, and couldn't start the next run.",

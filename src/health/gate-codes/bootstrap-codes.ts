@@ -29,7 +29,7 @@ export const bootstrapCodes = {
   bootstrap_step_missing: {
     areas: [],
     severity: "warning",
-    when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap.md#what-bootstrap-leaves-out)",
+    when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap.md#migrate-from-a-bootstrap-script)",
     fix: "Run that step manually.",
   },
   other_base: {

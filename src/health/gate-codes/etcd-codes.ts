@@ -31,7 +31,7 @@ export const etcdCodes = {
     areas: ["etcd"],
     severity: "error, only in reports such as `health`",
     when: "a member is unhealthy, but the quorum holds",
-    fix: "[Repair](../guides/recovery.md#one-etcd-member-is-damaged) or [replace](../guides/recovery.md#one-node-is-dead) it before you change another control plane node.",
+    fix: "[Repair](../guides/recovery.md#repair-an-etcd-member) or [replace](../guides/recovery.md#replace-a-failed-node) it before you change another control plane node.",
   },
   etcd_quorum_lost: {
     areas: ["etcd"],

@@ -6,7 +6,7 @@ export const nodeCodes = {
     areas: ["nodes"],
     severity: "error",
     when: "a node is unreachable, or is in maintenance mode",
-    fix: "Check its power, address and config, or [exclude the worker](../guides/fleets.md#leave-a-worker-out).",
+    fix: "Check its power, address and config, or [exclude the worker](../guides/fleets.md#exclude-a-worker).",
   },
   node_off: {
     areas: ["nodes"],
@@ -24,13 +24,13 @@ export const nodeCodes = {
     isAdvice: true,
     areas: [],
     severity: "error; warning if a user approves this plan, or the command ends with its `@plan-…`",
-    when: "the plan replaces a value that talos-chatops [didn't apply to the node](../guides/sync.md#what-the-cluster-remembers)",
+    when: "the plan replaces a value that talos-chatops [didn't apply to the node](../guides/sync.md#manual-changes)",
     fix: "Commit the node's value, or run the command that the plan offers.",
   },
   node_keeps_bad_change: {
     areas: ["nodes"],
     severity: "error in `health`; warning in a `sync` that leaves the node unchanged",
-    when: "the node has a change that [failed on another node](../troubleshooting.md#a-change-was-reverted)",
+    when: "the node has a change that [failed on another node](../troubleshooting.md#a-change-was-rolled-back)",
     fix: "Revert the commit, and run `sync`.",
   },
   node_left_out: {
