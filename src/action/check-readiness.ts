@@ -113,7 +113,7 @@ async function reachNodes(
 
   const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
   const problems = silent.filter(({ node }) => !excluded.includes(node) && !mayBeOff.includes(node));
-  return { summary: `${countOf(nodes, silent, "node")} answered`, problems };
+  return { summary: `${countOf(nodes, silent, "node")} responded`, problems };
 }
 
 async function reachApiServers(
@@ -127,7 +127,7 @@ async function reachApiServers(
   const problems = servers
     .filter((_, index) => !answers[index])
     .map(({ name }) => ({ node: name, message: "The API server is unreachable", hint: networkHint(6443) }));
-  return { summary: `${countOf(servers, problems, "API server")} answered`, problems };
+  return { summary: `${countOf(servers, problems, "API server")} responded`, problems };
 }
 
 function networkHint(port: number): string {

@@ -54,7 +54,7 @@ async function start(merged?: string) {
 
 test("watchRunner() names the label after two minutes, and removes the notice when a later job starts", async () => {
   const watch = await start();
-  const notice = expect.stringContaining("No runner with the label `talos` took [this job]");
+  const notice = expect.stringContaining("No runner with the label `talos` picked up [this job]");
   expect(await watch("acme")).toEqual({ waitedMs: 120_000, comments: [notice] });
   expect(await watch("acme", 30_000)).toEqual({ waitedMs: 30_000, comments: [] });
 });

@@ -125,7 +125,7 @@ it("no report counts a node as done if its change has failed on another one", ()
     renderTerminalResult(ended, { lines: [] }, plain),
     renderProgress(ended, { ...context, now: 0 }),
   ]) {
-    expect(text).toMatch(/m1.*keeps bad change.*\n.*m2.*reverted/);
+    expect(text).toMatch(/m1.*not rolled back.*\n.*m2\W+rolled back/);
     expect(text).toContain(message);
     expect(text).not.toContain("done");
   }

@@ -89,6 +89,6 @@ test("a merge whose change isn't active yet doesn't say that the nodes match", a
   };
   expect(pull.outcome).toBe("not-active");
   expect(pull.notice && describeNotice(pull.notice, context).text).toMatch(
-    /not all changes are active.*`\/talos upgrade-k8s`/s,
+    /some changes haven't taken effect.*`\/talos upgrade-k8s`/s,
   );
 });

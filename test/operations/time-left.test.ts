@@ -46,8 +46,8 @@ describe("a plan", () => {
 
   it("estimates its time from typical times", async () => {
     const { terminal, comment } = await planTexts(await operateScene(), "reboot all");
-    expect(terminal).toContain("It takes about 16 min.");
-    expect(comment).toContain("It takes about 16 min.");
+    expect(terminal).toContain("The operation will take about 16 min.");
+    expect(comment).toContain("The operation will take about 16 min.");
   });
 
   it("assumes that a control plane node takes longer for Kubernetes than a worker", async () => {

@@ -177,7 +177,7 @@ describe("an upgrade of Talos", () => {
 
     const { comment } = await diff({ ...after }, before);
 
-    expect(comment).toContain("The schematic changes from aaaaaaaa to bbbbbbbb. Git has only the id");
+    expect(comment).toContain("The schematic changes from aaaaaaaa to bbbbbbbb. At least one of them is only an ID");
   });
 
   test("names the nodes, if only some get it", async () => {

@@ -26,7 +26,9 @@ describe.each(modes)("a plan (%s)", (mode) => {
     const safe = await diff(mode, moved, modules("nbd", "zfs"));
 
     expect(renderComment(safe, {})[0]?.split("\n")[5]).toMatch(/^> - Lost: `KernelModuleConfig .*` \(all 2 nodes\)$/);
-    expect(renderTerminal(safe, { color: false, width: 200 })).toMatch(/^main: .*\n\nWhat changes .*:\n {2}- Lost: /);
+    expect(renderTerminal(safe, { color: false, width: 200 })).toMatch(
+      /^main: .*\n\nEffective changes, .*:\n {2}- Lost: /,
+    );
   });
 });
 

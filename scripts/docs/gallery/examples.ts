@@ -112,7 +112,7 @@ export async function dashboard(): Promise<Example> {
 /** The real checks need a workflow job, so their results are sample data. */
 export function firstRun(): Example {
   const checks = [
-    { subject: "Configs", summary: "3 of 3 nodes rendered without an error", problems: [] },
+    { subject: "Configs", summary: "3 of 3 nodes rendered successfully", problems: [] },
     { subject: "Talos API", summary: "3 of 3 nodes responded", problems: [] },
     { subject: "Kubernetes API", summary: "3 of 3 API servers responded", problems: [] },
   ];

@@ -46,7 +46,7 @@ export function refuseBusy(
     throw refuse("operation_refused", `an unfinished operation left ${cordoned.join(", ")} cordoned`, hint);
   }
   if (record?.carryover.afterJobsDue) {
-    const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its final Jobs`;
+    const reason = `the operation "${record.command}" on ${cluster.name} hasn't run its final Jobs`;
     throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
   }
   if (record && !isStopped(record)) {

@@ -44,7 +44,7 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
   if (reason && aftermath.recovered?.length)
     messages.push(`Now reachable again: ${shortList(aftermath.recovered, 4)}.`);
-  const hint = [problems[0]?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
+  const hint = [adviseResuming(ending), problems[0]?.hint].filter(Boolean).join(" ");
   const summary = [...messages, needsPerson({ event }) ? undefined : describeChange(aftermath)]
     .filter(Boolean)
     .join(" ");
@@ -106,7 +106,9 @@ function nodesOf(ending: Ending) {
 
 function adviseResuming(ending: Ending): string | undefined {
   const isSaid = ending.reason?.hint?.includes("`continue`");
-  return "nodes" in ending && canResume(ending) && !isSaid ? "To resume, run `continue`." : undefined;
+  return "nodes" in ending && canResume(ending) && !isSaid
+    ? "When the problem is resolved, run `continue`."
+    : undefined;
 }
 
 /** `Done: m01, m03. Not started: w01.` A single node is in the title or in the reason already. */

@@ -50,7 +50,7 @@ describe("Notifier.send() formats a message", () => {
 
     expect([query, headers["content-type"]]).toEqual([{ thread_id: "7", wait: "true" }, "application/json"]);
     expect(json()).toEqual({
-      content: `**❌ ${failed.title}**\n${body}\n<${failed.url}>`,
+      content: `**❌ ${failed.title}**\n${failed.text}\n${failed.hint}\n<${failed.url}>`,
       allowed_mentions: { parse: [] },
       flags: 4,
     });
