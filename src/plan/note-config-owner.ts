@@ -29,8 +29,8 @@ export async function noteConfigOwner(
       hint: "Applying a config doesn't undo the upgrade.",
     },
     Kubernetes: {
-      message: `The Kubernetes upgrade writes new images into the machine configs, and ${tool} can restore the old images`,
-      hint: `Check that ${tool} ${place}. Run it only after the upgrade, or it changes Kubernetes without any safety checks.`,
+      message: `The Kubernetes upgrade writes new images into the machine configs, and ${tool} may overwrite them with the old images`,
+      hint: `Check that ${tool} ${place}. Run it only after the upgrade, or it changes Kubernetes without the safety checks of talos-chatops.`,
     },
   };
   return upgraded.map((product) => ({ code: configOwnerCode, severity: "info", ...texts[product] }));

@@ -49,7 +49,7 @@ export function renderReadiness(
   return [
     isReady ? headings.ready : headings.unready,
     isReady
-      ? "The runner passed all checks. To try a first command, comment `/talos status`."
+      ? "The runner passed all checks. To see the available commands, comment `/talos help`."
       : "Some of the runner's checks didn't pass.",
     ...clusters.flatMap(composeCluster),
     ...(isReady ? [] : [replaceSecret, retry]),

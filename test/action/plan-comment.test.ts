@@ -74,7 +74,7 @@ describe.concurrent("the plan comment", () => {
     const [comment, , result] = scene.issue.comments.map(({ body }) => body);
     expect(comment).toMatch(/^## .*1\.11\.4 → 1\.11\.5, .*\b2 \D+$/m);
     expect(comment).toMatch(/`talos-m02` \|.*\| `v1\.11\.5` \|/);
-    expect(result).toMatch(/\*\* `talos-m01`, `talos-m03` [^`]+```\n\/talos sync\n/);
+    expect(result).toMatch(/\*\*Next steps\*\*\n\n`talos-m01`, `talos-m03` [^`]+```\n\/talos sync\n/);
     const plans = [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos plan / main");
     expect(plans, "an operation renews no receipt").toHaveLength(1);
   });

@@ -129,7 +129,5 @@ it("no report counts a node as done if its change has failed on another one", ()
     expect(text).toContain(message);
     expect(text).not.toContain("done");
   }
-  expect(describeEnding(ended, { reader: inComment })?.text).toContain(
-    "m3 was reverted. Not rolled back: m1. Rolled back: m2.",
-  );
+  expect(describeEnding(ended, { reader: inComment })?.text).toContain("Not rolled back: m1. Rolled back: m2.");
 });

@@ -23,7 +23,7 @@ describe("the diff of a cluster without configs", () => {
     expect(summarizePlan(plan).headline).toBe("Talos 1.13.8 → 1.13.9, Kubernetes 1.34.1 → 1.34.2, 4 nodes reboot");
     expect(plan.notes.map(({ message }) => message)).toEqual([
       "The Talos upgrade doesn't change the machine configs, so Terraform won't see any drift",
-      "The Kubernetes upgrade writes new images into the machine configs, and Terraform can restore the old images",
+      "The Kubernetes upgrade writes new images into the machine configs, and Terraform may overwrite them with the old images",
     ]);
   });
 

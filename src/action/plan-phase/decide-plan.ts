@@ -149,7 +149,7 @@ function alreadyDecided({ name, author }: Decision): UserError {
     `${author.login} has already commented to ${name} this plan, and only the first decision counts`,
     {
       code: "already_decided",
-      hint: "If that command failed, delete it and try again. To stop an approved operation, run `abort`.",
+      hint: "If that command failed, delete its comment and try again. To stop an approved operation, run `abort`.",
     },
   );
 }

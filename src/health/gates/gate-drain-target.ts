@@ -71,5 +71,5 @@ function whyUnfit(
   const known = findKubernetesNode(other, kubernetes);
   if (known === undefined) return undefined;
   if (pods.some((pod) => admits(known, pod))) return whyNoPods(other, kubernetes)[0]?.text;
-  return formerPodHosts.includes(other.node.name) ? "it was tainted by the change" : undefined;
+  return formerPodHosts.includes(other.node.name) ? "it has been tainted since its change" : undefined;
 }

@@ -151,7 +151,7 @@ function findOtherCause(failed: ProbeResult, { elsewhere, changedAt }: Compariso
   if (probe === podNetwork && same.length === 0) return "and the other nodes are down";
 
   const isAlone = (mayBeOutage || isByApiServer) && !worksElsewhere;
-  return isAlone ? "and the probe doesn't pass on any other node either" : undefined;
+  return isAlone ? "and the probe couldn't be confirmed to pass on another node" : undefined;
 }
 
 /** What needs no start of a program is back within seconds, or not at all. */

@@ -183,7 +183,7 @@ function introduce(name: string, symptom: Symptom | undefined) {
   return { lead: `${name} is unhealthy`, hint: unhealthyHint };
 }
 
-export const intendedRegressionHint = "If this is intended, run `<command> --allow no-effect`.";
+export const intendedRegressionHint = "If the loss of functionality is intended, run `<command> --allow no-effect`.";
 
 export const elsewhereHint =
   "Run `continue` when the problem is resolved. To proceed anyway, run `<command> --allow no-effect`. If a commit caused it, revert the commit and run `sync`.";

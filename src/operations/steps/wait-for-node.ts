@@ -179,7 +179,7 @@ export async function waitUntilGone(context: WaitContext): Promise<void> {
       failedReads = reading.kind === "read" ? 0 : failedReads + 1;
       if (reading.kind !== "maintenance" && failedReads < minFailedReads) return undefined;
 
-      detail(reading.kind === "maintenance" ? "in maintenance mode" : "is no longer reachable");
+      detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer reachable");
       return (await isSeenGone(context, reading)) ? true : undefined;
     };
 

@@ -172,7 +172,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
         notice.isOpen ? `The next scheduled run will check again. ${cancel}` : undefined,
       ];
     case "superseded":
-      return [`This sync was superseded by ${notice.by}, whose sync includes these changes.`];
+      return [`This sync was superseded by ${notice.by}, whose sync includes these changes unless they were reverted.`];
     case "waiting":
       return [`${person}${reason} The next scheduled run will check again. ${cancel}`];
     case "held":

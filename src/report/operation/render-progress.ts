@@ -65,6 +65,7 @@ export function renderProgress(whole: Progress, context: ProgressContext): strin
     ...composeReasons(progress),
     ...composeOthers(progress),
     ...composeNextSteps(progress, context),
+    ...(context.suggestion ? [paragraph(suggestionText(context.suggestion), "the suggested change")] : []),
     ...composeFindings(progress.findings),
     ...(context.snapshot ? [paragraph(`📦 ${escapeMarkdown(context.snapshot)}`, "the snapshot")] : []),
     ...(progress.notes ?? []).map((note) => paragraph(hintText(note), "a note")),
@@ -220,7 +221,8 @@ function composeSteps(progress: Progress, { now }: ProgressContext): readonly Pi
   const lines = [{ owner: "Cluster", steps: progress.stages ? [] : progress.steps }, ...ofNodes]
     .filter(({ steps }) => steps.length > 0)
     .map(({ owner, steps }) => {
-      const attempts = [...Map.groupBy(steps, ({ name }) => name).values()];
+      // Each hook Job has its own result. Other steps with the same name are repeated attempts.
+      const attempts = [...Map.groupBy(steps, (step) => (step.name.startsWith("job-") ? step : step.name)).values()];
       return `${owner}: ${attempts.map((ofStep) => stepText(ofStep, now)).join(" · ")}`;
     });
   return foldedList("Steps", lines, "the steps");
@@ -263,7 +265,6 @@ function composeNextSteps(progress: Progress, context: ProgressContext): readonl
   const texts = [
     context.outlook && describeOutlook(context.outlook, progress),
     hintText(reason?.hint ?? ""),
-    context.suggestion && suggestionText(context.suggestion),
     !context.outlook && describeResuming(progress, context),
     reason && needsHelp && helpText(reason.code, context),
   ].filter(Boolean);

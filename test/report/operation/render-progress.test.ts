@@ -108,6 +108,11 @@ describe("renderProgress()", () => {
     expectGolden(`operation-${name.replaceAll(" ", "-")}.md`, text);
   });
 
+  it("lists each hook Job as its own step", () => {
+    const steps = ["backup", "noout"].map((detail) => step("job-before", 0, 1, { detail }));
+    expect(renderProgress(progress({ steps }), { now: minutesIn(1) })).toMatch(/\(backup\) · job-before .*\(noout\)/);
+  });
+
   it("says a failure once", () => {
     const reason = { code: "node_failed", message: "The drain is blocked" } as const;
     const nodes = [progressNode("w1", { state: "failed", reason })];
