@@ -8,8 +8,9 @@ import { type ClusterPoll, pollCluster } from "./poll-cluster.ts";
 import type { Detail } from "./record-progress.ts";
 
 /**
- * Evaluates the gates until they pass or refuse. It is for the gates inside a step, which can't return to the loop.
+ * Evaluates gates repeatedly until they pass or refuse the change.
  *
+ * Use this inside a step. Between steps, the rollout loop evaluates the gates itself.
  * @throws UserError `gate_refused`, or `waiting` after the timeout
  */
 export async function awaitGates(

@@ -8,9 +8,9 @@ import type { StepRecord } from "./journal.ts";
 import type { ConfigWrite, StepContext } from "./node-task.ts";
 
 /**
- * Connects the steps on one node to the journal, the lock and the progress.
+ * Creates the context that connects the steps on one node to the journal, the lock and the progress display.
  *
- * @param first stored with the first write
+ * @param first the node's starting state, which is stored in the journal together with the first write
  */
 export function createStepContext(node: Node, execution: Execution, first?: Write["first"]): StepContext {
   const { cluster, ports, progress, journal, clock, signal } = execution;

@@ -1,16 +1,16 @@
 import type { Problem } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 
-/** Looks for a state that only a person can change. */
+/** Looks for a dead end: a problem that won't go away without manual intervention. */
 type FindDeadEnd<Seen> = (seen: Seen) => Promise<Problem | undefined>;
 
-/** A machine that boots can pass through such a state, but doesn't stay in it this long. */
+/** The time between checks. A booting machine can briefly look like a dead end, but not for this long. */
 const intervalMs = 30_000;
 
 /**
- * Returns a function for each attempt of a wait. It answers once it has found the same dead end twice in a row.
+ * Wraps `find` for use in a polling loop, so that a dead end is only reported after two consecutive checks found it.
  *
- * It calls `find` only twice a minute, and not at all during a short wait.
+ * `find` is called at most every 30 seconds, and never during the first 30 seconds.
  */
 export function watchForDeadEnd<Seen>(find: FindDeadEnd<Seen>, clock: Clock): FindDeadEnd<Seen> {
   let dueAt = clock.now() + intervalMs;

@@ -3,18 +3,19 @@ import { listPods, type ReasonToStay } from "../../health/drained-pods.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
 import { firstFew } from "../../shared/plain-text.ts";
 
+/** A pod that the drain still has to remove from its node. */
 export interface LeavingPod {
   readonly pod: KubernetesPod;
-  /** `found-terminating`: it was terminating before the drain. */
+  /** `found-terminating` means that the pod was already terminating when the drain started. */
   readonly state: "untouched" | "evicted" | "blocked" | "found-terminating";
-  /** The disruption budget that blocks it, if known. */
+  /** The disruption budget that blocks the eviction, if known. */
   readonly budget?: string;
   readonly hasSeveralBudgets?: boolean;
-  /** The drain has deleted it, because it stayed blocked. */
+  /** The drain deleted the pod because its eviction stayed blocked. */
   readonly wasDeleted?: boolean;
-  /** When its grace period ends, in Unix milliseconds. Undefined until it is terminating. */
+  /** When the pod's grace period ends, in Unix milliseconds. Undefined until the pod is terminating. */
   readonly graceEndsAt?: number;
-  /** How often it was blocked. */
+  /** The number of refused evictions. */
   readonly tries: number;
   /** Earliest time for the next eviction, in Unix milliseconds. */
   readonly nextAt: number;

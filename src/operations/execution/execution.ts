@@ -1,4 +1,4 @@
-/** What the steps of a running operation share, and the ways in which it can end. */
+/** The state that all steps of a running operation share, and the functions that turn an error or a stop into a result. */
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
@@ -24,9 +24,9 @@ export interface Execution extends Timing {
   readonly cluster: Cluster;
   /** All nodes of the cluster, because the gates for one node depend on the others. */
   readonly nodes: readonly Node[];
-  /** Each round of a sync has its own. */
+  /** What the operation is about to do, as input for the gates. A sync replaces the intent for each round. */
   intent: OperationIntent;
-  /** The nodes that it may uncordon. */
+  /** The names of the nodes that this operation may uncordon. */
   readonly owned: ReadonlySet<string>;
   readonly ports: ExecutionPorts;
   readonly progress: ProgressLog;
@@ -36,44 +36,45 @@ export interface Execution extends Timing {
   readonly underWay: Set<string>;
   /** The nodes whose action has failed, and may still be cleaning up. No other node may start meanwhile. */
   readonly failing: Set<string>;
-  /** By node: how it was before the last change that this process has made there. */
+  /** Each node's state before this process last changed the node, by node name. */
   readonly previousStates: Map<string, PreviousState>;
-  /** No check is waited for longer, so that the wait leaves a run time for the work. */
+  /** The longest wait for a check. This limit leaves a workflow run enough time for the actual change. */
   readonly maxWaitSeconds: number;
-  /** The images that this process has pulled ahead, each with its node. */
+  /** The images that this process has already pulled. Each entry identifies a node and an image. */
   readonly pulled: Set<string>;
   /** The Kubernetes Jobs that the plan lists. */
   readonly jobs: readonly KubernetesJob[];
-  /** Those with `when: before` that have passed in this process. */
+  /** The Jobs with `when: before` that have passed in this process. */
   readonly passedJobs: Set<KubernetesJob>;
-  /** Anyone can read the reports. */
+  /** The reports are publicly readable. */
   readonly isPublished: boolean;
-  /** The runner's node. */
+  /** The name of the node that hosts the runner, if the runner is in the cluster. */
   readonly runnerNode: string | undefined;
   readonly runnerPod: PodName | undefined;
   /** Stops after the current nodes. `signal` stops immediately. */
   readonly stop: AbortSignal;
-  /** Asked before a node changes. */
+  /** Returns a reason to pause before the next change, such as a closed maintenance window. */
   readonly reasonToPause?: (next: NextWork) => Promise<Reason | undefined>;
-  /** An operation takes at most one. */
+  /** The etcd snapshot that this run has taken, if any. */
   snapshot?: KeptSnapshot;
 }
 
-/** What a revert can use, but the journal can't hold. It is the only state of a node that a new process lacks. */
+/** The data for a rollback that can't be stored in the journal. It is kept in memory, so a resumed run doesn't have it. */
 export interface PreviousState {
-  /** It has secrets. Undefined if the task can't be reverted. */
+  /** The previous machine config, including secrets. Undefined if the task can't be rolled back. */
   readonly config: Uint8Array | undefined;
-  /** With the results of the probes. */
+  /** The node's health before the change, including the probe results. */
   readonly before: Baseline;
   /** The task that has changed the node. */
   readonly task: NodeTask;
 }
 
+/** Describes the upcoming work for `reasonToPause`. */
 export interface NextWork {
   readonly disrupts: boolean;
-  /** A long step, such as a rollout, has just advanced. Only the run's time limit interrupts it. */
+  /** A long step, such as a DaemonSet rollout, is in progress. Only the run's time limit may pause the operation now. */
   readonly isMidStep?: boolean;
-  /** The default branch was read a moment ago. */
+  /** Skips the check for a newer commit, because the default branch was just read. */
   readonly trustsCommit?: boolean;
 }
 
@@ -121,7 +122,11 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
   return { state: "failed", reason, bug: bugOf(error, execution.signal) };
 }
 
-/** As `fail`, for an error between two rollouts. If it only means "not yet" or "unknown", the operation pauses. */
+/**
+ * Turns an error outside a rollout into a result.
+ *
+ * A temporary problem pauses the operation, unless a node may still be cordoned. Any other error is passed to `fail`.
+ */
 export function conclude(error: unknown, execution: Execution, node?: Node): ExecutionResult {
   const reason = reasonToEnd(error, execution.signal);
   const mayPause = isOnlyLate(reason) && !execution.signal.aborted && !execution.journal.nodes().some(mayBeCordoned);

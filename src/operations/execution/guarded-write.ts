@@ -6,7 +6,7 @@ import type { StepRecord } from "./journal.ts";
 import type { Detail } from "./record-progress.ts";
 
 /**
- * Stores the step, shows it as progress, and acts only if this process still holds the lock.
+ * Records a step in the journal, and then runs `act` if this process still holds the lock.
  *
  * @throws UserError `lock_held`, `kubernetes_unreachable`
  */

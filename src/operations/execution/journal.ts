@@ -25,21 +25,21 @@ type JournalFields = Partial<Pick<OperationRecord, "rounds" | "verifiedCountByKi
 };
 
 export interface Journal {
-  /** Stores the record as it is. */
+  /** Stores the initial record. */
   open(abortable: Abortable): Promise<void>;
   /**
-   * For an operation that started without a Kubernetes API. Does nothing if it has the lock.
-   * @throws UserError `gate_refused` if it finds an unfinished operation, unless it `takesOver`
+   * Acquires the lock for an operation that started without a Kubernetes API. Does nothing if the lock is already held.
+   * @throws UserError `gate_refused` if the Lease has an unfinished operation and `takesOver` isn't set
    */
   acquire(options: Abortable & { readonly takesOver?: boolean }): Promise<void>;
   /**
-   * Lets the rest of the operation write while the Kubernetes API is down for everyone. Only a repair may do that.
-   * Each write tries the lock first, so the lock and the stored journal return with the API.
+   * Allows writes without the lock while the Kubernetes API is down for everyone. Only a repair may call this.
+   * Each write still tries the lock first, so locking and journaling resume when the API is back.
    */
   beginRepair(): void;
-  /** For an operation that takes the Kubernetes API away. Nothing is stored afterwards. */
+  /** Releases the lock early, for an operation that shuts down the Kubernetes API. Nothing is stored afterward. */
   release(): Promise<void>;
-  /** The node's entry now. */
+  /** Returns a node's current entry. */
   entry(node: string): NodeRecord | undefined;
   nodes(): readonly NodeRecord[];
   current(): OperationRecord;
@@ -49,16 +49,16 @@ export interface Journal {
   write(node: string, write: StepRecord, abortable: Abortable): Promise<void>;
   /** Applies `transition` to a node's entry, in memory. The next `write` or `close` stores it. */
   note(node: string, event: NodeEvent): void;
-  /** As `note`, for every node. */
+  /** Applies an event to every node's entry, like `note`. */
   noteAll(event: NodeEvent): void;
   /** Replaces fields in memory. The next `write` or `close` stores them. */
   update(fields: JournalFields): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(abortable: Abortable): Promise<void>;
-  /** Checks the lock by the clock alone. @throws UserError `lock_held` */
+  /** Checks that the lock hasn't expired, without calling the API. @throws UserError `lock_held` */
   check(): void;
   abortedBy(): string | undefined;
-  /** Releases the lock, after acquiring it again if it was lost. A record that is kept can be resumed. */
+  /** Ends the operation and releases the lock. With `keepsRecord`, the record stays in the Lease and can be resumed. */
   close(event: StatusEvent, keepsRecord: boolean): Promise<void>;
 }
 
@@ -68,9 +68,9 @@ export interface JournalOptions {
   readonly lock: ClusterLock;
   readonly clock: Clock;
   readonly holder: LockHolder;
-  /** For a repair that starts during an outage. It acquires the lock when the Kubernetes API is back. */
+  /** The operation is a repair that starts during an API outage, and acquires the lock when the API is back. */
   readonly awaitsLock?: boolean;
-  /** Asks the nodes whether no process at all can reach the lock. */
+  /** Asks the nodes whether the Kubernetes API is down for everyone, so that no other process can hold the lock. */
   readonly isApiDown: (abortable: Abortable) => Promise<boolean>;
   /** Called after a node's entry has changed. */
   readonly onChange?: (record: OperationRecord) => void;
@@ -78,10 +78,13 @@ export interface JournalOptions {
   readonly signal: AbortSignal;
 }
 
-/** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */
+/**
+ * How long to retry a late lock. A new API server has no namespaces at first, and a restored Lease may not have
+ * expired.
+ */
 const lateLockSeconds = 120;
 const isTemporary = (error: UserError): boolean => !isNewerFormat(error);
-/** How long a confirmed outage stands in for the lock. */
+/** How long writes may proceed without the lock after an API outage was confirmed. */
 const outageValidMs = 20_000;
 
 /**
@@ -95,7 +98,7 @@ export function openJournal(
 ): Journal {
   let record = initial;
   let held = first;
-  /** The stored record. After a lost answer, it can be one of several. */
+  /** The records that may be in the Lease. There are several if the response to a save was lost. */
   let written: readonly (OperationRecord | undefined)[] = [];
   let abortedBy: string | undefined;
   let isRepair = false;
@@ -122,7 +125,7 @@ export function openJournal(
     return { ...record, workedMs: initial.workedMs + (hasOnlyWaited ? 0 : clock.now() - openedAt) };
   };
 
-  /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
+  /** Retries a call to the Lease. During a repair, returns undefined if the API is down for everyone. */
   const callLease = <T>(call: () => Promise<T>, abortable: Abortable) => {
     const attempt = async () => {
       outageSeenAt = undefined;
@@ -146,14 +149,14 @@ export function openJournal(
     held?.check();
   };
 
-  /** The operation that broke the API may have left a Lease that has yet to expire. Its journal is replaced. */
+  /** Acquires the lock for a repair, waiting for an old Lease to expire. The old operation's journal is replaced. */
   const acquireAfterOutage = async (abortable: Abortable) => {
     const acquire = () => callLease(() => lock.acquire(holder, abortable), abortable);
     held = await retry(acquire, { clock, ...abortable }, lateLockSeconds, isTemporary);
     written = [held?.previous];
   };
 
-  /** Acquires a lost lock again. It expires while the only control plane node reboots, because the API is down. */
+  /** Reacquires a lost lock. For example, the lock expires while the only control plane node reboots. */
   const reacquire = async (abortable: Abortable) => {
     if (held === undefined && awaitsLock) return acquireAfterOutage(abortable);
     if (held === undefined) return;
@@ -175,7 +178,7 @@ export function openJournal(
   };
 
   let reacquiring: Promise<void> | undefined;
-  /** Concurrent evictions share one attempt, or they would take the lock from each other. */
+  /** Ensures that the lock is held. Concurrent callers share one attempt, or they would take the lock from each other. */
   const hold = async (abortable: Abortable) => {
     reacquiring ??= reacquire(abortable).finally(() => {
       reacquiring = undefined;
@@ -187,7 +190,7 @@ export function openJournal(
   const store = async (abortable: Abortable) => {
     if (held === undefined || outageSeenAt !== undefined) return;
 
-    // Other nodes go on while this is sent, and a retry has to send the same.
+    // Other nodes can update the record meanwhile, but a retry must send the same version.
     const current = withWorkedTime();
     written = [...written, current];
     await callLease(async () => held?.save(current, abortable), abortable);
@@ -196,7 +199,7 @@ export function openJournal(
 
   let storing: Promise<unknown> = Promise.resolve();
   let queued: Promise<void> | undefined;
-  /** Stores one record at a time. All nodes that write in the meantime share the next one. */
+  /** Queues a save. Saves run one at a time, and all callers that arrive during a save share the next one. */
   const save = (abortable: Abortable) => {
     queued ??= storing.then(() => {
       queued = undefined;
@@ -206,7 +209,10 @@ export function openJournal(
     return queued;
   };
 
-  /** Leaves the last record in the Lease. Without that, a finished operation would look interrupted. */
+  /**
+   * Releases the lock and stores the final record. A lost lock is reacquired first, or the operation would look
+   * interrupted.
+   */
   const releaseWith = async (last: Parameters<HeldLock["release"]>[0]) => {
     try {
       await reacquire({ signal });

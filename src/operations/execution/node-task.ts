@@ -22,15 +22,15 @@ import type { Detail } from "./record-progress.ts";
 
 export type JobText =
   | { readonly kind: "redacted"; readonly lines: readonly string[] }
-  /** The secrets of this node are unknown. */
+  /** The text can't be redacted, because this node's secrets are unknown. */
   | { readonly kind: "withheld"; readonly node: string };
 
 export interface ExecutionPorts {
   readonly probes: ClusterProbes;
   readonly components: ComponentProbe;
-  /** Makes lines from a node safe to show. Empty if that needs its config, and the node doesn't answer. */
+  /** Redacts log lines from a node. Returns no lines if redaction requires the config of an unreachable node. */
   readonly redactLog: (node: Node, lines: readonly string[], abortable: Abortable) => Promise<readonly string[]>;
-  /** Makes the log of a Job, or why it doesn't start, safe to show. */
+  /** Redacts a Job's log, or the explanation of why the Job hasn't started. */
   readonly redactJobText: (lines: readonly string[], abortable: Abortable) => Promise<JobText>;
   readonly machines: MachineProbe;
   readonly liveNodes: LiveNodes;
@@ -43,28 +43,28 @@ export interface ExecutionPorts {
 export interface NodeTask extends PlannedTask {
   /** The target image, for the journal. */
   readonly image?: string;
-  /** The config that it activates without a reboot. It has secrets. */
+  /** The config that the task applies without a reboot, including secrets. */
   readonly config?: Uint8Array;
-  /** The installer image, if the node has yet to download it. */
+  /** The installer image that the node still has to download. */
   readonly pulls?: string;
-  /** For the reboot of a revert. */
+  /** The reboot mode to use for a rollback. */
   readonly rebootMode?: RebootMode;
-  /** As `Baseline.image`. */
+  /** The image to roll back to. See `Baseline.image`. */
   readonly previousImage?: Baseline["image"];
   /**
-   * Tells how far the work has come, from the node and its entry in the journal.
+   * Determines the task's progress from the live node and its journal entry.
    *
-   * A task remembers nothing, so the answer is the same in a first run, after a lost connection and in a new process.
+   * Tasks are stateless, so the result is the same in a first run, after a lost connection and in a resumed run.
    */
   status(view: NodeView, ports: ExecutionPorts, abortable: Abortable): Promise<TaskStatus>;
-  /** Does what is left of the work. @throws UserError that includes the node's state */
+  /** Performs the remaining work. @throws UserError that includes the node's state */
   run(context: NodeContext, status: Exclude<TaskStatus, "done">): Promise<void>;
 }
 
-/** A node at one moment. It doesn't follow later steps. */
+/** A snapshot of a node and its journal entry. Later steps don't update the snapshot. */
 export interface NodeView extends ObservedNode {
   readonly observation: ClusterObservation;
-  /** If it has an `attempt` before the task runs, then the work was interrupted. */
+  /** An entry that already has an `attempt` when the task starts means that earlier work was interrupted. */
   readonly entry: NodeRecord | undefined;
 }
 
@@ -75,7 +75,7 @@ export function viewOf(name: string, observation: ClusterObservation, entry: Nod
   return { ...found, observation, entry };
 }
 
-/** All that most steps need. It also works for a machine that has no config yet. */
+/** The context for most steps. It is also available for a machine that has no config yet. */
 export interface StepContext extends Timing {
   readonly node: Node;
   readonly ports: ExecutionPorts;
@@ -85,27 +85,33 @@ export interface StepContext extends Timing {
   /** Records a step in the journal, checks the lock, then runs the step. */
   write<T>(step: WriteStep | ConfigWrite, run: (detail: Detail) => Promise<T>): Promise<T>;
   skip(name: StepName, detail: string): void;
-  /** Call it before each write of a step that writes more than once. @throws UserError `lock_held` */
+  /**
+   * Confirms or reacquires the lock. Call this before each write of a step that writes more than once.
+   * @throws UserError `lock_held`
+   */
   holdLock(): Promise<void>;
 }
 
-/** A step that sends a config. The journal gets the config's hash, so that `isOwnConfig` knows it even if the answer is lost. */
+/**
+ * A step that sends a config. The journal stores the config's hash, so that `isOwnConfig` recognizes the config even if
+ * the node's response is lost.
+ */
 export interface ConfigWrite extends Pick<Write, "step" | "revertsAt"> {
   readonly config: Uint8Array | undefined;
 }
 
-/** For a step that waits for the node, and compares it with how it was. */
+/** The context for a step that waits for the node and compares it with its state before the change. */
 export interface WaitContext extends StepContext {
-  /** From the start of the task. */
+  /** The cluster's state when the task started. */
   readonly observation: ClusterObservation;
   /** Undefined if Kubernetes is unreachable or doesn't know the node. */
   readonly kubernetesName: string | undefined;
   readonly before?: Baseline;
-  /** Lists why a node that is up again can't have its pods back yet. It may start test pods. */
+  /** Lists the reasons why a rebooted node can't be uncordoned yet. May start test pods. */
   whyCordoned?(facts: NodeFacts): Promise<readonly Symptom[]>;
 }
 
-/** For a task, which puts the steps in order. The members here need the whole operation. */
+/** The context for a whole task. It adds the steps that need access to the rest of the operation. */
 export interface NodeContext extends NodeView, WaitContext {
   readonly task: NodeTask;
   /** Takes an etcd snapshot once in each run, before the first control plane node. */
@@ -113,9 +119,10 @@ export interface NodeContext extends NodeView, WaitContext {
   /** Pulls an image before the drain, unless the operation has already done so. */
   pullAhead(image: string): Promise<void>;
   /**
-   * Call it after the slow preparations, and before the node is disturbed. It notes the apps that a drain will move.
+   * Confirms that the node may still be changed, and records the apps that a drain will move.
    *
-   * If the decision to start the node has become stale, it throws, and the rollout starts the work again when it may.
+   * Call this after slow preparations, such as a pull, and before the node is disrupted. If the decision to start has
+   * become stale, this throws, and the rollout restarts the task later.
    */
   endPreparation(): Promise<void>;
   cordonAndDrain(): Promise<void>;
@@ -125,14 +132,14 @@ export interface NodeContext extends NodeView, WaitContext {
    * @throws UserError `gate_refused`, `waiting`
    */
   gate(seconds?: number): Promise<void>;
-  /** Waits until the node has stabilized. If the task doesn't call it, it runs after the task. */
+  /** Waits until the node has stabilized. If the task doesn't call this, the engine calls it after the task. */
   verify(options?: Verification): Promise<void>;
 }
 
 export interface Verification {
   /** The config that has to be active. */
   readonly config?: Uint8Array;
-  /** When to give up even if the node makes progress, in milliseconds by `clock.now()`. */
+  /** A deadline that applies even if the node is making progress, in Unix milliseconds. */
   readonly endsAt?: number;
 }
 
@@ -158,7 +165,7 @@ export function rebootedSince({ reading, entry }: NodeView): boolean {
   return reading.kind === "read" && start !== undefined && hasRebooted(start.bootTime, reading.facts.bootTime);
 }
 
-/** Creates the error for a node that has changed since the plan, so that it needs more than was approved. */
+/** Creates the error for a node that now needs more work than the approved plan allows. */
 export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
   return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {
     code: "plan_changed",

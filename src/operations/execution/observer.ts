@@ -14,39 +14,40 @@ import type { ClusterObservation, KubernetesNode, KubernetesReading, ObservedNod
 import { type ClusterProbes, observeCluster } from "../../health/observe-cluster.ts";
 import type { Timing } from "./poll.ts";
 
-/** A bad change can take a while to show, so the latest nodes are read at each gate. So is the first one. */
+/** How many recently changed nodes are read in every observation, because a faulty change can take a while to show. */
 export const recentCount = 3;
-/** How many of the changed workers, and how many of all others, have their turn at each gate. */
+/** How many additional workers are read in rotation in each observation: changed workers first, and then any others. */
 const changedTurns = 4;
 const otherTurns = 8;
 const concurrency = 32;
 
 interface LastReading {
   readonly observed: ObservedNode;
-  /** Its Node at that time. */
+  /** The Kubernetes Node at the time of the reading. */
   readonly known: KubernetesNode | undefined;
-  /** Counts the observations. The clock may not have moved between two. */
+  /** The observation's sequence number. Timestamps can't order observations, because two may have the same time. */
   readonly turn: number;
   /** Unix milliseconds. */
   readonly at: number;
-  /** Set while it is off: it doesn't answer, and Kubernetes doesn't show it as Ready. */
+  /** Since when the node has been both unreachable and not Ready, in Unix milliseconds. */
   readonly offSince: number | undefined;
   readonly isSuspect: boolean;
-  /** Only its pods show when that has ended. */
+  /** The node's pod network wasn't ready. Its pods must be read to see when the network recovers. */
   readonly lacksPodNetwork: boolean;
 }
 
 /**
- * The observer of one operation. Its first observation reads everything.
+ * Observes the cluster for one operation. The first observation reads everything.
  *
- * Each observation has all nodes, and begins after the call. It rejects only if the signal aborts.
+ * Every observation includes all nodes, and starts after it was requested. The methods reject only if the signal
+ * aborts.
  */
 export class Observer {
   readonly #nodes: readonly Node[];
   readonly #probes: ClusterProbes;
   readonly #timing: Timing;
   readonly #last = new Map<string, LastReading>();
-  /** Names, from the earliest change to the latest. */
+  /** The names of the changed nodes, in the order of their changes. */
   readonly #changed = new Set<string>();
   readonly #outdated = new Set<string>();
   #turn = 0;
@@ -63,9 +64,9 @@ export class Observer {
   /**
    * Reads the control plane, the given nodes, and each worker that may differ from its last reading.
    *
-   * It has all Nodes and budgets. In a cluster too large to read every node, it has only the pods of the control plane,
-   * of the given nodes, and of those that were last seen without their pod network.
-   * Calls that wait for their turn share one observation, so a batch of nodes doesn't multiply the reads.
+   * The result has all Nodes and disruption budgets. If not every node is read, it only has the pods of the control
+   * plane, of the given nodes, and of nodes whose pod network wasn't ready. Queued calls share one observation, so a
+   * batch of nodes doesn't multiply the reads.
    */
   around(nodes: readonly Node[]): Promise<ClusterObservation> {
     if (this.#next === undefined) {
@@ -81,7 +82,7 @@ export class Observer {
     return this.#next.observing;
   }
 
-  /** Reads every node and every pod. A new series of changes starts after it. */
+  /** Reads every node and every pod, and resets the list of changed nodes. */
   all(): Promise<ClusterObservation> {
     return this.#inOrder(() => {
       this.#changed.clear();
@@ -89,7 +90,7 @@ export class Observer {
     });
   }
 
-  /** Tells that the work on a node has ended. Its last reading is out of date, and it may still fail. */
+  /** Records that a node was changed, so that the next observations read the node again. */
   noteChange({ name }: Node): void {
     this.#changed.delete(name);
     this.#changed.add(name);
@@ -129,7 +130,7 @@ export class Observer {
     const names = this.#nodes.filter(needsPods).map((node) => kubernetesNameOf(this.#lastOf(node)));
     const podsOn = chosen.size === this.#nodes.length ? undefined : names;
     const first = await observeCluster([...chosen], this.#probes, { signal, podsOn });
-    // A node may have registered, or got another name, since its last reading.
+    // A node may have registered or been renamed since its last reading.
     const lacksPods = first.nodes.some((observed) => {
       const known = findKubernetesNode(observed, first.kubernetes);
       return isCentral(observed.node) && known !== undefined && podsOn?.includes(known.name) === false;
@@ -142,7 +143,7 @@ export class Observer {
     return { ...first, kubernetes, nodes: this.#nodes.map((node) => this.#lastOf(node).observed) };
   }
 
-  /** Names the workers that are read whatever Kubernetes says. */
+  /** Returns the names of the workers to read even if their Kubernetes Node is unchanged. */
   #dueWorkers(workers: readonly Node[]): ReadonlySet<string> {
     const changed = [...this.#changed];
     const due = new Set([...this.#outdated, ...changed.slice(0, 1), ...changed.slice(-recentCount)]);
@@ -167,7 +168,7 @@ export class Observer {
       const known = findKubernetesNode(observed, kubernetes);
       const isOff = observed.reading.kind !== "read" && kubernetes.kind === "read" && known?.ready !== true;
       const offSince = isOff ? (this.#last.get(name)?.offSince ?? at) : undefined;
-      // A node with our own cordon is under way, and its own steps watch it.
+      // Our own cordon isn't suspicious, because the steps that are changing the node also watch it.
       const isCordonedByOther = known?.unschedulable === true && known.cordon === undefined;
       const isSuspect = isCordonedByOther || findSymptoms(observed, kubernetes).length > 0;
       const lacksPodNetwork = nodeConditions(observed, kubernetes).some(({ type }) => type === "PodNetworkReady");
@@ -188,15 +189,15 @@ function kubernetesNameOf({ observed: { node, reading }, known }: LastReading): 
 }
 
 /**
- * Checks whether a worker was unhealthy or cordoned by someone else, and is due again.
+ * Checks whether a worker that was unhealthy, or cordoned by someone else, should be read again.
  *
- * Asking one that is off costs a timeout, so the pause doubles each time. Its Node shows when it is back.
+ * Reading a powered-off worker costs a timeout, so the interval doubles each time. `mayDiffer` notices its return.
  */
 function needsAnotherLook({ isSuspect, offSince, at }: LastReading, now: number): boolean {
   return offSince === undefined ? isSuspect : now - at >= at - offSince;
 }
 
-/** Checks whether a worker's Node has changed since its last reading. Without Kubernetes, nothing vouches for it. */
+/** Checks whether a worker's Node has changed since its last reading. Returns true if Kubernetes is unreachable. */
 function mayDiffer({ observed, known }: LastReading, kubernetes: KubernetesReading): boolean {
   if (kubernetes.kind === "problem") return true;
 

@@ -1,4 +1,4 @@
-/** Lets a wait watch the cluster with a few small calls, instead of reading all of it again and again. */
+/** Polls the cluster during long waits, using cheap status calls to avoid most full observations. */
 import { isDeepStrictEqual } from "node:util";
 import pMap from "p-map";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
@@ -9,7 +9,7 @@ import type { Execution } from "./execution.ts";
 import { recentCount } from "./observer.ts";
 import { poll } from "./poll.ts";
 
-/** The small calls don't show everything, such as a broken pod, a closed window or a newer commit. */
+/** The longest time between full observations. Status calls can't show a broken pod, a closed window or a newer commit. */
 const rereadMs = 60_000;
 const concurrency = 8;
 
@@ -19,7 +19,7 @@ export interface ClusterPoll {
   readonly observe?: () => Promise<ClusterObservation>;
 }
 
-/** Polls with a new observation for each attempt. While a node is down, it makes an attempt only if `isRereadDue`. */
+/** Polls with a new observation for each attempt. While a node is down, attempts are skipped until `isRereadDue`. */
 export function pollCluster<T>(
   attempt: (observation: ClusterObservation) => Promise<T | undefined>,
   execution: Execution,
@@ -38,7 +38,7 @@ export function pollCluster<T>(
   return poll(attemptIfDue, execution, seconds);
 }
 
-/** Checks for a node that isn't ready, although the operation has neither left it out nor taken it down. */
+/** Checks whether any node is unexpectedly not ready. Skipped nodes and nodes that are being changed don't count. */
 export function hasDownNode(observation: ClusterObservation, execution: Execution): boolean {
   return observation.nodes.some((observed) => isDown(observed, observation, execution));
 }
@@ -50,10 +50,10 @@ function isDown(observed: ObservedNode, { kubernetes }: ClusterObservation, { in
 }
 
 /**
- * Checks whether a wait has to read the cluster again: a Node or a machine's status has changed, or a minute has passed.
+ * Checks whether a new observation is needed, because a Node or a machine's status has changed, or a minute has passed.
  *
- * It also asks the latest changed nodes. For example, the new kubelet on m01 fails for ten seconds in every minute
- * while Ceph recovers. A reading once a minute could miss that, and m02 would get the change too.
+ * The most recently changed nodes are checked too. For example, the new kubelet on m01 fails for ten seconds in every
+ * minute while Ceph recovers. One observation a minute could miss that, and the change would spread to m02.
  * @param readAt when `last` was read, in Unix milliseconds
  */
 export async function isRereadDue(last: ClusterObservation, readAt: number, execution: Execution): Promise<boolean> {

@@ -9,12 +9,12 @@ export interface Timing extends Abortable {
 const shortestMs = 100;
 const longestMs = 5000;
 
-/** Returns the pause before the next attempt of a wait that has lasted so long. */
+/** Returns the delay before the next attempt: a quarter of the time waited so far, between 100 ms and 5 s. */
 export function backOffMs(waitedMs: number): number {
   return Math.min(longestMs, Math.max(shortestMs, waitedMs / 4));
 }
 
-/** Names the state that an attempt has found. It must not contain what changes all the time, such as a counter. */
+/** Reports the state that an attempt found. A new state restarts the timeout, so don't include counters or times. */
 export type NoteState = (state: string) => void;
 
 interface PollTiming extends Timing {
@@ -23,11 +23,11 @@ interface PollTiming extends Timing {
 }
 
 /**
- * Calls `attempt` at growing intervals, at least once, until it returns a value. Undefined after the timeout.
+ * Calls `attempt` at growing intervals until it returns a value. Returns undefined after the timeout.
  *
- * The timeout counts from the last progress: a state that no earlier attempt has noted. So a slow start that goes
- * through stages gets more time, and a crash loop between known states doesn't.
- * @param endsAt when to give up in spite of progress, in milliseconds by `clock.now()`
+ * The timeout restarts whenever an attempt reports a new state. A slow start that advances through stages therefore
+ * gets more time, while a crash loop between known states doesn't.
+ * @param endsAt a deadline that applies regardless of progress, in Unix milliseconds
  */
 export async function poll<T>(
   attempt: (noteState: NoteState) => Promise<T | undefined>,
@@ -74,7 +74,7 @@ export async function waitWhile(
   return problem;
 }
 
-/** Waits as `waitWhile` does, and takes each new problem for progress. */
+/** Polls like `waitWhile`, but restarts the timeout whenever a new problem appears. */
 export function waitInStages(
   findProblem: () => Promise<string | undefined>,
   timing: Timing,
@@ -89,7 +89,7 @@ export function waitInStages(
   return waitWhile(findStage, timing, seconds, report);
 }
 
-/** The time between two looks at something that has to stay healthy. */
+/** The interval between checks of something that must stay healthy. */
 export const sampleMs = 3000;
 
 /** Returns the first problem that appears within the given time. */
@@ -110,9 +110,9 @@ export async function watchFor(
 const failuresInRow = 3;
 
 /**
- * Reads again while the readings show a failure, so that a lost answer isn't taken for a fact.
+ * Repeats a read up to three times while it shows a failure, so that one lost response doesn't count as a failure.
  *
- * @returns all readings. The last one shows a failure only if three in a row did.
+ * @returns all readings. The last reading shows a failure only if all three did.
  */
 export async function readUntilSure<T>(
   read: () => Promise<T>,
@@ -130,12 +130,12 @@ export async function readUntilSure<T>(
 /** How long the Kubernetes API can be unreachable after a control plane node goes down. */
 export const apiSeconds = 60;
 
-/** Retries an idempotent call while the Kubernetes API doesn't answer. */
+/** Retries an idempotent call while the Kubernetes API is unreachable. */
 export function retryKubernetes<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
   return retry(call, timing, apiSeconds, ({ code }) => code === "kubernetes_unreachable");
 }
 
-/** Retries an idempotent call while its node doesn't answer. */
+/** Retries an idempotent call while its node is unreachable. */
 export function retryNode<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
   return retry(call, timing, apiSeconds, ({ code }) => code === "unreachable");
 }

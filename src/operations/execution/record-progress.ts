@@ -13,7 +13,7 @@ export type Detail = (text: string) => void;
 
 /** Adds steps and messages to the display. It is write-only, so that no decision can depend on the display. */
 export interface ProgressLog {
-  /** Without a node, the step belongs to the whole cluster. */
+  /** Runs a step and shows its state. Without a node, the step belongs to the whole cluster. */
   step<T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   skip(node: string | undefined, name: StepName, detail: string): void;
   /** Shows why a node has failed. */
@@ -44,7 +44,7 @@ interface RecorderOptions {
   readonly clock: Clock;
   /** Called at the start and after every change. */
   readonly onChange: (progress: OperationProgress) => void;
-  /** Without it, the progress has no time left. */
+  /** The planned batches, for estimating the remaining time. */
   readonly expected?: readonly ExpectedBatch[];
 }
 
@@ -97,7 +97,7 @@ export function recordProgress(
     }
   };
 
-  // The next step publishes a new estimate. It isn't worth an update of its own.
+  // Don't publish an update just for the estimate. The next step's update includes it.
   const startWork: ProgressRecorder["startWork"] = (name) => {
     tracker?.start(name, clock.now());
     progress = { ...progress, timeLeft: tracker?.estimate(clock.now()) };

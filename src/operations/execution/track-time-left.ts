@@ -6,7 +6,7 @@ import type { TimeLeft } from "../state/operation.ts";
 export interface TimeTracker {
   estimate(now: number): TimeLeft;
   start(name: string, now: number): void;
-  /** @param hasChanged whether this was the node's next work in the plan */
+  /** Records that work on a node has ended. If `hasChanged` is true, the node's next planned batch counts as done. */
   end(name: string, hasChanged: boolean, now: number): void;
 }
 
@@ -16,19 +16,20 @@ interface Share {
   readonly size: number;
 }
 
-/** Only the first node waits for elections, so its time says little about the others. */
+/** Returns the key that groups batches of similar duration. The first node also waits for elections, so it is separate. */
 const kindOf = ({ work, hasElections }: ExpectedBatch) => (hasElections ? `${work} with elections` : work);
 
 /**
- * Starts with the plan's times, and replaces them by those that this operation measures.
+ * Creates a tracker that starts with the plan's estimates, and replaces them with measured durations.
  *
- * Nodes that run at the same time share that time. So if fewer of them run than planned, the estimate gets longer.
+ * Elapsed time is divided among the nodes in progress, so the estimate grows if fewer nodes run in parallel than
+ * planned.
  */
 export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
   const all = batches.flatMap((batch) => batch.nodes.map((name) => ({ name, batch, size: 1 / batch.nodes.length })));
   const pending = Map.groupBy(all, ({ name }) => name);
   const measured = new Map<string, { readonly ms: number; readonly size: number }>();
-  /** By running node: its part of the time so far. */
+  /** Each running node's share of the elapsed time, by node name. */
   const usedMs = new Map<string, number>();
   let sharedUntil = 0;
 
