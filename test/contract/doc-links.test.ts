@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../scripts/docs/error-codes.ts";
 import { findHelp, symptoms } from "../../src/report/help-entries.ts";
 import { docPages } from "../support/doc-pages.ts";
+import { textsIn } from "../support/source-texts.ts";
 
 /** The anchors that GitHub generates for headings. */
 function anchorsOf(page: string): readonly string[] {
@@ -51,4 +52,16 @@ test.each([...Object.values(symptoms).flat(), ...Object.keys(errorCodes)])("the 
 
   expect(errorCodes).toHaveProperty(code);
   expect(anchorsOf(page).includes(anchor) || readFileSync(page, "utf8").includes(`<a id="${anchor}">`)).toBe(true);
+});
+
+test("every page and section that a message refers to exists", { timeout: 120_000 }, () => {
+  const references = globSync("src/**/*.ts")
+    .flatMap(textsIn)
+    .flatMap((text) => text.match(/(?<!\/)\bdocs\/\S+?\.md(#[\w-]+)?/g) ?? []);
+  const isBroken = (reference: string) => {
+    const [page = "", anchor] = reference.split("#");
+    return !existsSync(page) || (anchor !== undefined && !anchorsOf(page).includes(anchor));
+  };
+  expect(references).not.toEqual([]);
+  expect(references.filter(isBroken)).toEqual([]);
 });

@@ -39,7 +39,7 @@ async function readEntries<Item>(
   const invalid = (reason: string, offset = 0) =>
     new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
       code: "config_invalid",
-      hint: `Fix the file. See docs/guides/${layout}.md.`,
+      hint: `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
       location: { file, line: lineCounter.linePos(offset).line },
     });
 
