@@ -3,7 +3,7 @@
 import { prepareNode } from "./shared/prepare-node.ts";
 
 if (await prepareNode("talos-chatops-bot")) {
-  // Imported after the check, because an older Node.js can't parse it.
+  // Import the bot only after the version check, because an older Node.js can't parse its code.
   const { main } = await import("./bot/main.ts");
   await main();
 } else {

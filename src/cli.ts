@@ -3,7 +3,7 @@
 import { prepareNode } from "./shared/prepare-node.ts";
 
 if (await prepareNode("talos-chatops")) {
-  // Imported after the check, because an older Node.js can't parse them.
+  // Import the CLI only after the version check, because an older Node.js can't parse its code.
   (await import("./cli/compile-cache.ts")).useCompileCache();
   const { main } = await import("./cli/main.ts");
   await main();

@@ -1,5 +1,5 @@
 /**
- * Connects a cluster's settings to the adapters, for the action and the CLI. Never use it for content from a fork.
+ * Creates the adapters for a cluster, for the action and the CLI. Never use this module with content from a fork.
  * Adapters are imported on demand, and they connect on their first call.
  */
 
@@ -32,9 +32,9 @@ export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
   readonly talosconfig: TalosOptions["talosconfig"];
   /** Receives each secret from a kubeconfig before any other code sees it. */
   readonly onSecret?: (value: string) => void;
-  /** The same for each secret from a store. */
+  /** Receives each secret from a secret store before any other code sees it. */
   readonly onResolved?: (value: string) => void;
-  /** Gets each reference before it is read, because a store's error can quote it. */
+  /** Receives each secret reference before it is resolved, because a store's error can quote the reference. */
   readonly onVisible?: (text: string) => void;
   readonly signal: AbortSignal;
 }
@@ -63,7 +63,7 @@ export async function openCluster(
   const identified = await identifyNodes(cluster, await openRenderContext(files, { signal: options.signal, factory }));
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
-  // Without a control plane node, the first call to Kubernetes would fail, and hide the cause.
+  // If no control plane node was identified, report why now. A failed Kubernetes call would hide the cause.
   const unidentified = identified.find((node) => "error" in node);
   if (unidentified && !nodes.some(({ role }) => role === "controlplane")) throw unidentified.error;
 
@@ -98,6 +98,7 @@ export async function openCluster(
   };
 }
 
+/** Lists the values of the environment variables that hold secrets. */
 function listCredentials({ secrets }: Cluster, { environment }: ClusterOptions): readonly string[] {
   return Object.entries(environment).flatMap(([name, value = ""]) => {
     const isSecret = isNamedSecret(name, value) || /^TALOS_\w+_URL$/.test(name) || secrets.environment?.includes(name);
@@ -133,7 +134,7 @@ export async function openNotifier(cluster: Cluster, options: NotifierOptions): 
   return createNotifier(cluster, options);
 }
 
-/** Opens what `uninstall` needs to find and remove our traces. It opens no secret store. The caller closes it. */
+/** Opens the access that `uninstall` needs to remove our resources, without secret stores. The caller closes it. */
 export async function openUninstallAccess(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
   const { probe, control, lock, leftovers } = kubernetes;
@@ -148,7 +149,7 @@ export async function openUninstallAccess(cluster: Cluster, nodes: readonly Node
   };
 }
 
-/** Opens the stored snapshots. It reads the talosconfig, but calls no node. */
+/** Opens the stored snapshots. Reads the talosconfig, but doesn't contact any node. */
 export async function openSnapshotSource(cluster: Cluster, options: ClusterOptions): Promise<SnapshotSource> {
   const { signer } = await openTalos(cluster, options);
   return lazySnapshots(cluster, { ...options, signer });
@@ -169,7 +170,8 @@ export async function openStores(
   const { createSecretStores } = await import("./adapters/secret-stores/create-secret-stores.ts");
   const configured = createSecretStores(cluster.secrets, options);
 
-  // The first store of a scheme is used. vals would read topf's files from the disk instead of the planned revision.
+  // The first store for a scheme wins. For generated configs such as topf's, our SOPS store goes first, because vals
+  // would read the files from disk instead of from the planned revision.
   const sops = openSopsStore(files, options.environment);
   const stores = layoutOf(cluster.config).isGenerated ? [sops, ...configured] : [...configured, sops];
   return stores.map((store) => withListeners(store, options));
@@ -216,7 +218,7 @@ export async function openTalos(
   return connectTalos({ talosconfig, context, maintenanceAddresses, environment, now: () => new Date() });
 }
 
-/** Describes the talosconfig's certificate for the cluster, also if it has expired. It calls no node. */
+/** Describes the talosconfig's client certificate, even if it has expired. Doesn't contact any node. */
 export async function readClientCertificate({ context }: Cluster, { talosconfig }: ClusterOptions) {
   const { readContext } = await import("./adapters/talos/connect-talos.ts");
   const { readCertificate } = await import("./adapters/talos/talosconfig/read-credential.ts");

@@ -11,7 +11,7 @@ import { writeOutputs } from "./job/outputs.ts";
 import type { JobRepository } from "./job/repository.ts";
 import { mayBeStranger, requireCallsToSpare } from "./strangers.ts";
 
-/** Sets the output `author`. It grants nothing: the plan phase checks the permission for each command. */
+/** Sets the output `author` if the requester may have access. The plan phase still authorizes each command. */
 export async function admitAuthor(task: Task, payload: Fields, { repository, publisher }: Job): Promise<void> {
   if (await isAdmitted(task, payload, repository)) writeOutputs({ author: "admitted" });
   else publisher.log.info("No reply: the requester has no access");
@@ -22,14 +22,14 @@ async function isAdmitted(task: Task, payload: Fields, repository: JobRepository
   if (!mayBeStranger(payload)) return true;
   await requireCallsToSpare(repository);
 
-  // A comment's event names every collaborator, except for the private members of an organization.
-  // Anyone can open a pull request from one of our branches, and that event doesn't say who has access.
+  // A comment event identifies its author as a collaborator, unless the author is a private organization member. Anyone
+  // can open a pull request from one of our branches, and that event doesn't say who has access.
   const mayHaveRole = task.kind === "branch" || fieldsOf(fieldsOf(payload["repository"])["owner"])["type"] !== "User";
   const author = task.kind === "command" ? task.event.author : task.actor;
   return (mayHaveRole && (await hasRole(author, repository))) || isNamed(author, repository);
 }
 
-/** Everyone can read a public repository, so that role doesn't count. */
+/** Checks whether the user's role is higher than `read`, which everyone has in a public repository. */
 async function hasRole(author: Identity, { github, signal }: JobRepository): Promise<boolean> {
   const role = await readRole(github, author, { signal });
   return role !== "none" && role !== "read";

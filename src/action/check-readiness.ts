@@ -39,7 +39,7 @@ export async function checkReadiness(
     await attempt("Kubernetes API", () => open((nodes, access) => reachApiServers(nodes, access, job.repository))),
   ];
 
-  // A runner can have another way into a secret store, so a store's credential is missed only if a config fails.
+  // A runner may have other access to a secret store, so only report missing store credentials if a config fails.
   const secrets = checkSecrets(hasPassed(configs) ? unset.filter((name) => !/^(SOPS|OP|AKEYLESS)_/.test(name)) : unset);
   checks.unshift(...secrets);
 
@@ -76,7 +76,7 @@ async function renderNodes(
   return { summary: `${countOf(nodes, problems, "node")} rendered successfully`, problems };
 }
 
-/** A node without a role or an address doesn't render, so that check reports it. */
+/** Opens the cluster and runs `ask` on its nodes. Skips nodes without a role or address, which `renderNodes` reports. */
 function withNodes(
   cluster: Cluster,
   { sha }: DefaultBranch,
@@ -139,7 +139,7 @@ function countOf(all: readonly unknown[], failed: readonly unknown[], noun: stri
   return `${all.length - failed.length} of ${plural(all.length, noun)}`;
 }
 
-/** Names the secrets that the job lacks. Only a workflow that needs the key for SOPS passes it, if only as an empty variable. */
+/** Lists the job's missing secrets. `SOPS_AGE_KEY` is required only if the workflow defines it, even as empty. */
 function listUnset(cluster: Cluster, { inputs }: Job): readonly string[] {
   const values: NodeJS.ProcessEnv = { ...process.env, TEAM_TOKEN: inputs.teamToken };
   const names = [...("SOPS_AGE_KEY" in values ? ["SOPS_AGE_KEY"] : []), ...credentialsOf(cluster)];

@@ -7,12 +7,12 @@ import type { Job } from "./job/open-job.ts";
 import type { CommentPlace } from "./job/publisher.ts";
 
 export interface UnverifiedSetup extends CommentPlace {
-  /** An earlier run has said "not ready". */
+  /** An earlier run already reported that the runner isn't ready. */
   readonly isRepeat: boolean;
 }
 
 /**
- * Finds the place for the comment about the runner: the pull request of the latest `setup`, among the last 50 pushes.
+ * Finds where to post the runner's readiness check: the latest `setup` pull request among the last 50 pushes.
  *
  * @returns undefined if there is no such pull request, or if its comment already says "ready"
  */

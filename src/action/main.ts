@@ -27,7 +27,7 @@ export async function runPostStep(): Promise<void> {
   await closeDiff(runner);
 }
 
-/** Reads the event for each step, because the simulated runner has many steps in one process. */
+/** Reads the runner's context afresh, because the simulated runner in tests executes many steps in one process. */
 export function readRunner(): Runner {
   // The toolkit exports an instance that has read the event at import, but not its class.
   const Context = context.constructor as new () => typeof context;

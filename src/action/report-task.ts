@@ -1,4 +1,4 @@
-/** Nobody watches a scheduled run. Its failure opens an issue, and the next success closes that. */
+/** Nobody watches a scheduled run, so a failure opens a notice, and the next success resolves the notice. */
 
 import type { SafeText } from "../diff/redaction/redacted.ts";
 import { describeTask, type TaskTopic } from "../report/notice/describe-task.ts";
@@ -8,13 +8,13 @@ import type { Inputs } from "./job/inputs.ts";
 import type { Job } from "./job/open-job.ts";
 import { markReported, tell } from "./job/tell.ts";
 
-/** Tells people that a scheduled task has failed, or resolves an earlier failure. It ignores other tasks. */
+/** Notifies users that a scheduled task failed, or resolves an earlier failure. Other tasks are ignored. */
 export async function reportTask(task: Task, failures: readonly SafeText[], job: Job): Promise<void> {
   const { inputs, publisher } = job;
   const topic = topicOf(task, inputs.mode);
   if (topic === undefined) return;
 
-  // Without Issues, the failed run is the notice.
+  // If Issues are disabled, the failed run itself serves as the notice.
   const unposted = publisher.problems.flatMap(({ code, message }) => (code === "issues_disabled" ? message : []));
   const isTold = (failure: string) =>
     unposted.includes(failure) || [...publisher.called].some((cluster) => failure.startsWith(`${cluster}: `));
@@ -25,7 +25,7 @@ export async function reportTask(task: Task, failures: readonly SafeText[], job:
   if (await tell({ notice, audience: { people: [] }, incident: topic, clusters }, publisher)) markReported("task");
 }
 
-/** A person can start a scheduled task too, such as to see whether a fix has worked. */
+/** Returns the notice topic of a scheduled task. Manual runs count too, because a user may be testing a fix. */
 function topicOf(task: Task, mode: Inputs["mode"]): TaskTopic | undefined {
   if (task.kind !== "commit" || task.trigger === "push" || !task.onDefaultBranch) return undefined;
   if (mode === "auto") return task.trigger === "schedule" ? "drift" : undefined;

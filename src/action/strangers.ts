@@ -1,4 +1,4 @@
-/** In a public repository, anyone can start a run, and all runs share 1,000 API calls an hour. */
+/** Protects the API rate limit. In a public repository, anyone can start a run, and all runs share 1,000 calls an hour. */
 
 import { hasCallsToSpare } from "../adapters/github/rate-limit.ts";
 import { UserError } from "../shared/errors.ts";
@@ -8,9 +8,9 @@ import type { JobRepository } from "./job/repository.ts";
 import { isBot } from "./payload.ts";
 
 /**
- * Checks whether the event leaves open that its sender has no access.
+ * Checks whether the sender may be a stranger: a user without access, as far as the payload shows.
  *
- * An App has no role, but it can push or open a pull request only where it is installed.
+ * An App has no role, but it can only push or open a pull request where it is installed.
  */
 export function mayBeStranger({ repository, sender, comment, pull_request: pull }: Fields): boolean {
   const { private: isPrivate, owner } = fieldsOf(repository);
@@ -19,7 +19,7 @@ export function mayBeStranger({ repository, sender, comment, pull_request: pull 
   return isPrivate !== true && !isOwner && !isBot(sender) && !isAssociated(association);
 }
 
-/** @throws UserError `github_failed` if the token's remaining calls are kept for commands */
+/** Throws UserError `github_failed` if the rest of the API rate limit is reserved for collaborators. */
 export async function requireCallsToSpare({ github, signal }: JobRepository): Promise<void> {
   if (await hasCallsToSpare(github, { signal })) return;
 

@@ -1,4 +1,4 @@
-/** After a `setup`, the plan job tries all that the runner will need at night, while the owner is still watching. */
+/** After `setup`, the plan job tests everything that unattended runs will need, while the user is still watching. */
 
 import { chooseClusters } from "../desired/cluster/choose-cluster.ts";
 import { type ClusterReadiness, renderReadiness } from "../report/render-readiness.ts";
@@ -8,7 +8,7 @@ import { findUnverifiedSetup } from "./find-setup.ts";
 import type { Job } from "./job/open-job.ts";
 import { redactionFailed } from "./job/publisher.ts";
 
-/** Checks the runner, and posts the result on the pull request of `setup`. It changes no node, and stops no sync. */
+/** Checks the runner and posts the result on the `setup` pull request. Never changes a node or blocks a sync. */
 export async function verifyRunner(job: Job): Promise<void> {
   try {
     await checkAndPost(job);

@@ -1,4 +1,4 @@
-/** The watch phase runs on a hosted runner. It tells the pull request if another job of its run gets no runner. */
+/** The watch phase runs on a GitHub-hosted runner, and posts a notice if another job of its run gets no runner. */
 
 import { readRole } from "../adapters/github/people.ts";
 import { listBranchPulls } from "../adapters/github/pull-request.ts";
@@ -27,7 +27,7 @@ export async function watchRunner(task: Task, job: Job, clock: Clock): Promise<v
   else await publisher.post((github, abortable) => removeStickyComment(github, place, abortable));
 }
 
-/** Once the plan job has a runner, it replaces the notice with its own result. */
+/** Posts the runner notice on the `setup` pull request. Once the plan job starts, its result replaces the notice. */
 async function watchFirstRun(job: Job, clock: Clock): Promise<void> {
   const { repository, publisher } = job;
   const stuck = await findStuckJob(repository, clock);

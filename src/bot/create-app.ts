@@ -6,12 +6,12 @@ import type { BotLog } from "./telemetry/create-log.ts";
 
 export interface AppOptions {
   readonly appId: number;
-  /** Such as `https://github.com`. */
+  /** GitHub's web URL, such as `https://github.com`. */
   readonly serverUrl: string;
   readonly log: BotLog;
   /** Aborts the API calls of all handlers. */
   readonly signal: AbortSignal;
-  /** How long a second lasts. Tests shorten it. */
+  /** The length of a second in milliseconds. Tests lower it to speed up retries. */
   readonly secondMs?: number;
 }
 

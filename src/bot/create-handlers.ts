@@ -1,5 +1,3 @@
-/** Connects each event to what the bot does about it. */
-
 import type { Probot } from "probot";
 import type { Clock } from "../operations/ports/clock.ts";
 import type { Delivery, DeliveryFilter } from "./deliveries/delivery.ts";
@@ -8,7 +6,7 @@ import { createRelay } from "./relay/create-relay.ts";
 import { readCommentPayload, readLabelPayload } from "./relay/read-payload.ts";
 import type { RequestMetrics } from "./telemetry/create-metrics.ts";
 
-/** A delivery can arrive twice or out of order. If a handler throws, polling retries the event. */
+/** Handles one delivery, which can arrive twice or out of order. If the handler throws, polling retries the event. */
 export type BotHandler = (delivery: Pick<Delivery, "id" | "name" | "payload">, repo: BotRepository) => Promise<void>;
 
 export type HandlerTable = readonly (readonly [

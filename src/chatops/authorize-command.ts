@@ -1,4 +1,4 @@
-/** Decides whether a person may run a command on the nodes that it selects. The bot and the action both ask here. */
+/** The authorization checks that the bot and the action share. */
 import type { Command } from "./command.ts";
 import { selectorsOf } from "./command-table.ts";
 import { decidePermission, type PermissionDecision } from "./decide-permission.ts";
@@ -12,10 +12,11 @@ interface ClusterNodes {
 }
 
 /**
- * Decides whether a person may run a command on the nodes that it selects.
+ * Decides whether a user may run a command on the nodes that it selects.
  *
- * A pull request controls its file names, so a role counts only if the default branch agrees. It can control addresses too.
- * The gate `node_role` covers that: it refuses to change a live node that has another role.
+ * A pull request can change a node's role by renaming files. If the default branch disagrees about a role, the user
+ * therefore needs permission for both roles. A pull request can also change addresses, which the `node_role` gate
+ * covers by refusing to change a live node with a different role.
  *
  * @throws UserError `node_unknown`
  */
@@ -34,21 +35,23 @@ export function authorizeCommand(
 }
 
 /**
- * `denied`: a collaborator who may run no command, and is told so. `ignored`: anyone else without permission. They
- * get no reply, so that they can't make us post comments.
+ * How to respond to a user's commands.
+ * - `denied`: a collaborator without any permission, who gets a reply.
+ * - `ignored`: anyone else without permission. There is no reply, so that outsiders can't make us post comments.
  */
 export type RequesterAccess = "allowed" | "denied" | "ignored";
 
-/** A person and the permission rules of one cluster. */
+/** A user and the permission rules of one cluster. */
 export interface Rights {
   readonly person: Person;
   readonly rules: readonly ResolvedRule[];
 }
 
 /**
- * Decides whether a person's commands are handled, denied with a reply, or ignored.
+ * Decides whether a user's commands are handled, denied with a reply, or ignored.
  *
- * @param rights one per cluster. Undefined if the settings are unreadable; only people who can fix them get a reply.
+ * @param rights one entry per cluster. Undefined if the settings are unreadable, in which case only users who can fix
+ * the settings get a reply.
  */
 export function decideAccess(
   rights: readonly Rights[] | undefined,
@@ -68,7 +71,7 @@ function mayRunAnything({ person, rules }: Rights): boolean {
   return decidePermission({ name: "help" }, person, rules, []).kind === "allowed";
 }
 
-/** Looks up the person's current role and teams, and the ids of the users that the rules name. */
+/** Looks up the user's current role and teams, and resolves the logins in the rules to user IDs. */
 export async function resolvePermissions(
   rules: readonly PermissionRule[],
   identity: Identity,

@@ -1,4 +1,4 @@
-/** Adds flags to a command or removes some, for hints that offer the same command in another way. */
+/** Adds or removes a command's flags, for hints that suggest a variation of the user's command. */
 
 import type { Command } from "./command.ts";
 import type { FlagSpec } from "./command-spec.ts";
@@ -8,9 +8,9 @@ import { parseWords } from "./parse-command.ts";
 import { splitWords, type Word } from "./split-words.ts";
 
 export interface FlagChange {
-  /** Flags with their values, such as `--allow hardware --now`. */
+  /** The flags to add, with their values, such as `--allow hardware --now`. */
   readonly add?: string;
-  /** A flag with a value is removed only where it has that value. */
+  /** The flags to remove. If a value is given, the flag is removed only if it has that value. */
   readonly remove?: string;
 }
 
@@ -18,7 +18,7 @@ export interface FlagChange {
 type Flag = readonly [Word, ...Word[]];
 
 /**
- * Changes a command's flags. A flag that takes a list gets more items, and any other flag gets the new value.
+ * Returns the command with changed flags. List flags are extended, and other flags are overwritten.
  *
  * @returns undefined if the result isn't a valid command, such as `upgrade-k8s` with `--now`
  */
@@ -47,7 +47,7 @@ export function changeFlags(command: Command, { add = "", remove = "" }: FlagCha
   return parsed.kind === "problem" ? undefined : { ...parsed.command, commit: command.commit, planId: command.planId };
 }
 
-/** Splits a line in canonical form, where no argument follows a flag. */
+/** Splits a line into its leading words and its flags. All arguments must precede the flags, as in `formatCommand`. */
 function splitFlags(line: string) {
   const start: Word[] = [];
   const flags: [Word, ...Word[]][] = [];
@@ -62,7 +62,7 @@ function isRepeatable(spec: FlagSpec | undefined): boolean {
   return spec?.value.kind === "risks" || spec?.value.kind === "selector";
 }
 
-/** `--exclude` takes a list, but can't be repeated. */
+/** Merges the existing `--exclude` list into a new `--exclude`, which can't be repeated. Other flags are unchanged. */
 function withEarlierWorkers(flag: Flag, spec: FlagSpec | undefined, given: readonly Flag[]): Flag {
   const [name, value] = flag;
   const earlier = given.find((other) => isSameName(flag, other))?.[1];

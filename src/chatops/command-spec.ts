@@ -8,14 +8,14 @@ type FieldOf<Name extends CommandName> = Exclude<keyof CommandOf<Name>, "name">;
 
 export interface ArgumentSpec<Field extends PropertyKey = string> {
   readonly field: Field;
-  /** `nodes`: any number of selectors. `command`: a command's name. `plan`: a digest prefix. */
+  /** The argument's type. `nodes` is any number of selectors, `command` a command name, and `plan` an approval ID. */
   readonly kind: "command" | "node" | "nodes" | "plan" | "snapshot" | "stages" | "version";
   readonly required: boolean;
   readonly description: string;
 }
 
 export type FlagValue =
-  /** Takes no value. The field is `sets` with the flag, and the opposite without it, unless it is `optional`. */
+  /** A flag without a value, which sets its field to `sets`. The default is the opposite, or undefined if `optional`. */
   | { readonly kind: "switch"; readonly sets: boolean; readonly optional?: true }
   | { readonly kind: "choice"; readonly choices: readonly string[]; readonly fallback?: string }
   /** A comma-separated list. */
@@ -36,7 +36,7 @@ export type FlagValue =
     };
 
 export interface FlagSpec<Field extends PropertyKey = string> {
-  /** Without the dashes. */
+  /** The flag's name without the leading dashes. */
   readonly name: string;
   readonly field: Field;
   readonly value: FlagValue;
@@ -50,23 +50,23 @@ export interface CommandSpec<Name extends CommandName = CommandName, Field exten
   readonly name: Name;
   readonly aliases: readonly string[];
   readonly risk: Risk;
-  /** Reads the pull request's commit, so it accepts `@<commit>`. */
+  /** The command reads the pull request's commit, so it accepts `@<commit>`. */
   readonly usesCommit: boolean;
-  /** Selects no nodes but changes all of them, so it needs permission for both roles. */
+  /** The command changes all nodes without selecting any, so it needs permission for both node roles. */
   readonly changesAllNodes?: boolean;
-  /** Can send a whole config, with the cluster's keys, to a machine in maintenance mode. */
+  /** The command can send a whole config, with the cluster's keys, to a machine in maintenance mode. */
   readonly installsMachines?: boolean;
-  /** Its nodes are down already or go down together, instead of one at a time. */
+  /** The command's nodes are already down, or go down together instead of one at a time. */
   readonly isRecovery?: boolean;
-  /** When it is resumed by running it again, because `continue` would find no Kubernetes API or no journal. */
+  /** When users must rerun the command to resume it, because `continue` would find no Kubernetes API or journal. */
   readonly resumesByRerun?: "always" | "until-etcd-runs";
   readonly sources: readonly CommandSource[];
   readonly args: readonly ArgumentSpec<Field>[];
   readonly flags: readonly FlagSpec<Field>[];
-  /** One line, lower case, without a full stop. */
+  /** A one-line description in lowercase, without a period. */
   readonly summary: string;
   readonly description: string;
-  /** Whole commands without `/talos`. */
+  /** Example command lines without `/talos`, and what each does. */
   readonly examples: readonly { readonly line: string; readonly does: string }[];
 }
 

@@ -15,7 +15,7 @@ const entries: CommandTable = {
   ...approvalCommands,
 };
 
-/** In the order of `/talos help`. */
+/** All commands, in the order of `/talos help`. */
 export const commandTable: readonly CommandSpec[] = Object.values(entries);
 
 export const commandNames: readonly CommandName[] = commandTable.map(({ name }) => name);
@@ -56,13 +56,13 @@ export function riskOf(command: Command | { readonly name: CommandName }): Risk 
   return risks.get(command.name) ?? "destroy";
 }
 
-/** Checks whether `approvals` in the settings applies. `lock` and `abort` only stop things, so they never wait. */
+/** Checks whether the `approvals` setting applies. `lock` and `abort` are exempt, because they only stop changes. */
 export function isApprovable(command: Command): boolean {
   const risk = riskOf(command);
   return (risk === "change" || risk === "destroy") && command.name !== "lock" && command.name !== "abort";
 }
 
-/** Checks whether a command hands out credentials. */
+/** Checks whether a command issues credentials. */
 export function isCredentialCommand(command: Command): command is Command & CredentialCommand {
   return command.name in credentialCommands;
 }
@@ -78,7 +78,7 @@ export function selectorsOf(command: Command): readonly string[] {
   return "node" in command && command.node !== undefined ? [command.node] : [];
 }
 
-/** Returns what a person types to confirm a destructive command: its node's name, or else the cluster's. */
+/** Returns the name that a user must type to confirm a destructive command: the node's, or else the cluster's. */
 export function nameToConfirm(command: Command, cluster: string): string {
   const node = "node" in command ? command.node : undefined;
   return node?.slice(node.indexOf("/") + 1) ?? cluster;

@@ -1,7 +1,10 @@
 /** Parsed commands. They are the same for comments, labels, dispatches and the CLI. */
 import type { ConsentName } from "../shared/consents.ts";
 
-/** `approval` changes nothing itself, and needs permission for the command that it decides. */
+/**
+ * A command's risk level, which permissions and approvals depend on. `approval` is for `approve` and `reject`, which
+ * require permission for the command being approved.
+ */
 export type Risk = "none" | "approval" | "read" | "change" | "destroy";
 
 /** `default` uses kexec where Talos can. `powercycle` goes through the firmware. */
@@ -25,14 +28,14 @@ export type StageName = (typeof stageNames)[number];
 export interface WriteFlags {
   readonly dryRun: boolean;
   readonly acceptDowntime: boolean;
-  /** Sorted, without duplicates. */
+  /** The risks accepted with `--allow`, sorted and without duplicates. */
   readonly allow?: readonly ConsentName[];
   readonly withoutLock: boolean;
   readonly noDrain?: boolean;
-  /** Label selectors, as is `drainDelete`. */
+  /** Label selectors for pods that the drain skips. `drainDelete` selects pods to delete if eviction stays blocked. */
   readonly drainExclude?: readonly string[];
   readonly drainDelete?: readonly string[];
-  /** Selectors for the workers to leave out. */
+  /** Selectors for the workers to skip. */
   readonly exclude?: readonly string[];
 }
 
@@ -64,14 +67,14 @@ export type CredentialCommand =
       readonly hours?: number;
     };
 
-/** Executed under the cluster lock, after approval. `nodes` holds at least one selector. */
+/** A command that runs under the cluster lock, after approval. Except in `sync`, `nodes` is never empty. */
 export type OperationCommand = WriteFlags &
   (
     | {
         readonly name: "apply";
         readonly nodes: readonly string[];
         readonly mode: "auto" | "powercycle" | "no-reboot" | "staged" | "try";
-        /** `--for 90s`, for mode try. */
+        /** The value of `--for`: the time until Talos rolls back the config in `try` mode. */
         readonly revertAfterSeconds?: number;
       }
     | { readonly name: "reboot"; readonly nodes: readonly string[]; readonly mode?: RebootMode }
@@ -97,7 +100,7 @@ export type OperationCommand = WriteFlags &
     | { readonly name: "etcd defrag" }
     /** An empty list means all stages. `confirm` is the cluster's name. */
     | { readonly name: "bootstrap"; readonly stages: readonly StageName[]; readonly confirm?: string }
-    /** With `confirm`, it may overwrite a disk that has partitions, and is destructive. */
+    /** With `confirm`, a join may overwrite a disk that has partitions, and counts as destructive. */
     | { readonly name: "join"; readonly node: string; readonly confirm?: string }
     | { readonly name: "replace"; readonly node: string; readonly confirm?: string }
     | { readonly name: "restore"; readonly snapshot: string; readonly confirm?: string }
@@ -108,7 +111,7 @@ export type OperationCommand = WriteFlags &
         readonly partitions: readonly string[];
         readonly graceful: boolean;
         readonly reboot: boolean;
-        /** The node, typed again. */
+        /** The node's name, repeated as confirmation. */
         readonly confirm?: string;
       }
     | { readonly name: "shutdown"; readonly node: string; readonly force: boolean; readonly confirm?: string }
@@ -131,9 +134,9 @@ export type ApprovalCommand =
 
 export interface CommandScope {
   readonly cluster?: string;
-  /** From `@3f9a1c2`. The command is refused unless the head commit starts with it. */
+  /** The SHA prefix from `@3f9a1c2`. The command is refused unless the head commit matches. */
   readonly commit?: string;
-  /** From `@plan-5e1d07c3a9b4`. The command is refused unless its plan has this id. */
+  /** The ID from `@plan-5e1d07c3a9b4`. The command is refused unless its plan has this ID. */
   readonly planId?: string;
 }
 

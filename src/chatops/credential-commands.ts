@@ -1,4 +1,4 @@
-/** Commands that hand out credentials. Only the CLI has them: a credential would bypass permissions and approvals. */
+/** Commands that issue credentials. They are CLI-only, because a credential bypasses permissions and approvals. */
 import type { CredentialCommand } from "./command.ts";
 import type { CommandTable } from "./command-spec.ts";
 

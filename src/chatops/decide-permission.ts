@@ -14,7 +14,7 @@ import {
 
 export interface PermissionDecision {
   readonly kind: "allowed" | "denied";
-  /** The deciding rule's position in the settings, from 1. */
+  /** The 1-based position of the deciding rule in the settings. Undefined if no rule matched. */
   readonly rule: number | undefined;
   /** One sentence, addressed to the requester. */
   readonly reason: string;
@@ -23,10 +23,10 @@ export interface PermissionDecision {
 type CommandOrName = Command | { readonly name: CommandName };
 
 /**
- * Decides whether a person may run a command on nodes with the given roles.
+ * Decides whether a user may run a command on nodes with the given roles.
  *
  * Every role in `nodeRoles` must be allowed, and an unknown role counts as both. `approve` and `reject` are always
- * denied here: check the request's own command instead.
+ * denied here, so callers must check the command being approved instead.
  */
 export function decidePermission(
   command: CommandOrName,
@@ -75,7 +75,7 @@ function decideFor(
   rules: readonly ResolvedRule[],
   nodeRole: Role | undefined,
 ): PermissionDecision {
-  // A rule that names `join` is meant for empty disks. Overwriting one also takes the permission for `replace`.
+  // Permission for `join` covers only empty disks. Overwriting a disk also requires permission for `replace`.
   if (subject.name === "join" && subject.risk === "destroy") {
     const join = decideFor({ name: "join", risk: "change" }, person, rules, nodeRole);
     return join.kind === "denied" ? join : decideFor({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
@@ -93,7 +93,8 @@ function decideFor(
   }
 
   if (subject.name === "sync") {
-    // A rule that names `sync` overrides the later rules for its parts.
+    // The commands that a sync includes must be allowed too. A rule that explicitly lists `sync` overrides denials from
+    // later rules, but not from earlier ones.
     const isOverridden = (part: PermissionDecision) =>
       rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
     const denied = partsOfSync(nodeRole)
@@ -108,7 +109,7 @@ function decideFor(
 /**
  * Lists the commands that a sync includes, each with the node role to check.
  *
- * A sync of workers leaves Kubernetes as it is.
+ * A sync of only workers doesn't upgrade Kubernetes.
  */
 function partsOfSync(role: Role | undefined): readonly (readonly [CommandName, Role | undefined])[] {
   const kubernetes = role === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
@@ -130,13 +131,14 @@ const ranks: Readonly<Record<RepositoryRole | "none", number>> = {
   admin: 5,
 };
 
-/** A rule without conditions must not allow everyone. */
+/** The minimum role for a rule without `role`, so that a rule without conditions doesn't allow everyone. */
 const defaultRole: RepositoryRole = "write";
 
 /**
- * Returns the role that a rule requires of this person.
+ * Returns the minimum repository role that a rule requires of this user, or undefined if it requires none.
  *
- * Anyone can register a login that was given up, so `users` alone isn't enough. Apps have no role, and teams are managed.
+ * Without an explicit `role`, listed users still need `defaultRole`, because anyone can register an abandoned login.
+ * Apps are exempt because they have no role, and team members because their membership is managed.
  */
 function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
   const isApp = users !== undefined && person.login.endsWith("[bot]");
@@ -145,7 +147,7 @@ function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person
   return role ?? (isApp || isDecidedByTeam ? undefined : defaultRole);
 }
 
-/** Says why a rule doesn't allow a person, as the end of a sentence. Returns undefined if it allows them. */
+/** Returns why a rule denies a user, as the end of a sentence. Returns undefined if the rule allows the user. */
 function unmetCondition(rule: ResolvedRule, person: Person): string | undefined {
   const { users, userIds = [], teams } = rule;
   const namesPeople = users !== undefined || teams !== undefined;

@@ -7,7 +7,7 @@ import { isRuled, type Person, type ResolvedRule } from "./permission.ts";
 export type NeededApproval =
   | { readonly kind: "none" }
   | { readonly kind: "cli" }
-  /** `byAnother`: the requester can't approve. */
+  /** `byAnother` means that someone other than the requester must approve. */
   | { readonly kind: "environment"; readonly environment?: string; readonly byAnother: boolean }
   | { readonly kind: "comment"; readonly byAnother: true };
 
@@ -28,15 +28,15 @@ function neededApproval(risk: "change" | "destroy", { approvals, environment }: 
 }
 
 export interface AllowedCommands {
-  /** Allowed on nodes of any role, or for the cluster as a whole. */
+  /** The commands that are allowed on nodes of both roles, or for the cluster as a whole. */
   readonly everywhere: readonly CommandName[];
   readonly controlPlanes: readonly CommandName[];
   readonly workers: readonly CommandName[];
-  /** Only the risks for which the person may run a command. */
+  /** The required approval for each risk level at which the user may run a command. */
   readonly approvals: readonly { readonly risk: "change" | "destroy"; readonly approval: NeededApproval }[];
 }
 
-/** Lists the commands that a person may run on a cluster, by node role, and the approvals that they need. */
+/** Lists the commands that a user may run on a cluster, by node role, and the required approvals. */
 export function describeRights(person: Person, cluster: ClusterRules): AllowedCommands {
   const { rules } = cluster;
   const rights = commandTable.filter(isRuled).map(({ name, risk, args }) => {

@@ -4,14 +4,14 @@ import footnote from "markdown-it-footnote";
 import { type DefaultTreeAdapterTypes, parseFragment } from "parse5";
 
 export interface CommandLine {
-  /** Starts with `/talos`. Spaces and dashes are plain ASCII. */
+  /** The line, starting with `/talos`. Spaces and dashes are normalized to ASCII. */
   readonly text: string;
 }
 
-/** Each command is a separate request, so one comment can't start many. */
+/** The most commands that are read from one comment, because each becomes a separate request. */
 export const maxCommands = 10;
 
-/** Finds the lines of visible prose that start with `/talos`, in any case: phones capitalize it. */
+/** Finds the lines of visible prose that start with `/talos`. Case is ignored, because phones capitalize words. */
 export function findCommandLines(comment: string): readonly CommandLine[] {
   if (!comment.toLowerCase().includes("/talos")) return [];
   return plainSpaces(visibleCommentText(comment))
@@ -38,7 +38,7 @@ function plainDashes(line: string): string {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
 }
 
-/** Anyone can comment, and parsing nested HTML takes quadratic time. */
+/** The most HTML tags to parse. Anyone can comment, and parsing nested HTML takes quadratic time. */
 const maxTags = 1_000;
 const prose = new Set(["b", "div", "em", "i", "ol", "p", "span", "strong", "ul"]);
 const formula = /\$\$[^$]*\$\$/g;
@@ -51,10 +51,10 @@ markdown.core.ruler.before("text_join", "keep_escapes", keepEscapes);
 markdown.validateLink = () => true;
 
 /**
- * Returns the text that a reader of the comment sees, or nothing if it has too many HTML tags.
+ * Returns the text that a reader of the comment sees, or "" if the comment has too many HTML tags.
  *
- * Only prose can start a line. Anything else (code, a quote, a link, a collapsed section) becomes one line in
- * backticks. It isn't dropped, because it may be a flag like `--dry-run`.
+ * Code, quotes, links and collapsed sections are flattened and wrapped in backticks, so they can't start a command.
+ * They aren't dropped, because that could silently remove a flag like `--dry-run`.
  */
 export function visibleCommentText(comment: string): string {
   const html = markdown.render(comment);

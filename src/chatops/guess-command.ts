@@ -1,21 +1,20 @@
-/** Guesses which command a mistyped word means. People copy a guess without thinking, so it must be harmless. */
+/** Suggests a command for a mistyped word. Users copy suggestions without checking, so they must be safe. */
 
 import { editDistance, nearestName } from "../shared/nearest-name.ts";
 import type { CommandSpec } from "./command-spec.ts";
 
-/** What a guess needs to know of a command. One without a risk changes no cluster. */
+/** A command that can be suggested. A missing `risk` means that the command is read-only. */
 export type KnownCommand = Partial<Pick<CommandSpec, "aliases" | "changesAllNodes" | "installsMachines" | "risk">> & {
   readonly name: string;
 };
 
-/** With more edits, it is another word: `history` is three edits from `restore`. */
+/** The largest edit distance for a typo. Three would be too many: `history` is three edits from `restore`. */
 const maxEdits = 2;
 
 /**
- * Finds the command that a word most likely means, among those that reach least.
+ * Returns the command name or alias that a word most likely means, preferring the commands with the least impact.
  *
- * So `unlokc` gives `unlock`, but `rset` gives nothing, because a guess is never destructive.
- * @returns the name or the alias
+ * Destructive commands are never suggested, so `unlokc` gives `unlock`, but `rset` gives undefined.
  */
 export function guessCommand(word: string, commands: readonly KnownCommand[]): string | undefined {
   const typed = word.toLowerCase();
@@ -30,18 +29,23 @@ export function guessCommand(word: string, commands: readonly KnownCommand[]): s
   return nearestName(typed, names) ?? names.find((name) => spellsSubcommand(typed, name));
 }
 
-/** Callers pass only the first word of an unknown command, so `locd` may be from `etcd status` as well as `lock`. */
+/**
+ * Checks whether a word is a typo of a command's name or of its first word.
+ *
+ * Callers pass only the first word of an unknown command, so `locd` may mean `etcd status` as well as `lock`.
+ */
 function isTypoOf(typed: string, name: string): boolean {
   const [firstWord = name] = name.split(" ");
   return [name, firstWord].some((meant) => editDistance(typed, meant, maxEdits + 1) <= maxEdits);
 }
 
-/** `defrag`, `defragment` and `etcd defragment` all spell `etcd defrag`. */
+/** Checks whether the text starts with a subcommand: `defrag`, `defragment` and `etcd defragment` match `etcd defrag`. */
 function spellsSubcommand(typed: string, name: string): boolean {
   const [, subcommand] = name.split(" ");
   return subcommand !== undefined && (typed.startsWith(name) || typed.startsWith(subcommand));
 }
 
+/** What a command can affect, from the least to the most dangerous. */
 const reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 } as const;
 
 function reachOf({ name, risk = "read", changesAllNodes, installsMachines }: KnownCommand): number {

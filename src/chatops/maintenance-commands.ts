@@ -93,6 +93,7 @@ const confirmCluster = {
 } as const satisfies FlagSpec;
 
 const everywhere: readonly CommandSource[] = ["comment", "label", "cli", "dispatch"];
+/** The sources in which a user types the whole command, which excludes labels. */
 const typed: readonly CommandSource[] = ["comment", "cli", "dispatch"];
 
 export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> = {

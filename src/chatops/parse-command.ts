@@ -58,7 +58,7 @@ function readCommand(all: readonly Word[]): ValidCommand {
   return readFields(spec, rest, nameSpan);
 }
 
-/** Writes the hint for a line that names a just recipe. Undefined for any other line. */
+/** Returns a hint with our equivalent of a recipe for the `just` task runner. Undefined for any other line. */
 export function adviseOnRecipe(words: readonly string[]): string | undefined {
   const translation = translateRecipe(words);
   if (translation?.kind !== "command") return translation?.hint;
@@ -156,7 +156,7 @@ function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSe
 /**
  * Checks that `--confirm` is given, unless this is a dry run.
  *
- * Only the settings know the cluster's name, so the plan compares it.
+ * The parser doesn't know the cluster's name, so the value is checked during planning.
  */
 function checkClusterConfirmation(command: DestroyCommand, span: Span): ValidCommand {
   if (command.confirm !== undefined || command.dryRun) return { kind: "command", command, selectors: [] };
@@ -167,7 +167,7 @@ function checkClusterConfirmation(command: DestroyCommand, span: Span): ValidCom
   return { kind: "unconfirmed", command, selectors: [], problem };
 }
 
-/** Writes the comment that runs a destructive command, with its `--confirm`. */
+/** Returns the comment that a user must post to run a destructive command, including `--confirm`. */
 export function confirmedLine(command: DestroyCommand): string {
   const confirm = nameToConfirm(command, command.cluster ?? "<cluster>");
   return `/talos ${formatCommand({ ...command, confirm })}`;
@@ -209,7 +209,7 @@ function readSelectors({ field }: ArgumentSpec, words: readonly Word[]): Argumen
   return { fields: { [field]: [...unique.keys()] }, selectors: [...unique.values()] };
 }
 
-/** Reads the names of bootstrap stages. Stages always run in their own order. */
+/** Reads the names of bootstrap stages, and returns them in execution order. */
 function readStages(words: readonly Word[]): readonly StageName[] {
   const named = words
     .flatMap(splitAtCommas)

@@ -26,7 +26,7 @@ export interface Span {
   readonly length: number;
 }
 
-/** Its message never quotes the line. */
+/** A parse error and its position. The message never quotes the user's input. */
 export interface CommandProblem extends Problem, Span, Suggestion {
   readonly code: CommandProblemCode;
 }
@@ -37,7 +37,7 @@ export interface PlacedSelector extends Span {
 
 export type ParsedCommand =
   | { readonly kind: "command"; readonly command: Command; readonly selectors: readonly PlacedSelector[] }
-  /** Valid except that `--confirm` is missing. It must not run yet. */
+  /** A command that is valid except for a missing `--confirm`, and must not run yet. */
   | {
       readonly kind: "unconfirmed";
       readonly command: DestroyCommand;

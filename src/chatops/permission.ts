@@ -4,7 +4,7 @@ import { commandTable } from "./command-table.ts";
 
 export type RepositoryRole = "read" | "triage" | "write" | "maintain" | "admin";
 
-/** A person needs `role`. If the rule lists `users` or `teams`, they must also be in one of those. */
+/** An entry of the `permissions` setting. A user needs `role`, and must be in `users` or `teams` if either is set. */
 export interface PermissionRule {
   /** Command names or risks (default: all). */
   readonly commands?: readonly string[];
@@ -13,16 +13,16 @@ export interface PermissionRule {
   /** The minimum repository role. */
   readonly role?: RepositoryRole;
   readonly users?: readonly string[];
-  /** `organization/team` */
+  /** Team names in the form `organization/team`. */
   readonly teams?: readonly string[];
 }
 
 export interface ResolvedRule extends PermissionRule {
-  /** The ids of those `users` that exist. */
+  /** The GitHub IDs of `users`. Logins that don't exist are omitted. */
   readonly userIds?: readonly number[];
 }
 
-/** Compare people by id. A login can be renamed and then claimed by another person. */
+/** A GitHub account. Compare accounts by ID, because a login can be renamed and then claimed by someone else. */
 export interface Identity {
   readonly id: number;
   readonly login: string;
@@ -30,7 +30,7 @@ export interface Identity {
 
 export interface Person extends Identity {
   readonly role: RepositoryRole | "none";
-  /** Only teams that the rules name. */
+  /** The user's teams, limited to those that appear in the rules. */
   readonly teams: readonly string[];
 }
 
@@ -38,7 +38,7 @@ interface Cancellable {
   readonly signal: AbortSignal;
 }
 
-/** Implemented by the GitHub adapter. */
+/** Looks up users' roles, IDs and teams. The GitHub adapter implements this interface. */
 export interface People {
   role(person: Identity, options: Cancellable): Promise<RepositoryRole | "none">;
   /** @returns undefined if the login doesn't exist */
@@ -62,7 +62,7 @@ export const permissionNames: readonly (CommandName | RuledRisk)[] = [
   ...commandTable.filter(isRuled).map(({ name }) => name),
 ];
 
-/** Checks whether a rule applies to a command on nodes of this role. It doesn't look at the person. */
+/** Checks whether a rule applies to a command on nodes with this role, regardless of the user. */
 export function ruleMatches(
   { commands, nodes }: PermissionRule,
   command: { readonly name: string; readonly risk: RuledRisk },

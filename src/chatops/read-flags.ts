@@ -14,7 +14,7 @@ export type CommandFields = Readonly<Record<string, unknown>>;
 interface GivenFlag {
   readonly spec: FlagSpec;
   readonly name: Span;
-  /** For a switch, the flag itself. */
+  /** The flag's value, or the flag itself for a switch. */
   readonly value: Word;
 }
 
@@ -39,7 +39,7 @@ export function sortWords(command: CommandSpec, words: readonly Word[]) {
 
     const flag = takeFlag(word, rest, flagsOf(command));
     const isRepeated = flags.some(({ spec }) => spec === flag.spec);
-    // Each finding tells the user to add its own `--allow` or `--drain-delete`.
+    // `--allow` and the drain selectors can be repeated, because several hints may each tell the user to add one.
     if (isRepeated && !["risks", "selector"].includes(flag.spec.value.kind)) {
       throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
     }
@@ -81,7 +81,7 @@ function unknownFlag(typed: string, span: Span, known: readonly FlagSpec[]): Par
   return new ParseError("flag_unknown", "Unknown flag for this command", span, advice);
 }
 
-/** Every operation has these fields, even if it doesn't offer all of the flags. */
+/** The default fields of every operation, even one that doesn't offer all of these flags. */
 const writeFlags: WriteFlags = {
   dryRun: false,
   acceptDowntime: false,

@@ -69,7 +69,7 @@ function readNode(word: Word): string {
 const requirement = "[A-Za-z0-9][\\w./-]*(?:=[\\w.-]*)?";
 export const labelSelector = new RegExp(`^${requirement}(?:,${requirement})*$`);
 
-/** Returns a list, because the flag can be repeated. */
+/** Reads one pod label selector. The result is a list, because the flag can be repeated. */
 function readLabelSelector(word: Word): readonly string[] {
   if (labelSelector.test(word.text)) return [word.text];
   return invalid(word, "This isn't a label selector", "Write it as app=postgres, or as cnpg.io/cluster for any value.");
@@ -117,7 +117,7 @@ function readSeconds(word: Word): number {
   return invalid(word, "The duration must be between 1s and 24h");
 }
 
-/** The boot partitions are missing on purpose: wiping them removes the operating system. */
+/** The system partitions that `reset` may wipe. Boot partitions are excluded, because wiping them removes Talos. */
 const systemPartitions = ["STATE", "EPHEMERAL", "META", "ETCD", "CRI", "KUBELET", "LOG"];
 
 function readPartitions(word: Word): readonly string[] {
@@ -131,7 +131,7 @@ function readPartitions(word: Word): readonly string[] {
   throw new ParseError("value_invalid", message, word, { nearest: nearestName(wrong, systemPartitions) });
 }
 
-/** Ten years, the lifetime of the Talos CA. */
+/** Ten years, the lifetime of the Talos CA. See Talos v1.13.9, pkg/machinery/config/generate/secrets/secrets.go. */
 const maxHours = 87_600;
 
 function readHours(word: Word): number {
@@ -139,7 +139,10 @@ function readHours(word: Word): number {
   return isValid ? Number(word.text) : invalid(word, `The hours must be a whole number from 1 to ${maxHours}`);
 }
 
-/** Talos would sign a misspelled role too. */
+/**
+ * The valid values of `--role`. We check them because Talos also issues certificates for misspelled roles.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go (`GenerateClientConfiguration`).
+ */
 const talosRoles = ["os:reader", "os:operator", "os:etcd:backup", "os:admin"];
 
 function readRoles(word: Word): readonly string[] {

@@ -13,12 +13,12 @@ export function notAllowed(command: string, cluster: string, reason: string): Us
   });
 }
 
-/** Builds the error for a person who has permission for no command. */
+/** Builds the error for a user who isn't allowed to run any command. */
 export function notAllowedAnything(): UserError {
   return new UserError("You may not run any command here", { code: "permission_denied", hint: accessHint });
 }
 
-/** Builds the error for a command that would hand out credentials on GitHub. */
+/** Builds the error for a command that would issue credentials on GitHub. */
 export function onlyInTerminal(command: string): UserError {
   return new UserError("Command not run: credentials are never issued on GitHub", {
     code: "operation_unsupported",

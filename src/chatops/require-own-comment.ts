@@ -6,7 +6,7 @@ import { parseCommand } from "./parse-command.ts";
 /**
  * Refuses an operation unless it is the only change in its comment. `lock` and `abort` are never refused.
  *
- * GitHub records a review for a whole workflow run, and a second operation could start after the first one has failed.
+ * A GitHub review approves a whole workflow run, so a second operation could start even after the first has failed.
  * @param lines all commands of the comment
  * @throws UserError `several_operations`
  */
@@ -23,7 +23,7 @@ export function requireOwnComment(command: Command, lines: readonly string[]): v
 /**
  * Checks whether a line may change the cluster.
  *
- * An invalid line may be a misspelled operation that had to come first.
+ * Invalid lines count, because they may be misspelled operations that were meant to run first.
  */
 function mayChange(line: string): boolean {
   const parsed = parseCommand(line);

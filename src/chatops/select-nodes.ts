@@ -78,9 +78,9 @@ function listSome(names: readonly string[]): string {
 }
 
 /**
- * Checks whether a glob matches the whole name.
+ * Checks whether a glob with `*` and `?` matches the whole name.
  *
- * Supports `*` and `?`. Globs come from comments, and a regular expression could take exponential time.
+ * This avoids regular expressions, which could take exponential time on a glob from an untrusted comment.
  */
 export function matchGlob(glob: string, name: string): boolean {
   let globIndex = 0;

@@ -1,13 +1,13 @@
 import { ParseError, type Span } from "./parsed-command.ts";
 
 export interface Word extends Span {
-  /** Without quotes. The span includes them. */
+  /** The word without its quotes. The span includes the quotes. */
   readonly text: string;
-  /** A fully quoted word is never a flag. */
+  /** The whole word is in quotes, so it is never read as a flag. */
   readonly quoted: boolean;
 }
 
-/** Phones insert curly quotes. */
+/** The accepted closing quotes for each opening quote. Phones insert curly quotes. */
 const closing: Readonly<Record<string, string>> = { '"': '"', "'": "'", "“": '”"“', "‘": "’'‘" };
 
 /** Splits at white space. A quote opens only at the start of a word or after its first `=`, so `don't` is one word. */

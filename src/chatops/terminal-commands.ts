@@ -7,7 +7,7 @@ const names: readonly string[] = [
   ...["validate", "redact", "completion"],
 ];
 
-/** Says where such a command runs. Undefined for any other word. */
+/** Returns a problem that refers the user to the CLI, or undefined if the name isn't a CLI-only command. */
 export function adviseOnTerminal(name: string): Problem | undefined {
   if (!names.includes(name)) return undefined;
   return { message: `${name} runs only in a terminal`, hint: `Run in a terminal: talos-chatops ${name}` };

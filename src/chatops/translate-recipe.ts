@@ -1,14 +1,14 @@
 /**
- * Leads from the names of the just recipes that many home-ops repositories have to our commands.
+ * Translates the `just` recipes that are common in home-ops repositories to our commands.
  *
- * A recipe's name doesn't run the command, because the command does more. See docs/guides/from-just.md.
+ * Translations are only suggested and never run, because our commands do more. See docs/guides/from-just.md.
  */
 
 export type Translation =
   | { readonly kind: "command"; readonly words: readonly string[] }
   | { readonly kind: "none"; readonly hint: string };
 
-/** The command for each recipe that takes a node, and the flags that make it do the same. */
+/** The equivalent command and flags for each recipe that takes a node. */
 const nodeRecipes: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
   ["apply-node", ["apply"]],
   ["gen-schematic-id", ["schematic"]],
@@ -24,7 +24,7 @@ const nodeRecipes: ReadonlyMap<string, readonly [string, ...string[]]> = new Map
   ["upgrade-node", ["upgrade", "--mode", "powercycle"]],
 ]);
 
-/** Our stages for each of `just bootstrap`. No stage means all of them. */
+/** Our stages for each stage of `just bootstrap`. An empty list means all stages. */
 const stageRecipes: ReadonlyMap<string, readonly string[]> = new Map([
   ["base", ["wait", "namespaces", "resources", "crds"]],
   ["cluster", []],
@@ -35,16 +35,17 @@ const stageRecipes: ReadonlyMap<string, readonly string[]> = new Map([
   ["nodes-ready", ["wait"]],
 ]);
 
+/** Hints for app-specific bootstrap recipes, which have no equivalent stage. */
 const appRecipes: ReadonlyMap<string, string> = new Map([
   ["cnpg", "Keep that recipe, and run it after the bootstrap. It belongs to one app, so it has no stage."],
   ["rook-ceph-external", "Move the objects that its script creates to `bootstrap.resources` in the settings."],
 ]);
 
 /**
- * Translates a line that names a recipe. Its other words stay, such as `--dry-run`.
+ * Translates a recipe call to a command, keeping other words such as `--dry-run`.
  *
- * @param words the line from the command's name on
- * @returns undefined if the line names no recipe
+ * @param words the line's words, without `/talos`
+ * @returns undefined if the line isn't a known recipe
  */
 export function translateRecipe([name = "", ...rest]: readonly string[]): Translation | undefined {
   if (name === "bootstrap") return translateStages(rest);

@@ -11,7 +11,7 @@ import { type Leaf, leavesOf, unset } from "./compare-fields.ts";
 import { canonicalText } from "./compare-trees.ts";
 import { sha256 } from "./digest-plan.ts";
 
-/** One field or version that gets another value. Its texts can be secret. */
+/** A change of one field or version. The texts can contain secrets. */
 export interface ValueChange {
   readonly id: string;
   readonly from: string;
@@ -28,10 +28,10 @@ const hashOf = (side: "old" | "new", id: string, value: string) =>
   sha256(JSON.stringify([side, id, value])).slice(0, 12);
 
 /**
- * Adds the changes of an operation to those of a failed one.
+ * Adds the hashes of an operation's changes to the hashes of an earlier, failed operation. Reverts are skipped.
  *
- * A value of the failed operation is one to go back to only if all changing nodes had it. Otherwise a revert would
- * spread that value.
+ * A value set by the failed operation only becomes a valid revert target if all changing nodes had that value.
+ * Otherwise a revert would spread the value to more nodes.
  */
 export function withChanges(failed: ChangedValues, changes: readonly ValueChange[]): ChangedValues {
   const forward = changes.filter((change) => change.from !== change.to && !isRevert(change, failed));
@@ -43,7 +43,7 @@ export function withChanges(failed: ChangedValues, changes: readonly ValueChange
   return [...new Set([...failed, ...added])].slice(0, maxHashes);
 }
 
-/** Checks whether a change replaces a value of the failed operation with the one before it. */
+/** Checks whether a change restores a value that the failed operation replaced. */
 export function isRevert(change: ValueChange, failed: ChangedValues): boolean {
   const { id, from, to } = change;
   return from !== to && hasFailedValue(change, failed) && failed.includes(hashOf("old", id, to));
@@ -59,13 +59,13 @@ interface System {
   readonly schematicId?: string;
 }
 
-/** Describes an install of Talos: its version, and then its schematic. What the target doesn't name stays. */
+/** Returns the version and schematic changes of a Talos install. A value missing from `target` is unchanged. */
 export function talosChanges(running: System, target: System = {}): readonly [ValueChange, ValueChange] {
   const changeOf = (id: keyof System) => ({ id, from: running[id] ?? unset, to: target[id] ?? running[id] ?? unset });
   return [changeOf("version"), changeOf("schematicId")];
 }
 
-/** Describes an upgrade of Kubernetes, once for each version that runs. */
+/** Returns the changes of a Kubernetes upgrade: one for each running version other than `to`. */
 export function kubernetesChanges(running: readonly string[], to: string): readonly ValueChange[] {
   return [...new Set(running)].filter((from) => from !== to).map((from) => ({ id: "Kubernetes", from, to }));
 }
@@ -73,9 +73,9 @@ export function kubernetesChanges(running: readonly string[], to: string): reado
 interface FieldChange extends ValueChange, Pick<Leaf, "document" | "path"> {}
 
 /**
- * Compares each field that one of the configs has. It lists equal fields too.
+ * Returns the live and desired value of every field in either config, including unchanged fields.
  *
- * The ids include the node's own keys, so a stored hash doesn't help to guess a secret.
+ * The ids are salted with the node's own keys, so a stored hash can't be used to guess a secret.
  */
 export function configChanges(live: MachineConfig, desired: MachineConfig): readonly FieldChange[] {
   const keys = ["machine.ca.key", "machine.token"].map((path) => revealTextAt(rootDocument(live)?.root, path));
@@ -93,10 +93,10 @@ export function configChanges(live: MachineConfig, desired: MachineConfig): read
 }
 
 /**
- * Returns the config that takes a failed change off a node, and changes nothing else.
+ * Returns a config that reverts a failed change on a node, and changes nothing else.
  *
- * That is `desired` itself if it only reverts. If it has other changes too, it is `live` with the previous values.
- * @returns undefined if that would be a mix that neither Git nor the node has ever had, because a failed value stays
+ * If `desired` contains only reverts, it is returned as is. Otherwise the result is `live` with the reverts applied.
+ * @returns undefined if a failed value would remain, giving a mix that neither Git nor the node has ever had
  */
 export function revertedConfig(
   live: MachineConfig,
@@ -110,7 +110,7 @@ export function revertedConfig(
   const changes = fields.filter(({ from, to }) => from !== to);
   if (changes.every(({ reverts }) => reverts)) return desired;
 
-  // A version has its own rounds, so any config may meet it.
+  // Ignore images: versions change in separate rounds, so any config may be combined with either version.
   const staying = fields.filter(({ reverts, path }) => !reverts && path.at(-1) !== "image");
   if (staying.some((field) => hasFailedValue(field, failed))) return undefined;
 
@@ -126,7 +126,7 @@ export function revertedConfig(
 
 const componentImage = /^(.*\/kube(?:let|-[a-z-]+)):(v[\w.-]+)"$/;
 
-/** Reads another tag of a component's image as a change of Kubernetes, because `upgrade-k8s` records only versions. */
+/** Converts a new tag of a component's image to a Kubernetes version change, as `upgrade-k8s` records it. */
 function asVersionChange({ from, to }: ValueChange): readonly ValueChange[] {
   const [, repository, running] = componentImage.exec(from) ?? [];
   const [, nextRepository, target] = componentImage.exec(to) ?? [];
@@ -135,7 +135,10 @@ function asVersionChange({ from, to }: ValueChange): readonly ValueChange[] {
 
 type Subtree = ConfigNode | undefined;
 
-/** @param changes those below this subtree, with their paths from there */
+/**
+ * Merges two subtrees, taking reverted fields from `desired` and everything else from `live`.
+ * @param changes the changes inside this subtree, with relative paths
+ */
 function takeReverts(
   live: Subtree,
   desired: Subtree,

@@ -1,7 +1,7 @@
 import { withBothForms } from "../talos/forms/spellings.ts";
 import { type ConfigPath, formatPath } from "../talos/tree/config-node.ts";
 
-/** What the diff of a document has before and after redaction. */
+/** The fields that redacted and unredacted document diffs have in common. */
 interface ChangedPaths {
   readonly id: { readonly kind?: string };
   readonly changes: readonly { readonly path: ConfigPath }[];

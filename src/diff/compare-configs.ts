@@ -79,8 +79,10 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
 }
 
 /**
- * Rewrites a document so that what Talos reads as equal is equal text: one spelling for each value, and no field that
- * Talos can't tell from an absent one. A field that the table lacks counts as free YAML, so no change in it is hidden.
+ * Normalizes a document, so that documents with the same meaning to Talos have the same text.
+ *
+ * Each value gets one spelling, and fields that are equivalent to being unset are dropped. A field that is missing from
+ * the field table is treated as free-form YAML, so that none of its changes are hidden.
  */
 export function normaliseDocument(document: ConfigDocument): MapNode {
   return normaliseMap(withoutUnusedImage(document), findField(document.id.kind) ?? freeYaml);
@@ -89,8 +91,8 @@ export function normaliseDocument(document: ConfigDocument): MapNode {
 const officialProxy = /^registry\.k8s\.io\/kube-proxy:v1\.\d\d\.\d\d?$/;
 
 /**
- * Drops the image of a disabled kube-proxy, which each Kubernetes update raises although nothing reads it.
- * Any other text than the official image stays, or it could carry a secret to the node unseen.
+ * Drops the image of a disabled kube-proxy, which every Kubernetes update changes although the image is unused.
+ * Only the official image is dropped, because any other value could carry a secret to the node unnoticed.
  */
 function withoutUnusedImage(document: ConfigDocument): MapNode {
   const config = { documents: [document] };
@@ -126,7 +128,7 @@ function normaliseList(list: ListNode, field: Field): ListNode {
   );
 }
 
-/** Normalises a scalar in free YAML. Go reads plain scalars by YAML 1.1: `0644` is 420, and a date is a timestamp. */
+/** Normalizes a free-form YAML scalar. Go follows YAML 1.1 here: `0644` is 420, and a date is a timestamp. */
 function normaliseFree(node: ScalarNode): ScalarNode {
   if (node.value instanceof Secret) return { ...node, quoted: !isPlainSecret(node.value.reveal(), node) };
   if (node.quoted) return { ...node, quoted: needsQuotes(node.text) };

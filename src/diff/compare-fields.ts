@@ -1,7 +1,7 @@
 /**
- * Puts what Git wants beside what a node runs, field by field. The values are keyed hashes, so they can be stored.
+ * Compares the desired and live state of nodes field by field. Values are keyed hashes, so they are safe to store.
  *
- * A field is a value of the config, such as `machine.sysctls."vm.swappiness"`, or a version. A list is one field.
+ * A field is a config value, such as `machine.sysctls."vm.swappiness"`, or a version. A whole list is one field.
  */
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
@@ -25,17 +25,17 @@ import type { LiveNode } from "./live-nodes.ts";
 export const unset = "";
 
 export interface ComparedField {
-  /** The same on every node. */
+  /** Identifies the field across all nodes. */
   readonly id: string;
-  /** For a person. It can have text from the node, so redact it. */
+  /** The display name. Redact it before showing it, because it can contain text from the node. */
   readonly name: string;
   readonly part: "talos" | "kubernetes" | "config";
-  /** The wanted value has several parts, as a list or a text does, and more than a version differs. */
+  /** The wanted value can have several parts (such as a list or free text), and more than a version differs. */
   readonly isCompound?: boolean;
   readonly wanted: string;
-  /** As `wanted`, but with a reference in place of each secret from a store. So only a commit changes it. */
+  /** Like `wanted`, but with references in place of secrets from a store, so only a commit can change this value. */
   readonly written: string;
-  /** What runs, and what is staged for the next boot if that differs. */
+  /** The active value, followed by the value staged for the next boot if the two differ. */
   readonly live: readonly string[];
 }
 
@@ -45,9 +45,9 @@ export interface NodeFields {
 }
 
 /**
- * Compares the nodes that were both rendered and read. It lists equal fields too.
+ * Lists all fields, changed or not, of each node whose desired and live state are both known.
  *
- * @param limitsGuesses false only if the result isn't shown. See limit-guesses.ts.
+ * @param limitsGuesses may be false only if the result is never shown. See limit-guesses.ts.
  */
 export function compareFields(
   configs: readonly NodeConfigs[],
@@ -73,12 +73,15 @@ export const isOfSystem = (field: ComparedField): boolean => isSchematic(field) 
 
 const versionName = (of: "Talos" | Component) => `the version of ${of}`;
 
-/** Describes a version that a command names, as the change that it would be if Git named it. */
+/** Returns the field for a version that was given in a command, as if Git had specified that version. */
 export function versionChange(of: "Talos" | Component, version: string, hash: KeyedHash): ComparedField {
   return createFieldHasher(hash)(versionField(of, version, [unset]));
 }
 
-/** The nodes share most fields. 72 bits are enough, because nobody without the key can search for a collision. */
+/**
+ * Returns a function that hashes the id and values of a field. Hashes are cached, because nodes share most fields.
+ * 72 bits are enough, because nobody can search for a collision without the key.
+ */
 function createFieldHasher(hash: KeyedHash) {
   const known = new Map<string, string>();
   const short = (text: string) =>
@@ -115,12 +118,15 @@ function versionField(of: "Talos" | Component, wanted: string, live: readonly st
   return { id: name, name, part: of === "Talos" ? "talos" : "kubernetes", wanted, written: wanted, live };
 }
 
-/** The node keeps what Git doesn't name. A custom build may report another version than its tag. */
+/**
+ * Returns the fields for the Talos version and the schematic. Each defaults to the live value if Git doesn't set it.
+ * If no upgrade is needed, the live version is wanted, because a custom build's version can differ from its tag.
+ */
 function talosFields(desired: DesiredState, live: LiveNode): readonly ComparedField[] {
   const image = compareImages(desired, live);
   const { upgrade, desiredVersion = live.version, liveSchematic = unset, desiredSchematic = liveSchematic } = image;
   const install = pendingInstall(live);
-  // The desired version counts too while it is staged. A later commit must not take it for a change by hand.
+  // Include a staged install of the desired version too, so a later commit doesn't mistake it for a manual change.
   const isStaged = install && (!isInstallOf(install, desired) || upgrade.startsWith("version"));
   const staged = isStaged ? [install.version] : [];
 
@@ -141,7 +147,7 @@ const imageParts = new Map<string, ComparedField["part"]>([
     .map((name) => [name, "kubernetes"] as const),
 ]);
 
-/** Lists a pull request's documents that a diff doesn't pair. Their names may be guesses of a secret name. */
+/** Lists a pull request's documents without a live counterpart. Their names could be guesses at a secret name. */
 function findGuesses(desired: MachineConfig, live: MachineConfig): readonly ConfigDocument[] {
   const pairs = pairDocuments(desired, live);
   return desired.documents.filter((one) => !pairs.has(one) && hasProposal(one.root.entries.get("name")));
@@ -182,11 +188,12 @@ function isCompound(value: ConfigNode, { part, wanted, live }: ComparedField): b
 }
 
 /**
- * Adds a field for a document's name, if that name comes from a secret store.
+ * Returns an extra field for a document's name, if the name comes from a secret store.
  *
  * For example, a RegistryAuthConfig has `name: ak://talos/REGISTRY`, and someone changes that secret. The ids of the
- * document's fields contain the name, so they all look as if a commit had added them. The id of this extra field has
- * only the reference. So the field differs from the node without a commit, and the sync asks.
+ * document's fields contain the name, so they all look as if a commit had added them. The id of the extra field
+ * contains only the reference. The field therefore differs from the node without a commit, and the sync requires
+ * confirmation.
  */
 function secretName(document: ConfigDocument, configs: readonly MachineConfig[]): readonly ComparedField[] {
   const name = scalarAt(document.root, "name");
@@ -200,6 +207,7 @@ function secretName(document: ConfigDocument, configs: readonly MachineConfig[])
   ];
 }
 
+/** One field of a document: a scalar, a whole list or an empty map. */
 export interface Leaf {
   readonly name: string;
   readonly document: ConfigDocument;
@@ -207,7 +215,7 @@ export interface Leaf {
   readonly value: ConfigNode;
 }
 
-/** Lists the fields of some documents with their normalised values, by an id that starts with `keyOf`. */
+/** Lists the normalized fields of the documents, keyed by `keyOf(document)` followed by the field's path. */
 export function leavesOf(documents: readonly ConfigDocument[], keyOf: (document: ConfigDocument) => string) {
   const leaves = new Map<string, Leaf>();
   for (const document of documents) {
@@ -239,5 +247,5 @@ function writtenText(node: ConfigNode): string {
   return JSON.stringify(isDerived ? node.value.references : parts);
 }
 
-/** A SOPS file is in Git, so its values change with a commit. */
+/** Checks for a reference to an external store. SOPS doesn't count, because its values only change with a commit. */
 const isFromStore = (reference: string) => !reference.includes("ref+sops:");

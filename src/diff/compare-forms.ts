@@ -1,6 +1,8 @@
 /**
- * Talos reads many settings from the root document or from documents of their own, and the two forms have different
- * defaults. So a diff doesn't tell what a move does. This compares what the node makes of both configs.
+ * Compares the effective settings of two configs, in whichever form they are written.
+ *
+ * Many settings have two *forms*: a field of the root (v1alpha1) document, or a separate document. The forms have
+ * different defaults, so a plain diff doesn't show the effect of moving a setting from one form to the other.
  */
 
 import { childField, findField } from "../talos/fields/find-field.ts";
@@ -13,16 +15,16 @@ import { compareConfigs } from "./compare-configs.ts";
 import { sideOf, touchedBy } from "./delayed-changes.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
-/** A setting that the node gets, loses or reads differently. */
+/** An effective setting that is added, removed or changed. */
 export interface Difference {
   readonly kind: "lost" | "turned-off" | "turned-on" | "new" | "different" | "version";
-  /** In the form of documents. Of a lost setting, the name and the keys are the node's. */
+  /** The setting's document in the multi-document form. For a lost setting, the name and keys come from the node. */
   readonly id: DocumentId;
-  /** Empty for a whole document. */
+  /** The path within the document. Empty for a whole document. */
   readonly path: ConfigPath;
-  /** Its new state is a default of Talos or of a generator, or its old state was one. Nobody has written it. */
+  /** The new value (or the old value of a removed setting) is a default of Talos or of a generator. */
   readonly isImplicit: boolean;
-  /** The old config has a value for it, and the new one hasn't. */
+  /** The old config sets the value explicitly, and the new config doesn't. */
   readonly isForgotten?: boolean;
   /** The new value. It may be a secret. */
   readonly value?: ConfigNode;
@@ -30,14 +32,14 @@ export interface Difference {
 }
 
 export interface FormChange {
-  /** How many fields of the root document go to documents, and how many come back. */
+  /** The number of fields that move out of the root document into separate documents, and back. */
   readonly moved: { readonly out: number; readonly back: number };
-  /** With a move, all of them. Otherwise only the defaults that change because a document comes or goes. */
+  /** All differences if any field moves. Otherwise, only the defaults changed by adding or removing a document. */
   readonly differences: readonly Difference[];
 }
 
 /**
- * Says what a change of form does.
+ * Counts the fields that move between forms, and lists the effective settings that change.
  * @param documents the diff of the two configs
  */
 export function compareForms(
@@ -59,7 +61,7 @@ export function compareForms(
   return { moved, differences: compareSettings(desired, live).filter(isSurprise) };
 }
 
-/** Lists all that Talos does differently with two configs. */
+/** Lists all differences between the effective settings of two configs. */
 export function compareSettings(desired: MachineConfig, live: MachineConfig): readonly Difference[] {
   const pairs = pairsFor(desired, live);
   return compareConfigs(effectiveConfig(desired, pairs), effectiveConfig(live, pairs)).flatMap(listDifferences);
@@ -87,7 +89,7 @@ export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly D
   return compareConfigs(effectiveConfig(desired, pure), effectiveConfig(live, pure));
 }
 
-/** Returns the lines of the documents that Talos reads as it did before, in whichever form. */
+/** Returns the source lines of the desired documents whose effective settings are unchanged. */
 export function listKeptLines(desired: MachineConfig, live: MachineConfig): ReadonlySet<Origin | undefined> {
   const differences = compareSettings(desired, live);
   const keys = new Set(differences.filter(({ kind }) => kind !== "version").map(({ id }) => documentKey(id)));
@@ -101,7 +103,7 @@ export function listKeptLines(desired: MachineConfig, live: MachineConfig): Read
 
 const owns = ({ kinds }: FormPair, { kind }: DocumentId) => kinds.includes(kind ?? "");
 
-/** A field moves if the root document loses something in it, and its documents gain something. */
+/** Counts the fields that are removed from the root document while their own documents grow, and the reverse. */
 function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {
   const root = documents.find(({ id }) => id.kind === undefined);
   if (root === undefined || documents.length === 1) return { out: 0, back: 0 };
@@ -118,7 +120,7 @@ function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {
 }
 
 function listDifferences({ id, changes }: DocumentDiff): readonly Difference[] {
-  // A component that is turned on or off gets or loses all its settings.
+  // Enabling or disabling a component adds or removes all of its settings, so report only `enabled`.
   const turned = changes.filter(({ path }) => path.join() === "enabled");
   const differences = (turned.length > 0 ? turned : changes)
     .flatMap((change) => splitByKey(id, change))
@@ -127,7 +129,7 @@ function listDifferences({ id, changes }: DocumentDiff): readonly Difference[] {
   return [...new Map(differences.map((one) => [JSON.stringify(one.path), one])).values()];
 }
 
-/** Splits a map that comes or goes into its entries. */
+/** Splits an added or removed map into one change for each entry. */
 function splitByKey(id: DocumentId, change: Change): readonly Change[] {
   const { kind, path, desired, live } = change;
   const map = desired ?? live;
@@ -144,7 +146,7 @@ function splitByKey(id: DocumentId, change: Change): readonly Change[] {
   );
 }
 
-/** Ends a path at a list, and at a value whose keys aren't shown. */
+/** Truncates a path at the first list, or at the first value whose keys must not be shown. */
 function settingOf({ kind }: DocumentId, path: ConfigPath): ConfigPath {
   let field = findField(kind);
   for (const [depth, step] of path.entries()) {
@@ -158,7 +160,7 @@ function describe(id: DocumentId, change: Change): Difference {
   const { desired, live } = change;
   const path = settingOf(id, change.path);
   const isImplicit = isDefault(desired ?? live) || desired?.origin?.basis === "default";
-  // A set is sorted by its values, so the line of an item would tell how it compares with a secret.
+  // Omit the origin: sets are sorted by value, so an item's line would reveal how the item compares with a secret.
   if (path.length < change.path.length) return { kind: "different", id, path, isImplicit };
 
   const origin = desired?.origin === byDefault ? undefined : desired?.origin;
@@ -182,7 +184,10 @@ function classify(id: DocumentId, { kind, path, desired, live }: Change): Differ
   return switches[`${textOf(live)} ${textOf(desired)}`] ?? "different";
 }
 
-/** A plan says on its own which versions of Talos and Kubernetes change, also if a config names no image. */
+/**
+ * Checks whether an image changes only its Talos or Kubernetes version, which a plan reports separately.
+ * This includes switching between an unset image and the default repository.
+ */
 function isNewVersion({ kind = "" }: DocumentId, path: ConfigPath, desired: string, live: string): boolean {
   if (!/^(Kube(let|APIServer|ControllerManager|Scheduler|Proxy)|UnattendedInstall)Config$/.test(kind)) return false;
 
@@ -195,7 +200,7 @@ function isNewVersion({ kind = "" }: DocumentId, path: ConfigPath, desired: stri
 
 const defaultImage = /^(ghcr\.io\/siderolabs\/kubelet|registry\.k8s\.io\/kube-[a-z-]+)$/;
 
-/** A digest goes with its version. A suffix such as `-fat` stays with the name. */
+/** Splits an image into its version and the rest. A digest after a version is dropped, and `-fat` stays in `rest`. */
 function splitImage(image: string): { readonly version?: string; readonly rest: string } {
   const [tagged = ""] = image.split("@");
   const [version] = /:v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/.exec(tagged) ?? [];

@@ -39,7 +39,7 @@ export function compareImages(desired: DesiredState, live: LiveNode): ImageCompa
   };
 }
 
-/** Reads the install image from the config, or else the one that was built for the node's versions. */
+/** Returns the config's install image or, without a config, the image derived from the node's desired versions. */
 function desiredImage({ config, image = "" }: DesiredState): InstallImage | undefined {
   if (config !== undefined) return readInstallImage(config);
 
@@ -47,7 +47,7 @@ function desiredImage({ config, image = "" }: DesiredState): InstallImage | unde
   return reference && { ...reference, schematic: reference.installer?.schematic };
 }
 
-/** Names an upgrade after what it changes. */
+/** Returns the kind of upgrade that a node needs, given what differs and whether an install is pending. */
 export function nameUpgrade({
   version,
   schematic,
@@ -64,7 +64,7 @@ function explainSchematics(desired: string | undefined, live: LiveNode): readonl
   return desired === undefined ? [] : compareSchematics(live.schematic, desired);
 }
 
-/** Checks the step from a node's current Talos image to the desired one. */
+/** Returns notes about problems with upgrading from a node's current Talos image to the desired image. */
 export function checkImageChange(
   desired: DesiredState,
   current: Pick<LiveNode, "version" | "secureBoot" | "schematicId" | "install">,
@@ -93,7 +93,10 @@ export function checkImageChange(
   return notes;
 }
 
-/** LifecycleService.Upgrade doesn't pass them to the installer. */
+/**
+ * The warning for upgrades through LifecycleService.Upgrade, which doesn't pass these arguments to the installer.
+ * See Talos v1.13.9, internal/app/lifecycle/lifecycle.go.
+ */
 const kernelArgsIgnored: Note = {
   code: "kernel_args_ignored",
   severity: "warning",

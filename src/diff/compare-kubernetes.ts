@@ -13,7 +13,7 @@ import type { Origin, ScalarNode } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { Secret } from "../talos/tree/secret.ts";
 
-/** A version is undefined if the config names no image. Talos then uses its default. */
+/** A component's version change. A version is undefined if the config sets no image, so Talos' default applies. */
 export interface KubernetesChange {
   readonly component: Component;
   readonly live: string | undefined;
@@ -84,7 +84,7 @@ function tagAround(image: Secret): string | undefined {
   return prefix === undefined ? /:([^:\0]+)$/.exec(name)?.[1] : prefix + last;
 }
 
-/** Returns one note for each pair of versions. Any step but an upgrade is a warning. */
+/** Returns one note for each distinct version change. Any change other than an upgrade is a warning. */
 export function describeKubernetesChanges(
   changes: readonly KubernetesChange[],
   { hasConfig = true } = {},

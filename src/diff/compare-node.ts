@@ -33,7 +33,7 @@ export function compareNode(
 ): NodeDiff {
   const documents = desired.config ? compareConfigs(desired.config, liveConfig.config) : [];
   const kubernetes = compareKubernetes(desired, liveConfig.config);
-  // A new image may only pin the version that runs. The gate of `apply` asks Kubernetes about it.
+  // A newly set image might just pin the running version. The gate for `apply` checks that against Kubernetes.
   const versionNotes = describeKubernetesChanges(
     kubernetes.filter((change) => change.live !== undefined || leavesDefault(desired, change, live)),
     { hasConfig: desired.config !== undefined },
@@ -48,7 +48,7 @@ export function compareNode(
     schematic,
   );
 
-  // No consent lets an invalid config through.
+  // Don't suggest `--allow` for an invalid config, because no consent would allow it.
   const isInvalid = desired.notes.some(({ severity }) => severity === "error");
   const common = {
     node: desired.node,
@@ -82,7 +82,7 @@ export function compareNode(
   };
 }
 
-/** Checks whether a component without an image gets another version. No config in Git would show that. */
+/** Checks whether a node without a config in Git wants a Kubernetes version other than Talos' default. */
 function leavesDefault({ config }: DesiredState, { desired }: KubernetesChange, { version }: LiveNode): boolean {
   return config === undefined && desired !== `v${defaultKubernetes(version)}`;
 }
@@ -137,7 +137,7 @@ export function checkIdentity({ node, config }: DesiredState, live: LiveNode): r
     {
       code: "hostname_differs",
       severity: "warning",
-      // The live hostname may come from a secret.
+      // Don't show the live hostname, which may come from a secret.
       message: `The config of ${node.name} sets the hostname ${hostname}, but the node has a different hostname`,
       hint: "Check its address, unless you are renaming it. This may be another node.",
     },

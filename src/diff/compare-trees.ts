@@ -5,10 +5,10 @@ import { SubtreeCache } from "../talos/tree/subtree-cache.ts";
 import { hasProposal } from "./limit-guesses.ts";
 import type { Change } from "./node-diff.ts";
 
-/** Compares two normalised trees. A branch that only one side has is a single change. */
+/** Compares two normalized trees. An added or removed subtree is a single change. */
 export function compareTrees(desired: ConfigNode, live: ConfigNode, path: ConfigPath = []): readonly Change[] {
   const changes = comparisons.get(desired, live, () => findChanges(desired, live, path));
-  // Changes name their path, so only the answer "equal" holds for every place.
+  // Changes contain their path, so only an empty result can be reused for the same subtree elsewhere.
   if (changes.length > 0) comparisons.forget(desired);
   return changes;
 }
@@ -39,10 +39,10 @@ function writeText(node: ConfigNode, secrets: "values" | "names"): string {
 }
 
 /**
- * Returns what a scalar is compared by, with its secret revealed.
+ * Returns the value to compare a scalar by, with any secret revealed.
  *
- * Values compare by their text, so that a secret can equal a number or a boolean. After normalisation only free YAML
- * has quotes. There, `"1"` and `1` differ.
+ * Values are compared as text, so that a secret can equal a number or a boolean. After normalization, quotes remain
+ * only in free-form YAML, where `"1"` and `1` differ.
  */
 function plainValue({ value, text: written, quoted }: ScalarNode): unknown {
   if (value === null) return null;
@@ -78,11 +78,11 @@ function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonl
   return changes;
 }
 
-/** Pairs the items between equal ones by position, so that an insertion doesn't make all later items look changed. */
+/** Compares two lists. Equal items are aligned first, so an insertion doesn't make all later items look changed. */
 function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): readonly Change[] {
   if (canonicalText(desired) === canonicalText(live)) return [];
 
-  // An item of a pull request is paired only by its position. Otherwise a list could test many guesses.
+  // Items from a pull request are paired only by position. Otherwise one list could test many guesses at a secret.
   const desiredKeys = desired.items.map((item) => (hasProposal(item) ? "proposed" : canonicalText(item)));
   const liveKeys = live.items.map((item) => canonicalText(item));
   const ranges = pairRanges(desired, live, [desiredKeys, liveKeys]);
@@ -98,7 +98,7 @@ function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): read
   ]);
 }
 
-/** `diffArrays` is quadratic in the number of edits. With more, the whole lists are paired by position. */
+/** Lists with more edits are paired entirely by position, because `diffArrays` is quadratic in the edits. */
 const maxEditLength = 1000;
 
 /** Splits both lists into pairs of ranges: the runs of equal keys, and what lies between them. */

@@ -1,4 +1,4 @@
-/** Looks up what the changes of a diff wait for. */
+/** Finds changes that only take effect after a later event, such as a reboot or an upgrade. */
 
 import { type DelayRule, delayRules, type Trigger } from "../talos/changes/delay-rules.ts";
 import { hasFeature } from "../talos/releases.ts";
@@ -8,13 +8,13 @@ import type { Change, DocumentDiff } from "./node-diff.ts";
 
 export interface Delay {
   readonly waitsFor: Trigger;
-  /** From the table, so it has no text from a config. */
+  /** The field as `delayRules` spells it, so it contains no text from a config. */
   readonly field: string;
   readonly reason?: DelayRule["reason"];
   readonly change: Change;
 }
 
-/** Returns what the changes of a diff wait for. An added or removed branch counts with all its fields. */
+/** Lists the delayed changes of a diff. Every field of an added or removed subtree counts as changed. */
 export function findDelays(
   documents: readonly DocumentDiff[],
   talosVersion: string,
@@ -34,7 +34,7 @@ export function findDelays(
 function delaysOf(document: DocumentDiff, change: Change, rules: readonly DelayRule[]): readonly Delay[] {
   const touchesAny = touchedBy(document, change);
   const applies = ({ fields, unlessNew }: DelayRule) => {
-    // A volume whose document is removed is unmounted at once, too.
+    // Removing a volume's document takes effect immediately, just like adding one.
     if (unlessNew === "document") return document.kind === "changed";
     const isInField = fields.some((field) => change.path.includes(field.replace(/.*\./, "")));
     if (unlessNew === "parent") return change.kind !== "added" || isInField;
@@ -52,8 +52,8 @@ export function sideOf(documents: readonly DocumentDiff[], side: "desired" | "li
 }
 
 /**
- * Returns a test for whether the change has a value in a field, which is written as in `DelayRule.fields`.
- * @param key as `DelayRule.key`
+ * Returns a test for whether the change affects a field, given in the syntax of `DelayRule.fields`.
+ * @param key only counts values whose last path segment matches
  */
 export function touchedBy({ id: { kind } }: DocumentDiff, change: Change, key?: RegExp): (field: string) => boolean {
   const path = kind === undefined ? change.path : [kind, ...change.path];

@@ -1,4 +1,4 @@
-/** The notes on a change of form. They name settings, and only the values that can't be secrets. */
+/** Turns the result of `compareForms` into notes. The notes only show values that can't be secrets. */
 
 import type { Note } from "../shared/errors.ts";
 import { plural } from "../shared/plain-text.ts";
@@ -17,8 +17,8 @@ import { namesSecret } from "./redaction/looks-secret.ts";
 export const settingCode = "setting_changes";
 
 /**
- * Returns one note for each setting that changes, and one that counts the moved fields.
- * @param version the Talos that will read the desired config. A default of a later one doesn't count.
+ * Returns one note for each changed setting, and one that counts the moved fields.
+ * @param version the Talos version that will read the desired config. Defaults of later versions are ignored.
  */
 export function describeForms(
   { desired, live }: Readonly<Record<"desired" | "live", MachineConfig>>,
@@ -50,7 +50,7 @@ const order = Object.keys(verbs);
 function describeDifference(difference: Difference): Note {
   const { kind, id, path, origin } = difference;
   const isFromNode = kind === "lost" || kind === "turned-off";
-  // A whole document is turned off only if it has nothing but defaults, so its name isn't the node's.
+  // A whole document is only `turned-off` if it consists of defaults, so its name doesn't come from the node.
   const name = kind === "turned-off" && path.length === 0 ? undefined : id.name;
   return {
     code: settingCode,
@@ -92,7 +92,7 @@ function showValue({ id: { kind, name }, path, value }: Difference): string {
 
 const plainValue = /^(true|false|(Prefer)?NoSchedule|NoExecute|\d{1,10}([KMGT]i?B?|%)?|(\d{1,5}(h|ms|m|s)){1,3})$/;
 
-/** Recognises a switch, a number, a duration or one of a field's choices, as Git has it. The diff shows other values. */
+/** Checks whether a value is safe to show in a note: a non-secret boolean, number, duration or enum value. */
 function isPlain({ text, value }: ScalarNode, { class: shown, key, field }: Place): boolean {
   if (value instanceof Secret || (shown !== undefined && shown !== "arguments") || namesSecret(key)) return false;
   return field?.kind === "enum" ? field.values.includes(text) : plainValue.test(text);

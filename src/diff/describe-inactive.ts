@@ -1,4 +1,4 @@
-/** Names the changes that neither an apply nor its reboot activates. */
+/** Warns about changes that are still inactive after the config is applied, including any reboot for the apply. */
 
 import { restartCoreDns, type Trigger } from "../talos/changes/delay-rules.ts";
 import type { Role } from "../talos/role.ts";
@@ -18,7 +18,7 @@ export interface InactiveOptions {
   readonly version: string;
   /** What the operation does after it has applied the config. */
   readonly planned?: readonly Trigger[];
-  /** The reader of an offline diff may have none of our commands. */
+  /** Uses hints that don't mention our commands, which the reader of an offline diff may not have. */
   readonly isOffline?: boolean;
 }
 
@@ -41,7 +41,7 @@ const offlineHints: ReadonlyMap<Trigger, string> = new Map([
   ["schematic", "Put it in the schematic instead, and upgrade to the new image."],
 ]);
 
-/** Returns one note for each thing that the changes wait for. */
+/** Returns one note for each event that some change is waiting for, except for the `planned` events. */
 export function describeInactive(
   documents: readonly DocumentDiff[],
   { role, version, planned = [], isOffline }: InactiveOptions,
@@ -60,7 +60,7 @@ export function describeInactive(
   });
 }
 
-/** A longer command is too long for a hint. */
+/** The maximum number of node names in a hint's command. */
 const maxNames = 20;
 
 /** Joins the notes that several nodes share, and puts the names of those nodes in place of `<nodes>`. */

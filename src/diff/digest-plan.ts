@@ -12,7 +12,7 @@ export interface NodeConfigs {
   readonly name: string;
   readonly desired?: DesiredState;
   readonly live?: LiveNode;
-  /** What the default branch wants. It is set in the plan of a pull request that a reviewer's merge can approve. */
+  /** The default branch's desired state. Only set for a pull request that a reviewer can approve by merging. */
   readonly base?: DesiredState;
 }
 
@@ -39,10 +39,10 @@ export function digestPlan({ revision, command, nodes, more = {} }: DigestInput)
 }
 
 /**
- * Identifies a plan by what Git wants and what the nodes run. Unlike a digest, it is the same at an unrelated commit.
+ * Returns a plan id based on the desired and live state. Unlike a digest, the id is unaffected by unrelated commits.
  *
- * @param others identifies what else the plan writes
- * @param proposal the commit, if it is a pull request's. Otherwise, two of them could compare a secret with a guess.
+ * @param others identifies anything else that the plan writes
+ * @param proposal the commit of a pull request. Without it, equal ids of two commits could confirm a guessed secret.
  * @returns undefined for a command that doesn't compare the nodes with Git
  */
 export function planIdOf(
@@ -82,7 +82,7 @@ function nodeParts({ name, desired, live }: NodeConfigs, revision: string): read
   ];
 }
 
-/** Lists the versions that Git has instead of a config, as texts that can be compared. */
+/** Lists the desired versions as comparable strings, for a node that has no config in Git. */
 export function listVersions(desired: DesiredState | undefined): readonly string[] {
   return Object.entries(desired?.versions ?? {}).map(([name, given]) => `${name} ${given?.version}`);
 }

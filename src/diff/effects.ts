@@ -1,4 +1,4 @@
-/** Looks up what shows that the changes of a diff are in effect. */
+/** Looks up the observable effects that verify a config change on a node. */
 
 import { type EffectName, effectNames, effectTable } from "../talos/changes/effect-table.ts";
 import { isProxyDisabled } from "../talos/images/kubernetes-images.ts";
@@ -12,7 +12,7 @@ export interface ExpectedEffects {
   readonly names: readonly EffectName[];
   /** The controllers that may fail until the node has its new image. */
   readonly tolerated: readonly string[];
-  /** The changed fields that become active without a visible effect. They are from the table, so they have no config text. */
+  /** The changed fields that become active without an observable effect. The names contain no text from a config. */
   readonly unverified: readonly string[];
 }
 
@@ -24,7 +24,7 @@ export interface EffectOptions {
   readonly awaitsImage: boolean;
 }
 
-/** Looks up the effect of each change. A field that the table doesn't know is from a newer Talos, and has none. */
+/** Looks up the effect of each change. Unknown fields are assumed to be from a newer Talos, and can't be verified. */
 export function expectEffects(documents: readonly DocumentDiff[], options: EffectOptions): ExpectedEffects {
   const { version, platform, awaitsImage } = options;
   const isAvailable = (name: EffectName) => {
@@ -51,7 +51,7 @@ function listUnusedFields(documents: readonly DocumentDiff[], { role }: EffectOp
 }
 
 function listRows(documents: readonly DocumentDiff[], version: string) {
-  // Such a change has its own warning.
+  // These changes get their own warning from `describeInactive`.
   const inactive = findDelays(documents, version).filter(({ waitsFor }) => waitsFor !== "reboot");
   return documents.flatMap((document) =>
     document.changes.flatMap((change) => {

@@ -1,7 +1,7 @@
 import type { Note } from "../shared/errors.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
-/** The change of one Talos file as it is written. It says nothing about which nodes get it. */
+/** The diff of one Talos file as written in Git, regardless of which nodes use the file. */
 export interface FileDiff {
   /** The path in the head, or in the base if the file is removed. */
   readonly path: string;
@@ -20,13 +20,13 @@ export interface FileDiff {
   readonly content: "fields" | "version" | "unevaluated" | "same" | "encrypted" | "lines" | "unreadable";
   /** The program that has the file as an input, such as Terraform. */
   readonly program?: string;
-  /** The base takes the place of the live node. */
+  /** The changed documents. Their `live` side is the base revision. */
   readonly documents: readonly DocumentDiff[];
   /** The changes of a template's statements, such as `{% if … %}`. */
   readonly logic?: DocumentDiff;
   readonly lines: { readonly added: number; readonly removed: number };
   /** No value of the file may be shown, whatever its field. */
   readonly isSecret: boolean;
-  /** The mistakes, dangers and grants that the head brings into the file, and its new versions. */
+  /** The errors, dangers, grants and version changes that the head introduces in this file. */
   readonly notes: readonly Note[];
 }

@@ -1,4 +1,7 @@
-/** Talos' ingress firewall, as its NfTablesChainConfigController builds it from a config. */
+/**
+ * Models Talos' ingress firewall.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
+ */
 import { isInPrefix } from "../talos/fields/parse-scalar.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow } from "./dangers/watched-value.ts";

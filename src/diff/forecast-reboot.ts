@@ -6,7 +6,10 @@ import { withoutPureMoves } from "./compare-forms.ts";
 import { findDelays } from "./delayed-changes.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
 
-/** Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
+/**
+ * Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 export function forecastReboot(
   documents: readonly DocumentDiff[],
   talosVersion: string,
@@ -24,7 +27,7 @@ export function forecastReboot(
   return { kind: forced.length > 0 ? "automatic" : "manual", paths };
 }
 
-/** Says why changes that Talos would apply at once come with a reboot. */
+/** Returns notes that explain why a reboot is planned for changes that Talos would apply immediately. */
 export function explainReboot(documents: readonly DocumentDiff[], talosVersion: string): readonly Note[] {
   const reasons = new Set(findDelays(withoutPureMoves(documents), talosVersion).flatMap(({ reason }) => reason ?? []));
   return [...reasons].map((reason) => ({ code: "reboot_needed", severity: "info", ...reason }));

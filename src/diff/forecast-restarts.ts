@@ -1,4 +1,4 @@
-/** The Kubernetes components that Talos restarts when it gets a config without a reboot. */
+/** Predicts which Kubernetes components restart when a config is applied without a reboot. */
 
 import { withBothForms } from "../talos/forms/spellings.ts";
 import { type Component, staticPods } from "../talos/images/kubernetes-images.ts";
@@ -8,7 +8,7 @@ import type { DocumentDiff } from "./node-diff.ts";
 
 interface RestartRule {
   readonly restarts: readonly Component[];
-  /** As `DelayRule.fields`. */
+  /** The fields that trigger the restart, in the syntax of `DelayRule.fields`. */
   readonly fields: readonly string[];
 }
 
@@ -45,11 +45,13 @@ const listedRules: readonly RestartRule[] = [
     fields: ["podSubnets", "nodeCIDRMaskSizeIPv4", "nodeCIDRMaskSizeIPv6"].map((key) => `KubeNetworkConfig.${key}`),
   },
   // The API server's annotation `talos.dev/config-file-version` includes the version of the scheduler's config.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/render_config_static_pods.go.
   {
     restarts: ["kube-apiserver", "kube-scheduler"],
     fields: ["cluster.scheduler", "KubeSchedulerConfig"],
   },
-  // The static pods share one `talos.dev/secrets-version`, which also follows the names in their certificates.
+  // The static pods share one `talos.dev/secrets-version`, which also changes with the names in their certificates.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go.
   {
     restarts: staticPods,
     fields: [

@@ -1,4 +1,4 @@
-/** Talos doesn't show its boot entries, so each install leaves a record in the node's META partition. */
+/** Interprets the record that we store in a node's META partition on each install, as Talos doesn't list boot entries. */
 import { createHash } from "node:crypto";
 import type { Stored } from "../shared/stored-schema.ts";
 import { releaseOf } from "../talos/images/talos-version.ts";
@@ -7,18 +7,18 @@ import type { installSchema, systemSchema } from "./install-schema.ts";
 export type TalosSystem = Stored<typeof systemSchema>;
 
 export interface InstallRecord extends Stored<typeof installSchema> {
-  /** The stored record can't be read, and this one stands in for it. */
+  /** This record is a placeholder, because the stored record can't be read. */
   readonly isDamaged?: true;
 }
 
 export interface BootFacts extends Pick<TalosSystem, "entry"> {
-  /** Differs for each boot. Unlike the boot time, it doesn't move with the clock. Undefined early in a boot. */
+  /** Identifies the current boot. Unlike the boot time, it isn't affected by clock changes. Undefined early in a boot. */
   readonly bootId?: string;
   /** The last install by talos-chatops. */
   readonly install?: InstallRecord;
 }
 
-/** Returns the install that ran in the current boot. Another one would delete the running system. */
+/** Returns the install that ran during the current boot, if any. A second install would delete the running system. */
 export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | undefined {
   return install?.bootId === bootId && install?.state !== "at-once" ? install : undefined;
 }
@@ -34,7 +34,7 @@ export function isInstallOf({ imageHash }: InstallRecord, { image }: { readonly 
   return image !== undefined && imageHash === hashImage(image);
 }
 
-/** Hashes an installer's reference for the record, because it can come from a secret. */
+/** Hashes an installer's reference. The record stores only the hash, because the reference can contain a secret. */
 export function hashImage(reference: string): string {
   return createHash("sha256").update(reference).digest("hex");
 }
@@ -64,10 +64,10 @@ export function previousSystem({ install, version, schematicId }: TalosSystem & 
 }
 
 /**
- * Checks whether a step to this version takes back the node's last upgrade, which came from Git.
+ * Checks whether installing `version` reverts the node's last upgrade, and that upgrade came from Git.
  *
- * Git goes from 1.13.2 to 1.13.3 and back: that is a revert. But if `upgrade --version` has installed 1.13.3, and Git
- * still has 1.13.2, then Git is only behind, and nobody has asked to go back.
+ * If Git goes from 1.13.2 to 1.13.3 and back, that is a revert. But if `upgrade --version` installed 1.13.3 while Git
+ * still has 1.13.2, Git is merely behind, and nobody has asked for a downgrade.
  */
 export function revertsUpgrade(facts: TalosSystem & BootFacts, version: string): boolean {
   const previous = facts.install?.isFromCommand ? undefined : previousSystem(facts);

@@ -5,12 +5,15 @@ import { storedObject } from "../shared/stored-schema.ts";
 /** The `version` of an install whose record was damaged. */
 export const unknownVersion = "an unknown Talos";
 
-/** The patterns are strict, because plans show these values. */
+/** An installed Talos system. The patterns are strict, because plans display these values. */
 export const systemSchema = storedObject({
-  /** `v1.13.8` */
+  /** The Talos version, such as `v1.13.8`. */
   version: z.string().check(z.regex(/^v\d+\.\d+\.\d+[\w.+-]{0,128}$/)),
   schematicId: z.optional(z.string().check(z.regex(/^[\w-]{1,64}$/))),
-  /** Its boot entry: `talos-v1.13.9~1.efi`. Talos shows it only with systemd-boot. */
+  /**
+   * The boot entry, such as `talos-v1.13.9~1.efi`. Talos only reports it with systemd-boot.
+   * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/booted_entry.go.
+   */
   entry: z.optional(z.string()),
 });
 
@@ -21,15 +24,16 @@ export const installSchema = storedObject({
   imageHash: z.string(),
   /** The system that ran the installer. It becomes the other boot entry. */
   previous: systemSchema,
-  /** A command has named this version, and not Git. */
+  /** The version came from a command instead of from Git. */
   isFromCommand: z.optional(z.literal(true)),
   /** The boot in which the installer ran. */
   bootId: z.string(),
   /** Unix milliseconds. */
   startedAt: z.number(),
   /**
-   * `started`: the result is unknown. Even a failed installer may have changed the default entry.
-   * `at-once`: before Talos 1.13, the node installs only on its way down.
+   * - `started`: the result is unknown. Even a failed installer may have changed the default boot entry.
+   * - `installed`: the installer succeeded, so the next reboot starts the new system.
+   * - `at-once`: the install and the reboot are a single step, as they are before Talos 1.13.
    */
   state: z.enum(["started", "installed", "at-once"]),
 });

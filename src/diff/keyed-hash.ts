@@ -15,9 +15,10 @@ interface KeyHolder {
 }
 
 /**
- * Creates a hash with the key of the Talos CA, which every runner that can plan can read, or else with `machine.token`.
+ * Creates a hash function keyed with the Talos CA's key, or else `machine.token`. Any runner that plans can read both.
  *
- * @returns undefined if no control plane node has given a key. The owner of a worker could make it report any key.
+ * @returns undefined if no control plane node provided a key. Workers aren't used, because a worker's owner could make
+ * it report any key.
  */
 export function openKeyedHash(nodes: readonly KeyHolder[]): KeyedHash | undefined {
   const roots = nodes

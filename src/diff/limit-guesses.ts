@@ -1,11 +1,13 @@
 /**
- * Any text that a pull request adds may be a guess at a secret, and a comparison with a live value would confirm it.
- * So such text is only compared with a value that it replaces. It is never searched for.
+ * Prevents a pull request from using diffs to guess secrets.
+ *
+ * Any value that a pull request adds (a *proposal*) may be a guess at a secret, and a match with a live value would
+ * confirm the guess. A proposal is therefore only compared with a value that it replaces, and never searched for.
  */
 import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 
-/** Returns a function that marks the values which no trusted config has. All configs must be unresolved. */
+/** Returns a function that sets `isProposed` on values that no trusted config has. All configs must be unresolved. */
 export function createProposalMarker(trusted: readonly MachineConfig[]): (config: MachineConfig) => MachineConfig {
   const scalars = trusted.flatMap(({ documents }) => documents.flatMap(({ root }) => scalarsOf(root)));
   const trustedTexts = new Set(scalars.map(withoutFilter));
@@ -34,7 +36,7 @@ interface Matching<Item> {
   groupOf(item: Item): string | undefined;
   keyOf(item: Item): string;
   isProposed(item: Item): boolean;
-  /** A live item matches only once. Set it if more than the keys is compared, or each copy could hold a guess. */
+  /** Matches each live item only once. Set this if more than keys are compared, or each duplicate could test a guess. */
   readonly isExclusive?: true;
 }
 

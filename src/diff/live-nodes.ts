@@ -17,7 +17,7 @@ export interface LiveNode extends BootFacts {
   readonly platform: string;
   /** `amd64` or `arm64`. */
   readonly arch?: string;
-  /** The active config as submitted. It contains secrets, so it is bytes that nothing prints by accident. */
+  /** The active config as submitted. It contains secrets, and is kept as bytes to avoid printing it by accident. */
   readonly config: Uint8Array;
   /** The config on disk, where it differs from the active one (staged, or a pending try). */
   readonly persistentConfig?: Uint8Array;
@@ -27,13 +27,13 @@ export interface LiveNode extends BootFacts {
   readonly schematic?: string;
   readonly extensions: readonly LiveExtension[];
   readonly secureBoot: boolean;
-  /** What the active config makes etcd advertise. Undefined on a worker. */
+  /** The addresses that etcd advertises under the active config. Undefined on a worker. */
   readonly etcdAddresses?: readonly string[];
   /** Unix seconds; a changed value means that the node rebooted. */
   readonly bootTime?: number;
 }
 
-/** Never contains a secret, or text that the node sent. */
+/** The reason that a node couldn't be read. Never contains secrets or text sent by the node. */
 export interface NodeProblem extends Problem {
   readonly kind: "credential" | "unreachable" | "rebooting" | "maintenance" | "refused" | "unsupported" | "timeout";
 }

@@ -1,4 +1,7 @@
-/** Finds the changes of a live diff that the default branch would make too. In doubt, a change is the pull request's. */
+/**
+ * Finds *pending* changes: the changes in a pull request's live diff that the default branch would make too.
+ * When in doubt, a change is attributed to the pull request.
+ */
 import type { DesiredState } from "../desired/config/desired-node.ts";
 import { documentKey } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";

@@ -16,7 +16,7 @@ export interface Change {
   readonly isPending?: boolean;
 }
 
-/** Both trees are normalised and have the same key order. */
+/** The changes of one document. Both trees are normalized and have the same key order. */
 export interface DocumentDiff {
   readonly id: DocumentId;
   readonly kind: "added" | "removed" | "changed";
@@ -28,19 +28,19 @@ export interface DocumentDiff {
 /** Whether applying the changes reboots the node, by the rules of its Talos version. */
 export type RebootForecast =
   | { readonly kind: "none" }
-  /** The node reboots by itself under mode auto (Talos up to 1.13), without a drain. */
+  /** Talos (up to 1.13) reboots the node automatically in mode `auto`, without a drain. */
   | { readonly kind: "automatic"; readonly paths: readonly string[] }
-  /** The node accepts the changes without a reboot, but they take effect only with one. */
+  /** Talos applies the changes without rebooting, but they only take effect after a reboot. */
   | { readonly kind: "manual"; readonly paths: readonly string[] };
 
-/** In an offline diff, "live" is the base. */
+/** A node's running and desired Talos image. In an offline diff, "live" is the base revision. */
 export interface ImageComparison {
   readonly liveVersion: string;
   readonly desiredVersion?: string;
   readonly liveSchematic?: string;
   readonly desiredSchematic?: string;
   readonly desiredImage?: string;
-  /** `discard`: the node runs the desired image, but its next reboot starts another. */
+  /** The upgrade needed. `discard` means that the node runs the desired image, but has a pending install. */
   readonly upgrade: "none" | "discard" | "version" | "schematic" | "version-and-schematic";
   /** Why the schematics differ: "adds the extension i915", "has the same content in another order". */
   readonly reasons: readonly string[];
@@ -76,7 +76,7 @@ export interface ChangedNode {
   readonly presence?: "added" | "removed" | "renamed";
   readonly reboot: RebootForecast;
   readonly isUpgradePending?: boolean;
-  /** Only in a diff against a live node. */
+  /** The Kubernetes version changes. Only set in a diff against a live node. */
   readonly kubernetes?: readonly KubernetesChange[];
   readonly image?: ImageComparison;
   readonly notes: readonly Note[];

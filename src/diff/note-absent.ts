@@ -1,9 +1,9 @@
-/** Notes in a live diff which workers a sync does without. */
+/** Marks the workers in a live diff that a sync would skip. */
 
 import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
-/** The code of the note on a worker that a sync may leave out. */
+/** The code of the note on a worker that a sync may skip. */
 export const absentCode = "node_absent";
 
 /** Adds a note to a worker that is excluded, may be off, or waits for its first config. */

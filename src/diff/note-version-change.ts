@@ -1,4 +1,4 @@
-/** What a reader should know about a step from one version to another, wherever the repository names them. */
+/** Creates the notes for a change of the Talos or Kubernetes version in any file of the repository. */
 
 import type { Note, SourceLocation } from "../shared/errors.ts";
 import { compareTalosVersions, minorDistance, parseTalosVersion } from "../talos/images/talos-version.ts";
@@ -22,7 +22,10 @@ const talosHints: ReadonlyMap<string, string> = new Map([
   ["secureboot_installer_lost", "Use the installer whose name ends in -secureboot."],
 ]);
 
-/** Offline, the nodes may run another version than the base, or be upgraded in steps. So nothing is an error. */
+/**
+ * Turns a note into a warning with a hint that suits an offline diff.
+ * It can't be an error, because the nodes may run a different version than the base, or be upgraded in steps.
+ */
 export function asOfflineWarning(note: Note): Note {
   return { ...note, severity: "warning", hint: talosHints.get(note.code) ?? note.hint };
 }

@@ -5,7 +5,7 @@ import type { NodeDiff } from "./node-diff.ts";
 /** SHA-256 hashes that bind an approval to a plan. None of them allows guessing a secret. */
 export interface PlanDigest {
   readonly value: string;
-  /** Shows what changed. Keys: `revision`, `command`, `nodes`, and `{desired,live,secrets,image}/<node>`. */
+  /** A hash for each input: `revision`, `command`, `nodes`, and `{desired,live,secrets,image}/<node>`. */
   readonly parts: Readonly<Record<string, string>>;
 }
 
@@ -17,7 +17,7 @@ export interface Plan {
   readonly command: string;
   /** `offline` compares two revisions and reads no node or secret. */
   readonly mode: "live" | "offline";
-  /** In the settings' order; every selected node is here, or counts as `uncompared`. */
+  /** The diff of each selected node, in the order of the settings, except for the nodes counted in `uncompared`. */
   readonly nodes: readonly NodeDiff[];
   /** In an offline plan, how many nodes are missing from `nodes` because a revision can't be built for them. */
   readonly uncompared?: number;

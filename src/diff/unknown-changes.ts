@@ -1,4 +1,4 @@
-/** Finds the changes to documents, fields and choices that our tables lack. Only a person can judge them. */
+/** Finds changes to documents, fields and enum values that our tables don't know, and that need manual review. */
 
 import type { Note } from "../shared/errors.ts";
 import type { Field } from "../talos/fields/field.ts";
@@ -35,7 +35,7 @@ function hasUnknown(node: ConfigNode, field: Field | undefined): boolean {
   return [...childrenOf(node)].some(([step, child]) => hasUnknown(child, childField(field, step)));
 }
 
-/** A secret isn't read. */
+/** Checks whether a value is empty or one of the enum's choices. A secret always passes, so that it isn't read. */
 function isChoice(node: ConfigNode, choices: readonly string[]): boolean {
   if (node.kind !== "scalar" || node.value instanceof Secret) return true;
   return ["", ...choices].some((choice) => choice.toLowerCase() === node.text.toLowerCase());

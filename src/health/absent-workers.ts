@@ -1,11 +1,11 @@
-/** An absent worker is one that an operation does without. It isn't changed, and its health blocks nothing. */
+/** An *absent* worker is skipped by an operation: the worker isn't changed, and its health doesn't block anything. */
 
 import { isApiDown } from "./api-outage.ts";
 import type { GateFinding } from "./gate.ts";
 import { componentOf, findKubernetesNode } from "./kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesNode, KubernetesReading, ObservedNode } from "./observation.ts";
 
-/** `new`: it waits in maintenance mode for its first config. */
+/** The reasons to skip a worker. `new` means that the worker is in maintenance mode, waiting for its first config. */
 export const absenceReasons = ["excluded", "off", "new"] as const;
 
 export interface Absence {
@@ -14,10 +14,11 @@ export interface Absence {
 }
 
 /**
- * Checks that both Talos and Kubernetes have lost the node, and that no operation has left it cordoned.
+ * Checks whether a node is powered off: unreachable, not Ready in Kubernetes, and not cordoned by an operation.
  *
- * For example, if w03 doesn't answer us but its Node is Ready, only the runner's route is broken, and w03 isn't off.
- * While the Kubernetes API is down for everyone, silence is enough, or a worker that is off would block the repair.
+ * For example, if w03 is unreachable but its Node is Ready, only the runner's route is broken, and w03 isn't off. While
+ * the Kubernetes API is down for everyone, being unreachable is enough. Otherwise a powered-off worker would block the
+ * repair.
  */
 export function isOff(observed: ObservedNode, observation: ClusterObservation): boolean {
   const { reading } = observed;
@@ -32,7 +33,7 @@ export function isOff(observed: ObservedNode, observation: ClusterObservation): 
 /** Checks that an operation has cordoned the Node. `kubectl uncordon` leaves only the annotation behind. */
 export const hasOurCordon = ({ cordon, unschedulable }: KubernetesNode) => cordon !== undefined && unschedulable;
 
-/** Checks for a worker in maintenance mode that Kubernetes doesn't know. One that it knows has lost its config. */
+/** Checks for a worker in maintenance mode that has no Node. A worker with a Node isn't new, but has lost its config. */
 export function isNewWorker(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
   const isBare = observed.node.role === "worker" && observed.reading.kind === "maintenance";
   return isBare && kubernetes.kind === "read" && findKubernetesNode(observed, kubernetes) === undefined;
@@ -59,10 +60,10 @@ export function withoutAbsent(observation: ClusterObservation, absent: readonly 
 }
 
 /**
- * Drops these Nodes and their pods from a reading.
+ * Removes the given Nodes and their pods from a reading.
  *
- * If one of the Nodes isn't Ready, it also drops the kube-proxy pods of all other nodes. Kubernetes doesn't update
- * those while a node is down, so their old version would keep an upgrade from ever being done.
+ * If a removed Node isn't Ready, all kube-proxy pods are removed too. Kubernetes doesn't update them while a node is
+ * down, so their old version would keep an upgrade from ever completing.
  */
 export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly KubernetesNode[]): KubernetesReading {
   if (kubernetes.kind === "problem") return kubernetes;
@@ -76,7 +77,7 @@ export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly Ku
   return { kind: "read", facts: { ...kubernetes.facts, nodes, pods } };
 }
 
-/** Says that a worker is left out, why, and how it catches up. */
+/** Returns the warning for a skipped worker, with the reason and how to update the worker later. */
 export function describeAbsence({ name, reason }: Absence): GateFinding {
   const texts = {
     excluded: { why: "it is excluded", hint: "The next sync that includes this worker updates it." },

@@ -1,4 +1,4 @@
-/** Tells how to get past pods that can't be evicted. The plan and the drain give the same advice. */
+/** Builds the hints for pods that can't be evicted, so that the plan and the drain give the same advice. */
 import { findBudgetOperator } from "./budget-operators.ts";
 import { covers, matchesAny, matchesSelector, podTitle, whyRemaining } from "./drained-pods.ts";
 import { hasGuardedData } from "./has-guarded-data.ts";
@@ -8,11 +8,11 @@ export interface DrainedNode {
   /** All pods on the node. */
   readonly pods: readonly KubernetesPod[];
   readonly budgets: readonly DisruptionBudget[];
-  /** The selectors of the pods that stay. */
+  /** The label selectors of the pods that are excluded from the drain. */
   readonly exclude?: readonly string[];
 }
 
-/** Writes a hint: first how to remove the cause, then the flags that delete just these pods, if that can't lose data. */
+/** Returns a hint on how to unblock the eviction, followed by the flags to delete the pods if that can't lose data. */
 export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: DrainedNode): string {
   const isGuarded = (pod: KubernetesPod) => hasGuardedData(pod, node.budgets);
   const exclusions = new Set(blocked.flatMap((pod) => findHoldingExclusions(pod, node)));
@@ -27,7 +27,7 @@ export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: Drained
   }
 
   const fixes = new Set(blocked.map((pod) => adviseOnCause(pod, node.budgets)));
-  // A drain deletes nothing while another pod is blocked, so flags for only the other pods wouldn't work.
+  // Don't offer to delete just the unguarded pods: a drain deletes nothing while another pod is still blocked.
   if (blocked.some(isGuarded)) return [...fixes].join(" ");
   return [...fixes, offerDeletion(blocked, node.budgets)].join(" ");
 }
@@ -66,10 +66,10 @@ export function offerDeletion(blocked: readonly KubernetesPod[], budgets: readon
   return `${goal}, run \`<command> ${toFlags("--drain-delete", selectors)}\`, or set \`operations.drainDelete\`.`;
 }
 
-/** These labels change with a rollout or an upgrade, so a setting with them would soon match nothing. */
+/** Labels to omit from a suggested selector, because their values change with a rollout or an upgrade. */
 const changingLabel = /(hash|image|controller-uid)$/;
 
-/** Selects the pod's workload as its budget does, or else by the pod's own labels. Empty if it has none. */
+/** Returns a label selector for the pod, from its budgets or else its own labels. Empty if there are no labels. */
 function selectorOf(pod: KubernetesPod, budgets: readonly DisruptionBudget[]): string {
   const ofBudgets = budgets.filter((budget) => covers(budget, pod)).map(({ selector }) => selector.matchLabels);
   const selectors = [Object.assign({}, ...ofBudgets), pod.labels].map((labels) =>

@@ -7,7 +7,7 @@ import { failedPods } from "./static-pods.ts";
 /**
  * Checks that no client can reach the Kubernetes API, so that no other process can renew or acquire the lock.
  *
- * Each control plane node has to confirm it through Talos. A silent node may run an API server.
+ * Every control plane node has to confirm the outage through Talos. An unreachable node might still run an API server.
  */
 export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
@@ -15,10 +15,10 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
 }
 
 /**
- * Checks whether the runner has lost its own connection, because nothing answers.
+ * Checks whether the runner has lost its own connection, judging by all nodes and Kubernetes being unreachable.
  *
- * That can't be known with a single control plane node. If that node is dead, nothing answers either.
- * @param changed the node that is being changed. A worker's change can't silence the control plane node.
+ * With a single control plane node, a failure of that node looks the same, so the result is normally false.
+ * @param changed the node being changed. If it is a worker, the change can't have broken the control plane node.
  */
 export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation, changed?: Node): boolean {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
@@ -26,7 +26,7 @@ export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation, change
   return isAllSilent && (controlPlanes.length > 1 || changed?.role === "worker");
 }
 
-/** Checks that the node is known to have no working API server. A pod whose state is unknown may be one. */
+/** Checks that the node definitely has no working API server. A pod in an unknown state might still be working. */
 export function lacksApiServer({ reading }: ObservedNode): boolean {
   if (reading.kind !== "read") return false;
 
@@ -34,6 +34,7 @@ export function lacksApiServer({ reading }: ObservedNode): boolean {
   if (reachesApi === false) return true;
 
   // An API server uses only the etcd member on its own node.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/control_plane.go.
   const lacksEtcd = services.some(({ id, healthy }) => id === "etcd" && !healthy);
   return lacksEtcd || failedPods(reading.facts).some(({ name }) => name === "kube-apiserver");
 }

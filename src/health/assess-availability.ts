@@ -1,4 +1,4 @@
-/** Decides from one observation whether the cluster still serves. A missing answer never counts as serving. */
+/** Determines from one observation whether the cluster is available. A missing response never counts as available. */
 
 import { isApiDown } from "./api-outage.ts";
 import { countVotes, etcdMembers } from "./etcd-members.ts";
@@ -10,21 +10,21 @@ export type Availability =
   | { readonly kind: "unknown" | "api-down" | "no-quorum" }
   /** Kubernetes works, but fewer than half of the nodes for the workloads can take pods. */
   | { readonly kind: "lacks-nodes"; readonly usable: number; readonly total: number }
-  /** Kubernetes works, but gives pods to a node whose change has failed. */
+  /** Kubernetes works, but schedules pods on a node whose change failed. */
   | { readonly kind: "harmed"; readonly node: string }
   /** The nodes work, but apps haven't come back from a drain. */
   | { readonly kind: "lacks-apps"; readonly count: number }
-  /** `isAtQuorum`: an etcd member is down, and the loss of another one would stop etcd. */
+  /** The cluster is available. With `isAtQuorum`, an etcd member is down, and losing another would stop etcd. */
   | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };
 
 export interface KnownNodes {
-  /** The workers that the settings let the cluster do without. */
+  /** The workers that are optional according to the settings. */
   readonly optional?: readonly string[];
   /** The nodes that still have a change that has failed. */
   readonly harmed?: readonly string[];
   /** The nodes that have a change, and fail a probe for an unknown reason. */
   readonly unverified?: readonly string[];
-  /** How many of the apps that were drained from them aren't ready again. */
+  /** The number of apps that haven't recovered from a drain. */
   readonly missingApps?: number;
 }
 
@@ -42,7 +42,7 @@ export function assessAvailability(
   const faultsOf = (observed: ObservedNode) => whyNoPods(observed, observation.kubernetes);
   const works = (observed: ObservedNode) => faultsOf(observed).every(({ type }) => type === "Schedulable");
   const takesPods = (observed: ObservedNode) => faultsOf(observed).length === 0;
-  // The scheduler knows less than we do.
+  // The scheduler doesn't see all the faults that we do, so a faulty node can still get pods.
   const getsPods = (observed: ObservedNode) => {
     const known = findKubernetesNode(observed, observation.kubernetes);
     return known?.ready === true && !known.unschedulable;

@@ -3,18 +3,21 @@ import type { Node } from "../desired/cluster/cluster.ts";
 import type { Abortable } from "./probes.ts";
 
 export interface MachineProbe {
-  /** Connects directly and without credentials, because no endpoint forwards to a machine in maintenance mode. */
+  /** Reads a machine directly and without credentials, because no endpoint forwards to one in maintenance mode. */
   inspect(node: Node, abortable: Abortable): Promise<MachineReading>;
-  /** Also true once it has accepted a bootstrap. @throws UserError if it can't tell, as early in a boot */
+  /**
+   * Checks whether the node has etcd data or has accepted a bootstrap request.
+   * @throws UserError if the result is unknown, such as early in a boot
+   */
   hasEtcdData(node: Node, abortable: Abortable): Promise<boolean>;
-  /** Lists the volumes of a node that has its config. @throws UserError if it doesn't answer */
+  /** Lists the volumes of a configured node. @throws UserError if the node is unreachable */
   volumes(node: Node, abortable: Abortable): Promise<readonly NodeVolume[]>;
 }
 
 export interface NodeVolume {
-  /** As a reset names it: `EPHEMERAL`, `u-data`. */
+  /** The label that selects the volume in a reset, such as `EPHEMERAL` or `u-data`. */
   readonly label: string;
-  /** It is part of another volume. */
+  /** The volume is a directory inside another volume. */
   readonly isDirectory: boolean;
   /** Talos has found its partition or disk, and can wipe it. */
   readonly hasDevice: boolean;
@@ -22,20 +25,20 @@ export interface NodeVolume {
 
 export type MachineReading =
   | { readonly kind: "maintenance"; readonly machine: BareMachine }
-  /** It has a config, of this cluster or of another. */
+  /** The machine already has a config, for this cluster or another. */
   | { readonly kind: "configured" }
   | { readonly kind: "unreachable"; readonly message: string };
 
 export interface BareMachine {
   /** `host:port` */
   readonly endpoint: string;
-  /** Of its public key, as on its console. It changes with each boot, and after 12 hours. */
+  /** The public key's fingerprint, as shown on the console. It changes with each boot, and after 12 hours. */
   readonly fingerprint: string;
-  /** The Talos that it has booted. Unknown before Talos 1.10. */
+  /** The booted Talos version. Unknown before Talos 1.10. */
   readonly version?: string;
-  /** Talos installs nothing in a container. */
+  /** Talos runs in a container, where it doesn't install to a disk. */
   readonly isContainer: boolean;
-  /** In the order in which Talos matches them. */
+  /** The disks, in the order in which Talos tests them against a selector. */
   readonly disks: readonly MachineDisk[];
   /** The device that Talos is already installed on. Talos then ignores the config's install section. */
   readonly systemDisk: string | undefined;
@@ -47,7 +50,7 @@ export interface MachineDisk {
   readonly volumes: readonly DiskVolume[] | undefined;
 }
 
-/** With Talos' field names, because disk selectors in CEL use them. */
+/** A disk's properties. The field names are those of Talos, because CEL disk selectors refer to them. */
 export interface DiskSpec {
   readonly dev_path: string;
   readonly size: number;
@@ -66,7 +69,7 @@ export interface DiskSpec {
 
 export interface DiskVolume {
   readonly device: string;
-  /** Empty if it has none. The same goes for `format` and `uuid`. */
+  /** Empty if the volume has no label. The same goes for `format` and `uuid`. */
   readonly label: string;
   readonly format: string;
   readonly uuid: string;

@@ -4,11 +4,11 @@ import type { DisruptionBudget, KubernetesFacts, KubernetesPod } from "./observa
 
 export interface BudgetOperator {
   readonly guards: (pod: KubernetesPod) => boolean;
-  /** Checks whether the operator will let the pod go, although its budget allows no disruption now. */
+  /** Checks whether the operator will allow the eviction, although the budget allows no disruption now. */
   readonly willLift: (pod: KubernetesPod, budget: DisruptionBudget, cluster: KubernetesFacts) => boolean;
-  /** It keeps the budget until the other pods of the node have released their volumes. */
+  /** The operator keeps the budget until the node's other pods have released their volumes. */
   readonly waitsForVolumes?: boolean;
-  /** What to do if it doesn't let the pod go. */
+  /** The hint to show if the eviction stays blocked. */
   readonly advice: string;
 }
 
@@ -44,7 +44,10 @@ export function findBudgetOperator(pod: KubernetesPod): BudgetOperator | undefin
   return operators.find(({ guards }) => guards(pod));
 }
 
-/** The budget selects the database and the role `primary`, so the same labels with `replica` select its replicas. */
+/**
+ * Checks whether a CloudNativePG primary has a ready replica on another schedulable node.
+ * The replicas are found with the budget's selector, changing the role from `primary` to `replica`.
+ */
 function hasReplicaElsewhere(primary: KubernetesPod, { selector }: DisruptionBudget, cluster: KubernetesFacts) {
   const labels = Object.entries(selector.matchLabels).map(([key, value]) => {
     const isRole = key === "cnpg.io/instanceRole" || key === "role";

@@ -20,7 +20,7 @@ export interface ClusterReport {
   readonly findings: readonly GateFinding[];
 }
 
-/** `invalid`: the repository doesn't give the node's role and address. */
+/** A node's state in a report. `invalid` means that the repository doesn't provide the node's role and address. */
 export type ReportedState = LiveState | "invalid";
 
 /** A condition that a node doesn't meet, with the field names of Kubernetes. */
@@ -35,7 +35,7 @@ export interface NodeReport {
   readonly state: ReportedState;
   /** All states that apply, starting with `state`. */
   readonly states: readonly ReportedState[];
-  /** No condition is false. It doesn't depend on the version. */
+  /** No condition is false. An outdated version doesn't make a node unhealthy. */
   readonly healthy: boolean;
   /** Missing for an invalid node. */
   readonly conditions?: readonly ConditionReport[];
@@ -54,14 +54,14 @@ export interface NodeReport {
 
 export interface EtcdReport {
   readonly members: readonly EtcdMemberReport[];
-  /** Members that vote. If etcd gives no member list, the number of control plane nodes. */
+  /** The number of voting members or, if etcd returns no member list, the number of control plane nodes. */
   readonly voters: number;
   readonly healthy: number;
   readonly quorum: number;
 }
 
 export interface EtcdMemberReport {
-  /** Hexadecimal. */
+  /** The member ID in hexadecimal. */
   readonly id: string;
   /** The node's name. Default: the member's hostname. */
   readonly name: string;
@@ -74,7 +74,7 @@ export interface EtcdMemberReport {
   readonly raftIndex?: string;
   /** Entries that the member has received but not applied. */
   readonly unapplied?: number;
-  /** Entries that it lags behind the newest member. */
+  /** The number of entries by which the member lags behind the most recent member. */
   readonly behind?: number;
   readonly alarms: readonly ("NOSPACE" | "CORRUPT")[];
 }

@@ -1,4 +1,4 @@
-/** A Node stays Ready while the agent of its pod network or of its storage crashes. */
+/** Finds failing DaemonSet pods, because a Node stays Ready even while its network or storage agent crashes. */
 
 import { componentOf, workloadOf } from "./kubernetes-objects.ts";
 import type { KubernetesPod } from "./observation.ts";
@@ -20,10 +20,10 @@ export function isNetworkAgent(pod: KubernetesPod): boolean {
 }
 
 /**
- * Finds one pod for each DaemonSet that has no working pod, the likely cause of the others first.
+ * Returns one pod for each DaemonSet that has no working pod, with the most likely root cause first.
  *
- * @param pods those on one node
- * @param works default: the pod is ready
+ * @param pods the pods on one node
+ * @param works decides whether a pod works (default: the pod is ready)
  */
 export function findFailedDaemons(
   pods: readonly KubernetesPod[],
@@ -35,7 +35,7 @@ export function findFailedDaemons(
   return failed.flatMap((own) => own.sort(causesFirst).slice(0, 1)).sort(causesFirst);
 }
 
-/** Compares two failing pods. One on the host's network can't be a victim of the pod network. */
+/** Sorts failing pods with likely root causes first. A host-network pod can't be failing because of the pod network. */
 export function causesFirst(one: KubernetesPod, other: KubernetesPod): number {
   const signs = [
     isNetworkAgent,
@@ -50,7 +50,7 @@ export function describeDaemon(workload: string): string {
   return `its pod of the DaemonSet ${workload} is not ready`;
 }
 
-/** Tells a person how to find out why a pod fails. A pod that hasn't started has no log. */
+/** Suggests a command to diagnose a failing pod: `kubectl logs`, or `kubectl describe` if the pod hasn't started. */
 export function adviseOnPod({ namespace, name, phase, trouble }: KubernetesPod): string {
   const hasLog = trouble === "crashes" || (trouble === undefined && phase !== "Pending");
   if (!hasLog) return `To see why ${name} doesn't start, run \`kubectl -n ${namespace} describe pod ${name}\`.`;

@@ -105,12 +105,12 @@ function describeNode(
   };
 }
 
-/** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */
+/** Returns an error if a mismatch would break the next boot. Others, like a missing label, leave the node healthy. */
 function asRefusal(report: MismatchReport | undefined): readonly GateFinding[] {
   return report && breaksBoot(report.mismatches) ? [{ ...report.finding, severity: "error" }] : [];
 }
 
-/** A column or another note says these already. */
+/** The conditions that need no note, because a column or another note already shows them. */
 const shownElsewhere: readonly ConditionType[] = [
   "ConfigAccepted",
   "EtcdMemberHealthy",

@@ -71,7 +71,7 @@ export function covers(budget: DisruptionBudget, pod: KubernetesPod): boolean {
 /** Formats a pod as `namespace/name`. */
 export const podTitle = ({ namespace, name }: PodName): string => `${namespace}/${name}`;
 
-/** Lists all pods in one line, because reports cut long lists of evidence. Without pods, there is no line. */
+/** Formats all pods as a single line of evidence, because reports truncate long lists. Empty if there are no pods. */
 export function listPods(what: string, pods: readonly PodName[]): string[] {
   return pods.length === 0 ? [] : [`${what}: ${pods.map(podTitle).join(", ")}`];
 }

@@ -3,14 +3,14 @@ import type { Node } from "../desired/cluster/cluster.ts";
 import type { EtcdFacts, EtcdMember, ObservedNode, ServiceFacts } from "./observation.ts";
 
 export interface EtcdMemberView {
-  /** Hexadecimal. */
+  /** The member ID in hexadecimal. */
   readonly id: string;
   /** Empty until the member has started. */
   readonly hostname: string;
   readonly isLearner: boolean;
   /** Undefined if no control plane node of this cluster runs the member. */
   readonly node?: Node;
-  /** Undefined if the member doesn't answer. */
+  /** The member's own status. Undefined if the member doesn't respond. */
   readonly facts?: EtcdFacts;
   /** Why the member doesn't count for the quorum. */
   readonly problem?: string;
@@ -21,7 +21,7 @@ export interface EtcdSource {
   readonly facts: EtcdFacts;
 }
 
-/** Lists the control plane nodes whose etcd answered. */
+/** Lists the control plane nodes whose etcd responded. */
 export function etcdSources(nodes: readonly ObservedNode[]): readonly EtcdSource[] {
   return nodes.flatMap(({ node, reading }) => {
     if (node.role !== "controlplane" || reading.kind !== "read" || reading.facts.etcd === undefined) return [];
@@ -77,7 +77,7 @@ function listMembers(sources: readonly EtcdSource[]): readonly EtcdMember[] {
   }));
 }
 
-/** Returns what the node's etcd reports, or undefined if it has none that answers. */
+/** Returns the status of the node's etcd member, or undefined if there is no responding member. */
 export function etcdOf({ reading }: ObservedNode): EtcdFacts | undefined {
   return reading.kind === "read" ? reading.facts.etcd : undefined;
 }
@@ -138,7 +138,7 @@ export function hasLeader({ leaderId }: EtcdFacts): boolean {
   return !/^0*$/.test(leaderId);
 }
 
-/** Checks whether the node's member says that it leads. */
+/** Checks whether the node's member reports itself as the leader. */
 export function isLeader(observed: ObservedNode): boolean {
   const facts = etcdOf(observed);
   return facts !== undefined && facts.memberId === facts.leaderId;

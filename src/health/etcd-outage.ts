@@ -1,4 +1,4 @@
-/** Names the states in which the control plane nodes don't form one etcd cluster with a leader. */
+/** Diagnoses the states in which the control plane nodes don't form a single etcd cluster with a leader. */
 import type { Problem } from "../shared/errors.ts";
 import { type EtcdSource, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "./etcd-members.ts";
 import type { GateCode, GateFinding } from "./gate.ts";
@@ -46,7 +46,7 @@ function nameOutage(controlPlanes: readonly ObservedNode[], sources: readonly Et
     return voters.length < quorum ? "etcd_quorum_lost" : "etcd_no_leader";
   }
 
-  // A member that starts without a quorum runs, but answers nothing.
+  // A member that starts without a quorum is running, but doesn't respond to requests.
   const running = controlPlanes.map(etcdService).filter((service) => service?.state === "Running");
   const isStalled = running.length < quorum && running.some((service) => service?.healthy === false);
   return isStalled ? "etcd_quorum_lost" : "etcd_unreadable";
@@ -86,8 +86,9 @@ function findSplit(sources: readonly EtcdSource[]): GateFinding | undefined {
 }
 
 /**
- * Reads from Kubernetes while the nodes are observed. Without etcd its API hangs until every timeout has passed, so this
- * gives up and returns undefined as soon as the nodes show that etcd is down.
+ * Runs `read` against Kubernetes, but aborts it and returns undefined as soon as `observing` shows that etcd is down.
+ *
+ * Without etcd, requests to the Kubernetes API hang until they time out.
  */
 export async function unlessEtcdIsDown<Value>(
   observing: Promise<{ readonly nodes: readonly ObservedNode[] }>,

@@ -2,10 +2,10 @@ import { countVotes, type EtcdMemberView, etcdMembers, etcdService } from "./etc
 import type { ObservedNode } from "./observation.ts";
 
 /**
- * Explains how to repair a member whose node is reachable while its etcd is down, as is common after a power cut.
+ * Returns repair instructions for a member whose node is reachable but whose etcd is down, as after a power outage.
  *
- * Returns undefined if there is no such member. It also does without a quorum, when that member's data may be needed.
  * @param only limits the search to the node with this name
+ * @returns undefined if there is no such member, or if etcd has no quorum and may still need the member's data
  */
 export function damagedMemberHint(nodes: readonly ObservedNode[], only?: string): string | undefined {
   const members = etcdMembers(nodes);

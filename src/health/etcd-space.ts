@@ -1,8 +1,4 @@
-/**
- * How much of etcd's file is unused, and whether it has reached its quota.
- *
- * See https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota.
- */
+/** Helpers for etcd's space quota. See https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota. */
 import { countVotes, etcdMembers, etcdOf, etcdSources } from "./etcd-members.ts";
 import type { ObservedNode } from "./observation.ts";
 
@@ -24,7 +20,7 @@ export function withoutSpaceAlarm(nodes: readonly ObservedNode[]): readonly Obse
   });
 }
 
-/** Names the command that defragments this etcd, with the flags that it needs now. */
+/** Returns a hint to run `etcd defrag`, with the flags that the cluster currently requires. */
 export function defragmentHint(nodes: readonly ObservedNode[]): string {
   const words = ["etcd defrag"];
   if (countVotes(etcdMembers(nodes)).voters === 1) words.push("--accept-downtime");

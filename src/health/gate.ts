@@ -15,8 +15,8 @@ export interface GateFinding extends Problem {
   readonly code: GateCode;
   /**
    * - `error` blocks the operation.
-   * - `warning` is a risk for this change that the owner can do something about. A routine update has none.
-   * - `info` is a line of the plan: a normal part of the work, or a way to do it that the owner has chosen.
+   * - `warning` is a risk of this change that the user can act on. A routine update has no warnings.
+   * - `info` describes a normal part of the work, or an option that the user has chosen.
    */
   readonly severity: "error" | "warning" | "info";
   /** The observed facts, such as `talos-m01: 2 of 3 members`. */
@@ -24,7 +24,7 @@ export interface GateFinding extends Problem {
   readonly node?: string;
   /** The name for `--allow` that makes this finding a warning. Set by `requireConsent`. */
   readonly consent?: ConsentName;
-  /** The operation waits or pauses for this finding, unless it is refused. The forecast of a pull request lists these. */
+  /** Unless it is refused, the operation waits or pauses for this finding. A pull request's forecast lists these. */
   readonly isAwaited?: boolean;
 }
 

@@ -13,16 +13,16 @@ import type { ClusterObservation } from "./observation.ts";
 
 export interface OperationIntent {
   readonly traits: OperationTraits;
-  /** In execution order. */
+  /** The planned work for each node, in execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
-  /** The unhealthy nodes that it changes first. Undefined if it doesn't apply the repository's config. */
+  /** The unhealthy nodes to change first. Undefined if the operation doesn't apply the repository's config. */
   readonly repairs?: readonly string[];
-  /** What a failed operation has changed, if an earlier run has begun to take that back. */
+  /** The changes of a failed operation, if an earlier run has started to revert them. */
   readonly unfinishedRevert?: ChangedValues;
-  /** The workers that the approved plan leaves out. Their health blocks nothing. */
+  /** The workers that the approved plan skips. Their health doesn't block anything. */
   readonly absent?: readonly string[];
-  /** Default: one worker at a time. */
+  /** How many workers may be down at once. Default: one. */
   readonly workerLimit?: WorkerLimit;
   /** The nodes of the running batch that aren't back in service yet. */
   readonly underWay?: readonly string[];
@@ -34,43 +34,46 @@ export interface OperationIntent {
   readonly kubernetesVersion?: string;
 }
 
-/** How an operation differs from others. The engine and the gates read these, so that a new command needs no change to them. */
+/** Declares how an operation behaves, so that a new command doesn't require changes to the engine or the gates. */
 export interface OperationTraits {
   /**
-   * How it uses the cluster lock.
+   * How the operation uses the cluster lock.
    *
-   * - `none`: it changes nothing.
-   * - `late`: for a cluster without a Kubernetes API. It acquires the lock as soon as there is one.
-   * - `optional`: its command has `--without-lock`.
+   * - `none`: the operation changes nothing, and needs no lock.
+   * - `late`: the cluster has no Kubernetes API at first. The lock is acquired as soon as the API is up.
+   * - `optional`: the command supports `--without-lock`.
    */
   readonly lock: "none" | "late" | "optional" | "required";
-  /** The Talos roles that may run it besides os:admin, from the method rules of Talos 1.13. */
+  /**
+   * The Talos roles other than os:admin that may run the operation.
+   * See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
+   */
   readonly otherRoles?: readonly string[];
-  /** It sends nodes a config or an image that the repository describes. */
+  /** Sends a config or an image from the repository to the nodes. */
   readonly deploysRepository?: boolean;
-  /** It runs helm, helmfile and kustomize on the repository's files. */
+  /** Runs helm, helmfile and kustomize on the repository's files. */
   readonly runsHelmfile?: boolean;
-  /** It applies the repository's config to running nodes, so it can repair unhealthy ones. */
+  /** Applies the repository's config to running nodes, and can therefore repair unhealthy nodes. */
   readonly appliesConfig?: boolean;
-  /** What it sets on running nodes. If it fails, a sync doesn't repeat those changes by itself. */
+  /** What the operation changes on running nodes. After a failure, a sync doesn't retry those changes automatically. */
   readonly setsParts?: readonly ("talos" | "kubernetes" | "config")[];
-  /** Its approval is bound to all nodes, even if the command names one. */
+  /** The approval covers the state of all nodes, even if the command selects only one. */
   readonly bindsAllNodes?: boolean;
-  /** It chooses the boot entry itself, so a pending install doesn't start by accident. */
+  /** Selects the boot entry explicitly, so a pending install doesn't start by accident. */
   readonly choosesBootEntry?: boolean;
-  /** It takes a node out of a running cluster and wipes it. */
+  /** Removes a node from a running cluster and wipes it. */
   readonly removesNode?: boolean;
-  /** Its nodes may never come back. */
+  /** The affected nodes may never come back. */
   readonly nodesMayStayDown?: boolean;
-  /** It doesn't uncordon the nodes that an earlier operation left cordoned. */
+  /** Doesn't uncordon the nodes that an earlier operation left cordoned. */
   readonly keepsCordons?: boolean;
-  /** Its plan leaves out a node that can't be read. */
+  /** The plan skips nodes that can't be read. */
   readonly omitsUnreadableNodes?: boolean;
-  /** The setting `acceptDowntime` applies to it. */
+  /** The `acceptDowntime` setting applies to this operation. */
   readonly hasDowntimeSetting?: boolean;
-  /** It destroys etcd's data, so its snapshot must not displace an older one. */
+  /** Taking a snapshot must not prune older snapshots, because the operation destroys etcd's data. */
   readonly keepsOldSnapshots?: boolean;
-  /** Appended to the name of its snapshot. */
+  /** The suffix for the name of the operation's snapshot. */
   readonly snapshotSuffix?: string;
   /** Checks whether the node's own etcd member has to be healthy before this work. */
   readonly needsHealthyMember?: (planned: NodeIntent) => boolean;
@@ -84,20 +87,20 @@ export interface NodeIntent {
   readonly disrupts: boolean;
   readonly drains: boolean;
   readonly leavesEtcd: boolean;
-  /** Its API server restarts while the node stays up. */
+  /** The node's API server restarts while the node stays up. */
   readonly restartsApiServer?: boolean;
-  /** Its etcd member answers no request for a while, and the node stays up. */
+  /** The node's etcd member is briefly unresponsive while the node stays up. */
   readonly pausesEtcd?: boolean;
-  /** The work undoes a failed change, so no damage in the cluster blocks it. */
+  /** The work reverts a failed change, so unhealthy nodes don't block it. */
   readonly repairs?: boolean;
-  /** The node doesn't return by itself. */
+  /** The node doesn't come back automatically. */
   readonly staysAway?: boolean;
-  /** Only for `reset`. */
+  /** What a `reset` wipes. Undefined for other commands. */
   readonly wipes?: { readonly partitions: readonly string[]; readonly graceful: boolean };
   readonly target?: NodeTarget;
 }
 
-/** A missing field is unknown or doesn't change. */
+/** The Talos system that a node should run. A missing field is unknown or doesn't change. */
 export interface NodeTarget extends SchematicFacts {
   /** Talos version, `v1.13.9`. */
   readonly version?: string;
@@ -107,11 +110,11 @@ export interface NodeTarget extends SchematicFacts {
 
 /** Flags that turn a gate's error into a warning. */
 export interface Consents {
-  /** The Kubernetes API goes down with the only control plane node. */
+  /** Accepts that the Kubernetes API goes down with the only control plane node. */
   readonly acceptDowntime: boolean;
-  /** The risks that the command accepts by name. */
+  /** The risks accepted with `--allow`. */
   readonly allow?: readonly ConsentName[];
-  /** The lock can't be acquired, because the Kubernetes API is down. */
+  /** Runs without the lock, which can't be acquired while the Kubernetes API is down. */
   readonly withoutLock: boolean;
   readonly drain?: DrainPolicy;
 }
@@ -119,7 +122,7 @@ export interface Consents {
 /** Which pods may go down with their node, and which may be deleted in spite of their budgets. */
 export interface DrainPolicy {
   readonly skip?: boolean;
-  /** Label selectors. */
+  /** Label selectors for the pods that aren't evicted. */
   readonly exclude?: readonly string[];
   /** Label selectors for the pods that are deleted if they are still blocked after the drain's timeout. */
   readonly delete?: readonly string[];

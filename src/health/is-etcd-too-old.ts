@@ -13,6 +13,6 @@ export function isEtcdTooOld(talosVersion: string, { version, etcd, services }: 
 
   const stored = /^3\.(\d+)\./.exec(etcd?.storageVersion ?? "")?.[1];
   if (stored !== undefined) return Number(stored) > older;
-  // A member that has failed already has nothing to lose.
+  // The data format is unknown, so assume the worst, unless the member has already failed and has nothing to lose.
   return services.some(({ id, healthy }) => id === "etcd" && healthy);
 }

@@ -27,7 +27,7 @@ export function findKubernetesNode(
 
 type NodeIndex = Readonly<Record<"byName" | "byAddress", ReadonlyMap<string, KubernetesNode>>>;
 
-/** A gate looks up every node, so each list is indexed once. */
+/** Caches an index for each list of Nodes, because gates look up every node. */
 const indexes = new WeakMap<readonly KubernetesNode[], NodeIndex>();
 
 function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
@@ -44,10 +44,10 @@ function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
 
 const podIndexes = new WeakMap<readonly KubernetesPod[], ReadonlyMap<string, readonly KubernetesPod[]>>();
 
-/** Stands for the Node of the pods that the scheduler hasn't placed. */
+/** The Node name that selects unscheduled pods. */
 export const noNode = "";
 
-/** Lists the pods on a Node, as far as the reading has them. */
+/** Lists the pods on a Node. The list is incomplete if the reading had a narrower scope. */
 export function podsOn(nodeName: string, kubernetes: KubernetesReading): readonly KubernetesPod[] {
   if (kubernetes.kind === "problem") return [];
 

@@ -1,8 +1,7 @@
 /**
- * The one definition of a node's health: an observation comes in, and the conditions that the node doesn't meet go out.
+ * Defines a node's health as a list of conditions, modeled on those of Cluster API.
  *
- * Reports, notices, gates and the verification all read these, and differ only in what they do about them. The idea
- * is that of Cluster API's conditions.
+ * Reports, notifications, gates and verification all use these conditions, and differ only in how they react.
  */
 
 import { pendingInstall } from "../diff/install-record.ts";
@@ -15,15 +14,15 @@ import type { KubernetesPod, KubernetesReading, NodeFacts, ObservedNode, StaticP
 import { failedPods, findMirror, withMirrorPods } from "./static-pods.ts";
 
 /**
- * What follows if a node doesn't meet a condition.
+ * The consequence of an unmet condition.
  *
- * - `down`: the cluster has to do without the node, so no other node may go down.
+ * - `down`: the node is unavailable, so no other node may go down.
  * - `no-pods`: the node runs, but can't take the pods of a drain.
- * - `none`: a person should know, but no operation waits for it.
+ * - `none`: the condition is reported, but no operation waits for it.
  */
 export type Impact = "down" | "no-pods" | "none";
 
-/** The names are part of the result JSON. After a change, run `npm run generate:docs`. */
+/** All conditions. Their names are part of the result JSON. After a change, run `npm run generate:docs`. */
 export const conditionTypes = {
   Reachable: { impact: "down", holds: "Talos is reachable and has a config" },
   MachineReady: { impact: "down", holds: "Talos has finished booting and reports that it is ready" },
@@ -49,9 +48,9 @@ export type ConditionType = keyof typeof conditionTypes;
 /** One way in which a node fails a condition, or may fail it. */
 export interface Condition extends Symptom {
   readonly type: ConditionType;
-  /** Nothing shows whether the node meets the condition. That is neither health nor a fault. */
+  /** The condition can't be evaluated, which counts as neither healthy nor faulty. */
   readonly isUnknown?: boolean;
-  /** The same in more detail. Unlike `text`, it may differ from one reading to the next. */
+  /** More detail than `text`. Unlike `text`, it may differ from one reading to the next. */
   readonly evidence?: readonly string[];
 }
 
@@ -79,12 +78,12 @@ const hasImpact = ({ type }: Condition, impact: Impact) => conditionTypes[type].
 /** Leaves out the conditions about which nothing is known. */
 export const faultsIn = (conditions: readonly Condition[]) => conditions.filter(({ isUnknown }) => !isUnknown);
 
-/** Lists why the node is down, or may be. A changed node has to lose all of these, and the probes test the rest. */
+/** Lists the unmet or unknown conditions that take a node down. A changed node must have none. Probes test the rest. */
 export function findSymptoms(observed: ObservedNode, kubernetes: KubernetesReading | undefined): readonly Condition[] {
   return nodeConditions(observed, kubernetes).filter((condition) => hasImpact(condition, "down"));
 }
 
-/** Lists why a new pod wouldn't get to the node, or wouldn't work there. */
+/** Lists the conditions that keep new pods from being scheduled on the node, or from working there. */
 export function whyNoPods(observed: ObservedNode, kubernetes: KubernetesReading): readonly Condition[] {
   return nodeConditions(observed, kubernetes).filter((condition) => !hasImpact(condition, "none"));
 }
@@ -118,10 +117,13 @@ function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading
 /** If one of these fails, the node is down even while Kubernetes reports it as Ready. */
 const essentialServices = ["apid", "containerd", "cri", "etcd", "kubelet", "machined", "trustd", "udevd"];
 
-/** Talos starts a service again every five seconds. */
+/**
+ * The number of failed starts that counts as a crash loop. Talos restarts a failed service every five seconds.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/runner/restart/restart.go.
+ */
 const maxFailedStarts = 3;
 
-/** Talos' ready flag decides whether the other services, such as those of extensions, have to run. */
+/** Returns a condition for each unhealthy service. A nonessential service only counts as `down` if Talos isn't ready. */
 function serviceConditions({ services, ready }: NodeFacts): readonly Condition[] {
   const unhealthy = services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
   return unhealthy.map(({ id, state, failedStarts = 0 }) => {
@@ -174,7 +176,7 @@ function kubernetesConditions(
   });
 }
 
-/** Only the mirror pod shows which manifest the kubelet runs. */
+/** Explains why a static pod isn't ready with its latest manifest. Only the mirror pod shows which manifest runs. */
 function whyNotCurrent({ manifestVersion }: StaticPodFacts, mirror: KubernetesPod | undefined): string | undefined {
   if (mirror === undefined) return "is absent";
   if (manifestVersion !== undefined && mirror.manifestVersion !== manifestVersion) return "still has its old config";
@@ -189,12 +191,12 @@ function readinessConditions({ ready, unmetConditions }: NodeFacts): readonly Co
   return [failing("MachineReady", `waiting for ${names || "its services"}`, { evidence })];
 }
 
-/** Checks whether the node can run pods. A Node stays Ready with all of these faults. */
+/** Lists the faults that affect a node's pods even though its Node can still be Ready. */
 function hostConditions(observed: ObservedNode, kubernetes: KubernetesReading): readonly Condition[] {
   const known = findKubernetesNode(observed, kubernetes);
   if (known === undefined) return [];
 
-  // Kubernetes marks every pod of a Node that isn't Ready, which says nothing more.
+  // Skip a Node that isn't Ready, because Kubernetes marks all of its pods as not ready.
   const daemons = known.ready ? findFailedDaemons(podsOn(known.name, kubernetes)) : [];
   return [
     ...daemons.map((pod) =>
@@ -216,7 +218,7 @@ const typesByCode: Partial<Record<GateCode, ConditionType>> = {
   revert_needs_reboot: "ChangeGood",
 };
 
-/** A finding that names no node is about the whole control plane. */
+/** Converts a finding about this node to a condition. A finding without a node applies to all control plane nodes. */
 function toCondition(
   { code, node: name, message, evidence, hint }: GateFinding,
   { node }: ObservedNode,

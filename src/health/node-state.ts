@@ -4,7 +4,7 @@ import type { NodeTarget } from "./intent.ts";
 import type { Condition, ConditionType } from "./node-conditions.ts";
 import type { KubernetesNode, NodeFacts, NodeReading, ObservedNode } from "./observation.ts";
 
-/** Stable: part of the result JSON. */
+/** A node's state in `status`. Don't rename these values, which are part of the result JSON. */
 export type LiveState =
   | "booting"
   | "config-refused"
@@ -32,7 +32,7 @@ interface ObservedState {
   readonly all: readonly LiveState[];
 }
 
-/** The clock may be set at boot, and the boot time moves with it (proc_stat(5), btime). */
+/** The tolerance in seconds. The boot time shifts when the clock is set during a boot (proc_stat(5), btime). */
 const bootTimeTolerance = 2;
 
 /** Checks whether two boot times, in Unix seconds, belong to different boots. */
@@ -61,7 +61,7 @@ const statesByType: Readonly<Record<ConditionType, LiveState>> = {
 };
 
 /**
- * Puts a node's faults and its version into the words of `status`, the most important first.
+ * Maps a node's faults and version to the states that `status` shows, most important first.
  * @param kubernetesNode undefined if Kubernetes is unreachable or doesn't know the node
  */
 export function nodeState(
@@ -84,7 +84,7 @@ export function nodeState(
   return { primary, all: [primary, ...others] };
 }
 
-/** A node that boots or has no config fails many conditions, and one word says it all. */
+/** Returns the single state that replaces the many faults of a node that isn't running. Undefined if it is running. */
 function phaseOf(reading: NodeReading): LiveState | undefined {
   if (reading.kind === "maintenance") return "maintenance";
 
@@ -100,7 +100,7 @@ function reachedState(facts: NodeFacts, target: NodeTarget): LiveState {
   return runsSchematic(facts, target) ? "running-target" : "running-target-wrong-schematic";
 }
 
-/** Checks that the node runs the target's version and schematic, as far as the target names them. */
+/** Checks that the node runs the target's version and schematic. Fields that the target omits are ignored. */
 export const runsTarget = (facts: NodeFacts, target: NodeTarget) => reachedState(facts, target) === "running-target";
 
 /** Checks whether the node is running and ready. While it boots, it can look as if it had no config. */

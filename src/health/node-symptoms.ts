@@ -1,4 +1,4 @@
-/** A symptom is a condition that a node fails, or something that only the comparison with its earlier state shows. */
+/** A symptom is an unmet node condition, or a problem found by comparing a node with its state before a change. */
 
 import type { KubernetesPod } from "./observation.ts";
 
@@ -25,17 +25,17 @@ export interface Symptom {
   readonly name?: string;
   /** Completes "The node is unhealthy: …". */
   readonly text: string;
-  /** What the node says about it. It can contain secrets, so redact it as a log. */
+  /** The node's own message. It can contain secrets, so redact it like a log. */
   readonly detail?: string;
-  /** It doesn't go away by itself, so waiting is of no use. */
+  /** The problem won't resolve on its own, so there is no point in waiting. */
   readonly isFinal?: boolean;
   /** How often the static pod has restarted. */
   readonly restarts?: number;
   /** The pod that fails, unless it is a static one. */
   readonly pod?: KubernetesPod;
-  /** How to find its usual cause. */
+  /** How to diagnose the usual cause. */
   readonly advice?: string;
-  /** What fails because of it, in the form of `text`. */
+  /** Other failures that this problem causes, phrased like `text`. */
   readonly consequences?: readonly string[];
 }
 
@@ -47,7 +47,7 @@ export const apiServerClosed: Symptom = {
   text: "kube-apiserver isn't accepting connections",
 };
 
-/** Checks for silence. It isn't health, but it doesn't prove that the node is broken either. */
+/** Checks whether the node or Kubernetes is unreachable, which proves neither that the node is healthy nor broken. */
 export const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 
 /** Checks for a symptom of a node that may be healthy, but whose config isn't in effect. */
@@ -58,5 +58,5 @@ export const isMismatch = (symptom: Symptom | undefined) =>
 export const isRegression = (symptom: Symptom | undefined) =>
   symptom?.kind === "ability" || symptom?.kind === "elsewhere";
 
-/** Sums up the symptoms in one text, which differs whenever one of them does. */
+/** Joins the symptoms into one string, which changes whenever a symptom's text changes. */
 export const stateOf = (symptoms: readonly Symptom[]): string => symptoms.map(({ text }) => text).join("; ");

@@ -46,7 +46,7 @@ export type MachineStage =
   | "unknown"
   | "upgrading";
 
-/** The role os:reader can read all of this except `stagedConfig` and `lastSave`. */
+/** A node's state as Talos reports it. The role os:reader can read everything except `stagedConfig` and `lastSave`. */
 export interface NodeFacts extends BootFacts {
   readonly hostname: string;
   /** Undefined until the node has loaded its config. */
@@ -71,7 +71,10 @@ export interface NodeFacts extends BootFacts {
   readonly services: readonly ServiceFacts[];
   /** The enabled pods of the control plane. Undefined on workers. */
   readonly staticPods?: readonly StaticPodFacts[];
-  /** A failed boot switches to the other entry (META tag 6). Talos drops the tag when a boot first gets ready. */
+  /**
+   * A failed boot would fall back to the other entry (META tag 6). Talos removes the tag once the node is ready.
+   * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/drop_upgrade_fallback.go.
+   */
   readonly fallbackPending: boolean;
   /** Other tools use all the META keys that could hold the record of an install. */
   readonly isMetaFull?: boolean;
@@ -82,19 +85,22 @@ export interface NodeFacts extends BootFacts {
    * Without the API, the kubelet can't authorize Talos, and the status of the static pods freezes.
    */
   readonly reachesApi?: boolean;
-  /** The config on disk isn't the active one: a config is staged, or a try is running. */
+  /** The config on disk differs from the active config, because a config is staged or in try mode. */
   readonly stagedConfig: boolean;
-  /** Changes each time the node saves a config, which try mode doesn't. Undefined if it hasn't in this boot. */
+  /** Changes whenever the node saves a config, which try mode doesn't do. Undefined if none was saved since boot. */
   readonly lastSave?: string;
   /** The cluster's virtual IPs that this node holds. */
   readonly virtualAddresses: readonly string[];
   /** The link to Omni. Undefined if neither the config nor a kernel argument sets one up. */
   readonly sideroLink?: "connected" | "disconnected";
-  /** Undefined on workers, and if etcd doesn't answer. */
+  /** Undefined on workers, and if etcd doesn't respond. */
   readonly etcd?: EtcdFacts;
 }
 
-/** Talos asks the kubelet every 15 seconds, so `state` and `restarts` can be that old. */
+/**
+ * A static pod's status. Talos polls the kubelet every 15 seconds, so `state` and `restarts` can be that old.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_static_pod.go.
+ */
 export interface StaticPodFacts {
   readonly name: StaticPod;
   /** `unknown`: Talos can't ask the kubelet, and sees no other sign of a failure. See `withMirrorPods`. */
@@ -108,7 +114,7 @@ export interface ServiceFacts {
   readonly id: string;
   readonly state: string;
   readonly healthy: boolean;
-  /** How often in a row its process has ended with an error right after its start. Undefined if it runs well. */
+  /** The number of consecutive times that the process failed right after starting. Undefined if it runs normally. */
   readonly failedStarts?: number;
 }
 
@@ -120,9 +126,9 @@ export interface EtcdFacts {
   readonly raftIndex: bigint;
   readonly raftAppliedIndex: bigint;
   readonly databaseBytes: number;
-  /** What a defragmentation would leave of the database. */
+  /** The size that the database would have after a defragmentation. */
   readonly usedBytes: number;
-  /** The format of its data, such as `3.6.0`. It rises when the last member has been upgraded. */
+  /** The data format's version, such as `3.6.0`. It increases once all members have been upgraded. */
   readonly storageVersion?: string;
   readonly errors: readonly string[];
   /** Undefined if unknown. A learner, or a member without a leader, gives neither members nor alarms. */
@@ -146,13 +152,13 @@ export type KubernetesReading =
   | { readonly kind: "read"; readonly facts: KubernetesFacts }
   | { readonly kind: "problem"; readonly problem: KubernetesProblem };
 
-/** Contains no secrets and no text from a server. */
+/** The reason that Kubernetes couldn't be read. Contains no secrets and no text from a server. */
 export interface KubernetesProblem extends Problem {
   readonly kind: "unreachable" | "credential" | "refused" | "timeout";
 }
 
 export interface KubernetesFacts {
-  /** `v1.34.1` */
+  /** The API server's version, such as `v1.34.1`. */
   readonly version: string;
   readonly nodes: readonly KubernetesNode[];
   readonly pods: readonly KubernetesPod[];
@@ -168,19 +174,19 @@ export type UpgradersReading =
 /** An object that tells another tool to upgrade nodes. */
 export interface Upgrader {
   readonly tool: "tuppr" | "system-upgrade-controller";
-  /** `TalosUpgrade` */
+  /** The object's kind, such as `TalosUpgrade`. */
   readonly kind: string;
   readonly namespace?: string;
   readonly name: string;
-  /** Undefined if it is about something else. */
+  /** What the object upgrades. Undefined if that is neither Talos nor Kubernetes. */
   readonly product?: Product;
-  /** What it asks for, `v1.13.8`. */
+  /** The target version, such as `v1.13.8`. */
   readonly version?: string;
   /** Selects Nodes. Undefined if it selects none. */
   readonly selector?: LabelSelector;
-  /** Its controller runs, and it isn't suspended. */
+  /** The tool's controller is running, and the object isn't suspended. */
   readonly isActive: boolean;
-  /** Names of the Nodes that it is changing. Empty if it names none, as between two nodes. Undefined if it is idle. */
+  /** The Nodes being upgraded. Empty during an upgrade without a current Node, and undefined if the tool is idle. */
   readonly work?: readonly string[];
 }
 
@@ -193,18 +199,18 @@ export interface KubernetesNode {
   readonly ready: boolean;
   /** The kubelet runs, and reports that the pod network is missing. */
   readonly awaitsCni?: true;
-  /** The conditions that say that it lacks something, such as `DiskPressure`. Undefined if there are none. */
+  /** The active pressure conditions, such as `DiskPressure`. Undefined if there are none. */
   readonly pressure?: readonly string[];
   /** How many pods its kubelet admits. */
   readonly maxPods?: number;
   readonly unschedulable: boolean;
-  /** Those that keep pods away, apart from the ones for a cordon or a condition. Undefined if there are none. */
+  /** The taints that repel pods, except those caused by a cordon or a condition. Undefined if there are none. */
   readonly taints?: readonly Taint[];
   readonly cordon?: CordonMark;
   /** Set if the node has cordoned itself, or if a client such as talosctl has marked the cordon as its own. */
   readonly talosCordon?: "node" | "client";
   readonly kubeletVersion: string;
-  /** As the kubelet last reported it, `v1.13.8`. */
+  /** The Talos version that the kubelet last reported, such as `v1.13.8`. */
   readonly talosVersion?: string;
   /** Changes with each boot. */
   readonly bootId?: string;
@@ -230,7 +236,7 @@ export interface KubernetesPod {
   readonly owner?: string;
   readonly ownerName?: string;
   readonly ownerApiVersion?: string;
-  /** When its kubelet accepted it, in Unix milliseconds. */
+  /** When the kubelet accepted the pod, in Unix milliseconds. */
   readonly startedAt?: number;
   /** When `ready` last changed, in Unix milliseconds. */
   readonly readyChangedAt?: number;
@@ -240,7 +246,7 @@ export interface KubernetesPod {
   readonly mirror: boolean;
   /** For a mirror: the manifest that runs, as in `StaticPodFacts`. */
   readonly manifestVersion?: string;
-  /** How often its containers have restarted, in all. */
+  /** The total restart count of the pod's containers. */
   readonly restarts?: number;
   readonly deleting: boolean;
   /** The grace period of a terminating pod. `endsAt` is in Unix milliseconds, by the API server's clock. */
@@ -248,15 +254,15 @@ export interface KubernetesPod {
   readonly hasEmptyDir?: boolean;
   readonly hasHostPath?: boolean;
   readonly hostNetwork?: boolean;
-  /** Its IP address. */
+  /** The pod's IP address. */
   readonly address?: string;
   readonly priorityClass?: string;
-  /** It mounts the node's folder for CNI configs. */
+  /** The pod mounts the node's CNI config directory. */
   readonly installsCni?: boolean;
   readonly tolerations?: readonly (Partial<Taint> & { readonly operator?: string })[];
-  /** Why it doesn't run, if Kubernetes says so. `no-node`: the scheduler has found no node that can take it. */
+  /** Why the pod isn't running, if Kubernetes reports a reason. `no-node` means that the pod is unschedulable. */
   readonly trouble?: "crashes" | "lacks-image" | "no-node";
-  /** Its PersistentVolumeClaims, as `namespace/name`. */
+  /** The pod's PersistentVolumeClaims, as `namespace/name`. */
   readonly claims?: readonly string[];
   /** By container name. */
   readonly images: Readonly<Record<string, string>>;

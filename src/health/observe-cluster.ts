@@ -53,7 +53,7 @@ export function observeInKubernetes(
   return kubernetes.observe({ signal, node: name, podsOn, namespace: "kube-system" });
 }
 
-/** Checks with one call that a node is still silent, or has the stage and the readiness of its last reading. */
+/** Checks with one API call that a node's stage and readiness are unchanged, or that it is still unreachable. */
 export async function hasSameStatus(
   { node, reading }: ObservedNode,
   { nodes }: Pick<ClusterProbes, "nodes">,
@@ -64,7 +64,7 @@ export async function hasSameStatus(
   return status?.stage === reading.facts.stage && status.ready === reading.facts.ready;
 }
 
-/** Reads Kubernetes, and asks once more if the answer is lost. */
+/** Reads Kubernetes, and retries once if the first read fails. */
 export async function observeTwice(
   kubernetes: Pick<KubernetesProbe, "observe">,
   options: Abortable & KubernetesScope,

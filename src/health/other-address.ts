@@ -6,9 +6,9 @@ import type { KubernetesNode, ObservedNode } from "./observation.ts";
 const silences: readonly NodeProblem["kind"][] = ["unreachable", "rebooting", "timeout"];
 
 /**
- * Describes a node that doesn't answer at its address, while its kubelet works at another one. DHCP can cause that.
+ * Describes a node that is unreachable at its address but Ready in Kubernetes at another, which DHCP can cause.
  *
- * It proves no move, because a machine with several networks can have one for Talos and another for Kubernetes.
+ * The address hasn't necessarily changed, because a machine can use separate networks for Talos and Kubernetes.
  */
 export function describeOtherAddress(
   { node, reading }: ObservedNode,

@@ -1,4 +1,4 @@
-/** Tells where the pods of a node could go. It knows taints and conditions, but neither affinities nor free resources. */
+/** Estimates where a node's pods could move, from taints and conditions. Affinities and free resources are ignored. */
 
 import { podTitle } from "./drained-pods.ts";
 import { findKubernetesNode } from "./kubernetes-objects.ts";
@@ -11,7 +11,10 @@ export function admits({ taints = [] }: KubernetesNode, pod?: KubernetesPod): bo
   return taints.every((taint) => pod !== undefined && tolerates(pod, taint));
 }
 
-/** https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#concepts */
+/**
+ * Checks whether a pod tolerates a taint.
+ * See https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#concepts.
+ */
 function tolerates({ tolerations = [] }: KubernetesPod, taint: Taint): boolean {
   return tolerations.some(({ key, operator, value = "", effect }) => {
     const isForTaint = (!key || key === taint.key) && (!effect || effect === taint.effect);
@@ -19,7 +22,7 @@ function tolerates({ tolerations = [] }: KubernetesPod, taint: Taint): boolean {
   });
 }
 
-/** Checks whether the pod could get to this node now, and would work there. */
+/** Checks whether the pod could be scheduled on this node now, and would work there. */
 function canHost(observed: ObservedNode, { kubernetes }: ClusterObservation, pod?: KubernetesPod): boolean {
   const known = findKubernetesNode(observed, kubernetes);
   return known !== undefined && admits(known, pod) && whyNoPods(observed, kubernetes).length === 0;
@@ -31,7 +34,7 @@ export function hasOtherHost(name: string, observation: ClusterObservation, pod?
   return findUnlistedNodes(observation).some((known) => known.ready && !known.unschedulable && admits(known, pod));
 }
 
-/** Checks whether the next runner could start on another node than the named one, where this runner's pod is. */
+/** Checks whether the next runner could start on a node other than `name`, which hosts the current runner's pod. */
 export function canRunnerMove(name: string, observation: ClusterObservation, runner: PodName | undefined): boolean {
   const pods = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.pods : [];
   const own = runner && pods.find((pod) => podTitle(pod) === podTitle(runner));

@@ -9,15 +9,18 @@ export interface Abortable {
 
 export interface NodeProbe {
   readonly access: TalosAccess;
-  /** Rejects only if the signal aborts. A node's problem is part of the reading. */
+  /** Reads a node's full state. Failures are returned in the reading, so this rejects only if the signal aborts. */
   observe(node: Node, abortable: Abortable): Promise<NodeReading>;
-  /** Takes one call, where `observe` takes twenty. Undefined if the node doesn't tell. Rejects only if the signal aborts. */
+  /**
+   * Reads just the stage and readiness, with one API call instead of the twenty that `observe` makes.
+   * Returns undefined if they can't be read. Rejects only if the signal aborts.
+   */
   machineStatus(node: Node, abortable: Abortable): Promise<MachineStatus | undefined>;
 }
 
 export type MachineStatus = Pick<NodeFacts, "stage" | "ready">;
 
-/** Needs the role os:admin. All methods throw UserError `unreachable` or `credential_invalid`. */
+/** Inspects a node's components, and needs os:admin. Methods throw UserError `unreachable` or `credential_invalid`. */
 export interface ComponentProbe extends EffectProbe, OutboundProbe {
   components(node: Node, abortable: Abortable): Promise<ComponentFacts>;
   /** The bootstrap manifests that a control plane node generates from its config. */
@@ -30,7 +33,7 @@ export interface ComponentProbe extends EffectProbe, OutboundProbe {
 export interface EffectProbe {
   /** The controllers that are stopped by a failure, or have failed since the node got its active config. */
   controllers(node: Node, abortable: Abortable): Promise<readonly ControllerFailure[]>;
-  /** Empty if the node's Talos doesn't have the type, or the role can't read it. */
+  /** Lists the Talos resources of one type. Empty if the node doesn't have the type, or the role can't read it. */
   resources(
     node: Node,
     kind: { readonly namespace: string; readonly type: string },
@@ -42,44 +45,44 @@ export interface EffectProbe {
 }
 
 /**
- * Lets a node call other hosts. Nothing is stored on the node, and no call takes longer than ten seconds.
+ * Tests a node's connections to other hosts. Nothing is stored on the node, and no call takes over ten seconds.
  *
- * Each method returns whether the host has answered the node.
- * @throws UserError `unreachable` or `credential_invalid` if the node itself can't be asked
+ * The `reaches…` methods return whether the host responded to the node.
+ * @throws UserError `unreachable` or `credential_invalid` if the request to the node itself fails
  */
 export interface OutboundProbe {
-  /** Asks for a new name, which no cache has. "No such host" is an answer. */
+  /** Makes the node resolve a new name, which can't be cached. "No such host" counts as success. */
   reachesNameserver(node: Node, abortable: Abortable): Promise<boolean>;
   reachesTimeServer(node: Node, server: string, abortable: Abortable): Promise<boolean>;
   /**
-   * Asks for a tag that doesn't exist, with the node's mirrors and credentials. Only "not found" is an answer.
-   * @param repository `ghcr.io/siderolabs/kubelet`
+   * Makes the node request a nonexistent tag with its mirrors and credentials. Only "not found" counts as success.
+   * @param repository such as `ghcr.io/siderolabs/kubelet`
    */
   reachesRegistry(node: Node, repository: string, abortable: Abortable): Promise<boolean>;
-  /** Checks that a mirror answers 404 at a URL. The runner asks, without credentials. Rejects only if the signal aborts. */
+  /** Checks from the runner, without credentials, that a mirror URL returns 404. Rejects only if the signal aborts. */
   isNotFound(url: string, abortable: Abortable): Promise<boolean>;
 }
 
 export interface NodeEndpoints {
-  /** The endpoints of the talosconfig at which the node with the given hostname accepts a new connection itself. */
+  /** The talosconfig endpoints that lead directly to the node with the given hostname, and accept a new connection. */
   readonly own: readonly string[];
-  /** Another endpoint didn't answer, so it may lead to the node too. */
+  /** Another endpoint was unreachable, and might lead to the node too. */
   readonly hasSilent: boolean;
 }
 
 export interface ControllerFailure {
-  /** `k8s.KubeletSpecController` */
+  /** The controller's name, such as `k8s.KubeletSpecController`. */
   readonly controller: string;
-  /** With the active config, oldest first. If it hasn't tried that yet, its last one. They can contain secrets. */
+  /** The errors with the active config, oldest first, or else the last earlier error. They can contain secrets. */
   readonly errors: readonly string[];
   /** Unix milliseconds, by the node's clock. */
   readonly failedAt: number;
-  /** It does nothing until Talos starts it again, which takes up to 90 seconds. */
+  /** The controller is waiting for Talos to restart it, which takes up to 90 seconds. */
   readonly isStopped: boolean;
   readonly hasTriedConfig: boolean;
 }
 
-/** Its id and its spec can contain secrets. Times are Unix milliseconds, by the node's clock. */
+/** A Talos resource. `id` and `spec` can contain secrets. Times are Unix milliseconds, by the node's clock. */
 export interface TalosResource<Spec = unknown> {
   readonly id: string;
   /** Starts at 1 with each boot. */
@@ -96,7 +99,7 @@ export interface LogSource {
   readonly pod?: string;
 }
 
-/** Narrows a reading of Kubernetes, by the names of Nodes. The reading may have more than this. */
+/** Limits what is read from Kubernetes. The reading may still contain more than was requested. */
 export interface KubernetesScope {
   /** Only this Node, and no budgets or upgraders. Default: all Nodes. */
   readonly node?: string;
@@ -118,13 +121,13 @@ export interface KubernetesProbe {
   observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
   /** Lists at least the pods in these namespaces. @throws UserError `kubernetes_failed`, `kubernetes_unreachable` */
   podsIn(namespaces: readonly string[], abortable: Abortable): Promise<readonly KubernetesPod[]>;
-  /** Checks that the API server on this very node answers over a new connection. Rejects only if the signal aborts. */
+  /** Checks that this node's own API server responds over a new connection. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
   /** Checks that the cluster's endpoint answers over a new connection. Rejects only if the signal aborts. */
   reachesEndpoint(abortable: Abortable): Promise<boolean | "unresolved">;
   /**
-   * Checks that the API server on this very node lets a client read what it needs. Rejects only if the signal aborts.
-   * @returns undefined if there is no answer
+   * Checks that this node's own API server authorizes the client's request. Rejects only if the signal aborts.
+   * @returns undefined if the API server is unreachable
    */
   admits(node: Node, client: ApiClient, abortable: Abortable): Promise<boolean | undefined>;
   /**
@@ -160,7 +163,7 @@ export interface KubernetesProbe {
 
 export type PodName = Pick<KubernetesPod, "namespace" | "name">;
 
-/** A part of Kubernetes, as the API server knows it, and a request that it can't work without. */
+/** A Kubernetes component's identity at the API server, and a request that the component depends on. */
 export interface ApiClient {
   readonly user: string;
   readonly group?: string;
@@ -168,23 +171,23 @@ export interface ApiClient {
   readonly path: string;
 }
 
-/** Only one instance of such a component works. The others wait, and are ready whatever their config says. */
+/** A component with leader election. Standby instances are ready even if their config is broken. */
 export type ElectedComponent = Exclude<StaticPod, "kube-apiserver">;
 
 export interface LeaderLease {
   /** The leader's hostname, `_`, and an id that is new with each start. Empty if there is no leader. */
   readonly holder: string;
-  /** It changes every two seconds while the leader runs. */
+  /** The last renewal, which a running leader updates every two seconds. */
   readonly renewedAt: string;
-  /** How long after its last change another instance may take it. */
+  /** How long after the last renewal another instance may take over the Lease. */
   readonly seconds: number;
 }
 
 /** Reads single Kubernetes objects. Both methods throw UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface ObjectProbe {
-  /** @returns undefined when there is no such object, or no such kind */
+  /** Reads an object. Returns undefined if the object or its kind doesn't exist. */
   readObject(name: ObjectName, abortable: Abortable): Promise<ManifestObject | undefined>;
-  /** Shows what an object would be after a forced server-side apply, or else after it is replaced. It is a dry run. */
+  /** Returns the object after a dry run of a forced server-side apply (with `applies`) or of a replace. */
   previewObject(
     object: ManifestObject,
     options: Abortable & { readonly applies: boolean },
@@ -192,9 +195,12 @@ export interface ObjectProbe {
 }
 
 export interface ImageRegistry {
-  /** @returns `later` if the registry is asked only after the approval. Undefined or a `UserError` means unknown. */
+  /**
+   * Checks whether an image exists.
+   * @returns `later` if the registry is only queried after approval. Undefined or a `UserError` means unknown.
+   */
   hasImage(reference: string, abortable: Abortable): Promise<boolean | "later" | undefined>;
-  /** @returns such as `arm64`. Empty or undefined if the registry doesn't say */
+  /** Lists an image's architectures, such as `arm64`. Empty or undefined if the registry doesn't report them. */
   architecturesOf(reference: string, abortable: Abortable): Promise<readonly string[] | undefined>;
 }
 

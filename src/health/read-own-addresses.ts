@@ -7,11 +7,12 @@ const specSchema = z.object({ addresses: z.array(z.string()) });
 const maxAddresses = 16;
 
 /**
- * Asks a node for the IP addresses that stay with it. Talos puts each of them into the API server's certificate.
+ * Reads a node's own IP addresses, without virtual IPs. Talos includes them all in the API server's certificate.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/secrets/kubernetes_cert_sans.go.
  *
- * The lists that end in `no-k8s` leave out the networks of pods and Services. A virtual IP, whether from Talos or from
- * kube-vip, is an address without a subnet. Clouds give nodes such addresses too, but there it is the node's first
- * address (`default`), or a public one that is on no link (not `routed`).
+ * The list `current-no-k8s` excludes the pod and Service networks. A virtual IP, from Talos or kube-vip, is recognized
+ * by its /32 or /128 prefix. Clouds assign such addresses too, but those are either the node's first address (in the
+ * list `default`), or a public address that is on no link (not in `routed`).
  *
  * @throws UserError `unreachable`, `credential_invalid`
  */

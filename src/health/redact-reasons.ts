@@ -1,4 +1,4 @@
-/** A node's reason for not being ready can quote its config, whose secrets `status` or `reboot` haven't learned. */
+/** Redacts the reasons why nodes aren't ready. They can quote secrets that `status` or `reboot` haven't learned. */
 
 import pMap from "p-map";
 import type { Node } from "../desired/cluster/cluster.ts";
@@ -10,7 +10,7 @@ import type { ClusterObservation, ObservedNode } from "./observation.ts";
 import { publicTokens } from "./observe-cluster.ts";
 import type { Abortable } from "./probes.ts";
 
-/** Takes the secrets of each node's own config out of its reasons. If that config can't be read, they are withheld. */
+/** Redacts each node's unmet conditions using its live config. If the config can't be read, the reasons are withheld. */
 export async function withRedactedReasons(
   observation: ClusterObservation,
   { liveNodes, redactor }: { readonly liveNodes: LiveNodes; readonly redactor: Redactor },
@@ -31,7 +31,7 @@ export async function withRedactedReasons(
   return { ...observation, nodes: await pMap(observation.nodes, redactNode, { concurrency: 8 }) };
 }
 
-/** The redactor is a new one, so that it can't confirm a guess in a pull request by hiding it. */
+/** Creates a redactor for one node's secrets. The shared redactor could confirm a pull request's guess by hiding it. */
 async function learnConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable): Promise<Redactor | undefined> {
   const reading = await liveNodes.read(node, abortable);
   if (reading.kind !== "read") return undefined;

@@ -1,4 +1,6 @@
-/** A repair is a change to a node that answers, but is unhealthy. It goes first, and the node's faults don't block it. */
+/**
+ * A *repair* is a change to a reachable but unhealthy node. Repairs run first, and aren't blocked by the node's faults.
+ */
 
 import type { Node } from "../desired/cluster/cluster.ts";
 import { presentIn } from "./absent-workers.ts";
@@ -13,7 +15,7 @@ import type { ClusterObservation } from "./observation.ts";
 import { factsIn } from "./observe-cluster.ts";
 import { requireConsent } from "./require-consent.ts";
 
-/** Names the nodes that answer, but are unhealthy. A silent node can't be repaired, and may only be switched off. */
+/** Lists the reachable nodes that are unhealthy. An unreachable node can't be repaired, and may just be powered off. */
 export function findUnhealthyNodes(observation: ClusterObservation): readonly string[] {
   return [...new Set(findHealthErrors(observation).flatMap(({ node }) => node ?? []))];
 }
@@ -25,7 +27,7 @@ function findHealthErrors(observation: ClusterObservation): readonly GateFinding
   return errorsOf(gateNodeHealth(idle, observation));
 }
 
-/** Checks whether the node's work is a repair. A node that has recovered since the plan passes all gates again. */
+/** Checks whether the node's work is a repair. A node that has recovered since the plan has to pass all gates. */
 export function isRepair(observation: ClusterObservation, name: string, intent: OperationIntent): boolean {
   if (intent.nodes.some(({ node, repairs }) => repairs && node.name === name)) return true;
   return intent.repairs?.includes(name) === true && findUnhealthyNodes(observation).includes(name);
@@ -52,7 +54,7 @@ const etcdOutageCodes: ReadonlySet<GateCode> = new Set(["etcd_quorum_lost", "etc
 /**
  * Turns the errors that only report unhealthy nodes into warnings. The gates that protect etcd's quorum stay errors.
  *
- * @param changing the nodes that have to answer and be idle nevertheless
+ * @param changing the nodes about to be changed, which still have to be reachable and idle
  */
 export function tolerateForRepair(
   findings: readonly GateFinding[],
@@ -73,8 +75,9 @@ export function tolerateForRepair(
 }
 
 /**
- * As `tolerateForRepair`, for a revert on a healthy node. It tolerates less, because that node has something to lose: a
- * node that doesn't answer, a missing Kubernetes API and another upgrader stay errors.
+ * Like `tolerateForRepair`, but for a revert on a healthy node.
+ *
+ * A healthy node has more to lose, so unreachable nodes, a Kubernetes API outage and other upgraders stay errors.
  */
 export function tolerateForRevert(
   findings: readonly GateFinding[],
@@ -99,10 +102,10 @@ export function isSoleMemberDown(observation: ClusterObservation): boolean {
 }
 
 /**
- * Requires consent for a new config on a healthy etcd member that the quorum can't do without.
+ * Requires consent to apply a config to a healthy etcd member that is needed for the quorum.
  *
- * For example, m01 hasn't answered since it got a new config. The same config needs no reboot on m02, so the usual
- * gates would only warn. But if it cuts off m02 as well, only one of three members is left.
+ * For example, m01 has been unreachable since a new config was applied. The same config needs no reboot on m02, so the
+ * usual gates would only warn. But if the config disconnects m02 as well, only one of three members is left.
  */
 export function gateLastMembers(
   { nodes }: ClusterObservation,
@@ -115,7 +118,7 @@ export function gateLastMembers(
     .map((finding) => requireConsent("unhealthy-nodes", { ...finding, message }, intent.consents));
 }
 
-/** Keeps a config from healthy nodes while another node is unhealthy, because that config may be the cause. */
+/** Requires consent to apply a config to healthy nodes while another is unhealthy, as the config may be the cause. */
 export function gateSpread(cluster: ClusterObservation, { consents, absent }: OperationIntent): readonly GateFinding[] {
   const observation = { ...cluster, nodes: presentIn(cluster.nodes, absent) };
   const unhealthy = findUnhealthyNodes(observation);

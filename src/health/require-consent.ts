@@ -23,10 +23,10 @@ export function requireConsent(
 const offerOf = (consent: ConsentName) => `To accept the risk, run \`<command> --allow ${consent}\`.`;
 
 /**
- * Takes back each offer of a consent if the plan has an error that no consent lifts. The risks still refuse the plan.
+ * Removes the `--allow` suggestions if the plan has an error that no consent can override. Errors stay errors.
  *
- * For example, a config without its keys is invalid, and changes the CA. `--allow keys` would be refused too, and
- * would teach the reader to accept a risk that is only a consequence.
+ * For example, a config without its keys is invalid, and also changes the CA. `--allow keys` wouldn't help, and would
+ * teach the user to accept a risk that is only a side effect of the real problem.
  */
 export function withoutUselessOffers(findings: readonly GateFinding[]): readonly GateFinding[] {
   if (errorsOf(findings).every(({ consent }) => consent)) return findings;

@@ -44,6 +44,6 @@ export function unknownPods({ staticPods = [] }: NodeFacts): readonly StaticPodF
   return staticPods.filter(({ state }) => state === "unknown");
 }
 
-/** The usual reason why Talos can't ask a kubelet that runs. */
+/** The hint for the most common reason that Talos can't query a running kubelet. */
 export const servingCertificateHint =
   "Run `kubectl get csr`. With `rotate-server-certificates`, the kubelet's serving certificate has to be approved.";

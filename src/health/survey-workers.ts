@@ -8,11 +8,11 @@ import { findKubernetesNode } from "./kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "./observation.ts";
 
 export interface WorkerSurvey {
-  /** `maxUnavailable`, less the absent workers that are down. At least 1. */
+  /** How many workers may be down: `maxUnavailable` minus the absent workers that are down, but at least 1. */
   readonly allowed: number;
   /** The workers that are down, and aren't absent. */
   readonly down: readonly string[];
-  /** By worker. Empty without a topology key. */
+  /** The zone of each worker, by node name. Empty without a topology key. */
   readonly zones: ReadonlyMap<string, Zone>;
 }
 

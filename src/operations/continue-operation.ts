@@ -43,19 +43,19 @@ import {
 import { isStopped, stateOf } from "./state/operation-status.ts";
 
 export interface ContinueRequest {
-  /** From the settings of the default branch. */
+  /** The cluster's settings on the default branch. */
   readonly cluster: Cluster;
   /** Opens the repository at the commit of the operation. */
   readonly openFiles: (revision: string) => Promise<RepositoryFiles>;
-  /** As `PlanRequest.defaultBranch`. */
+  /** See `PlanRequest.defaultBranch`. */
   readonly defaultBranch?: RepositoryFiles;
-  /** The operation keeps its original requester. */
+  /** The user who asked to resume. Reports still show the operation's original requester. */
   readonly requester: string;
-  /** Resume only the operation with this id. Without `approval`, it must not have stopped. */
+  /** Only the operation with this ID is resumed. A failed or aborted operation also requires `approval`. */
   readonly id?: string;
-  /** As `OperationSpec.isReviewed`. */
+  /** See `OperationSpec.isReviewed`. */
   readonly isReviewed?: boolean;
-  /** From `prepareResume`. Undefined only if the operation's last approval still counts. */
+  /** The approved plan from `prepareResume`. Undefined only if the operation's last approval is still valid. */
   readonly approval?: ApprovedPlan;
 }
 
@@ -101,7 +101,7 @@ export async function prepareResume(
   return { ...prepared, digest, safe, nodes, resumes: record };
 }
 
-/** Adds what only the journal shows: that a node has been processed, or that its change may still be reverted. */
+/** Updates a node's plan summary from the journal: the node is already done, or may still be rolled back. */
 function withProgress(planned: OperationPlan["nodes"][number], record: OperationRecord) {
   const entry = record.nodes.find(({ name }) => name === planned.node.name);
   const mayReboot = entry?.revertible?.hasRebooted && !isStopped(record);
@@ -157,9 +157,9 @@ function restoredSince({ id, command }: OperationRecord): UserError {
 }
 
 /**
- * Checks whether the journal came back with a restored etcd.
+ * Checks whether the journal was restored from an etcd snapshot, which shows as a lower Raft index.
  *
- * An operation's own snapshot has its journal, even if the operation has finished long ago.
+ * A snapshot taken during an operation contains that operation's journal, even if the operation finished long ago.
  */
 function isFromSnapshot({ raftIndexAtStart = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
   return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndexAtStart;
@@ -179,7 +179,7 @@ async function findRecord(request: ContinueRequest, { write, holder }: OperatePo
   if (stateOf(record) === "succeeded" || stateOf(record) === "refused") throw nothingToContinue();
   if (id !== undefined && id !== record.id) throw nothingToContinue();
 
-  // It may have stopped since the caller has verified its approval.
+  // The operation may have failed or been aborted since the caller verified its approval.
   const inheritsApproval = id !== undefined && approval === undefined;
   if (inheritsApproval && isStopped(record)) throw stoppedSince(record);
   return record;
@@ -191,7 +191,7 @@ function stoppedSince(record: OperationRecord): UserError {
   return new UserError(`Cannot resume: ${reason}`, { code: "plan_changed", hint });
 }
 
-/** Plans again under the lock, and returns a refusal if that isn't what was approved. */
+/** Plans again under the lock. Returns the context, and a refusal if the plan differs from the approved plan. */
 async function reopen(
   found: OperationRecord,
   held: HeldLock,
@@ -227,7 +227,7 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
   };
 
   await awaitNodes(record, spec, ports, options);
-  // The lock and the journal are this operation's own.
+  // Treat the lock as free, because the lock and the journal belong to the operation that is being resumed.
   const plan = await prepareWithRetries(definitionOf(spec.command), spec, ports, {
     signal: options.signal,
     lock: { kind: "free" },
@@ -237,7 +237,10 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
   return { spec, plan, digest, refusal: compareWithFirst(plan, withCurrentJobs(record, plan.prepared.digest)) };
 }
 
-/** Says why the plan isn't the rest of the recorded one. A node that doesn't answer is unknown, and not changed. */
+/**
+ * Returns a refusal if the plan isn't the remainder of the recorded plan.
+ * An unreachable node is reported as `unreachable` instead of `plan_changed`, because its state is unknown.
+ */
 function compareWithFirst({ intent, prepared }: ExecutablePlan, record: OperationRecord): Reason | undefined {
   const isMissing = ({ name }: NodeRecord) => !intent.nodes.some(({ node }) => node.name === name);
   const missing = intent.traits.omitsUnreadableNodes ? record.nodes.find(isMissing) : undefined;

@@ -1,4 +1,4 @@
-/** The operate journey: acquires the lock, plans again, compares with the approved plan, and executes it. */
+/** Runs an operation: acquires the lock, plans again, compares with the approved plan, and executes the plan. */
 
 import { createHash } from "node:crypto";
 import type { Command } from "../chatops/command.ts";
@@ -31,7 +31,7 @@ export { type ContinueRequest, continueOperation } from "./continue-operation.ts
 export type * from "./engine/planning/operation-spec.ts";
 
 /**
- * Plans an operation for its approver. It is read-only, and a node's problem is a finding.
+ * Plans an operation for approval, without changing anything. Problems with nodes are reported as findings.
  *
  * @throws UserError for unknown nodes, invalid settings or templates
  */
@@ -49,10 +49,10 @@ export async function prepareOperation(
   return withId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
 }
 
-/** Adds the plan's id, and an error if the command was offered below another plan. */
+/** Adds the plan's ID, and an error if the command refers to a different plan ID. */
 function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
   const command: Command = spec.command;
-  // The consent that the line adds can change what happens to an object, so only the names count.
+  // A suggested command can add a consent that changes the action on an object, so the ID only covers object names.
   const others = [
     plan.digest.parts[jobsPart],
     plan.objects?.map(objectTitle).sort(),
@@ -83,7 +83,7 @@ export async function operate(
   approval: ApprovedPlan | undefined,
   options: OperateOptions,
 ): Promise<OperationResult> {
-  // The digest covers the live configs, so the plan with that digest has dealt with every change by hand.
+  // The digest covers the live configs, so an approved plan already accounts for every manual change.
   const spec = { ...given, isReviewed: approval !== undefined };
   let { lock, plan } = await lockAndPlan(spec, ports, options);
   if (lock.kind === "unreachable" && repairsApi(plan)) {
@@ -131,7 +131,7 @@ async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: Op
 /**
  * Passes the time of the last abort to `onEarlierAbort`.
  *
- * An abort reaches only the holder of the lock, so this run would miss one that came just before it.
+ * An abort only reaches the lock holder, so this run would otherwise miss an abort from just before it got the lock.
  */
 async function reportEarlierAbort({ onEarlierAbort, write }: OperatePorts, { signal }: OperateOptions): Promise<void> {
   if (onEarlierAbort === undefined) return;

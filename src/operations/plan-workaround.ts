@@ -1,4 +1,4 @@
-/** While a control plane node is away, most commands are refused. Finds the one that still changes the other nodes. */
+/** Finds a command that can still change the other nodes while a control plane node is unreachable. */
 
 import type { Command, OperationCommandOf } from "../chatops/command.ts";
 import { formatCommand } from "../chatops/format-command.ts";
@@ -19,9 +19,9 @@ type Apply = Command & OperationCommandOf<"apply">;
 const causedCodes: readonly GateCode[] = ["etcd_quorum", "node_unreachable", "operation_unfinished"];
 
 /**
- * Gives a `sync` or `apply` that is refused for a silent control plane node a workaround as its first hint.
+ * Adds a workaround hint to a `sync` or `apply` that is refused because a control plane node is unreachable.
  *
- * The command in the hint is planned first, so it is offered only if it passes every gate.
+ * The suggested command is planned first, and is only offered if it passes every gate.
  */
 export async function withWorkaround(
   plan: OperationPlan,
@@ -71,7 +71,7 @@ function applyToOthers({ command, safe, observation }: OperationPlan): Apply | u
   return { name: "apply", nodes, mode, allow, cluster, commit, dryRun, acceptDowntime: false, withoutLock: false };
 }
 
-/** A fleet's names wouldn't fit in a command. */
+/** Converts node names to selectors. Uses `workers` if possible, because many names wouldn't fit in a command. */
 function toSelectors(names: ReadonlySet<string>, nodes: readonly Node[]): readonly string[] {
   const workers = nodes.filter(({ role }) => role === "worker").map(({ name }) => name);
   const hasAllWorkers = workers.length > 1 && workers.every((name) => names.has(name));
@@ -79,7 +79,10 @@ function toSelectors(names: ReadonlySet<string>, nodes: readonly Node[]): readon
   return hasAllWorkers ? [...selectors.filter((name) => !workers.includes(name)), "workers"] : selectors;
 }
 
-/** Plans the command as if `abort` had run, and writes what to run. Undefined if consent wouldn't be enough. */
+/**
+ * Plans the workaround as if `abort` had run, and returns the commands to suggest.
+ * Returns undefined if the lock is unavailable, or the plan has an error that `--allow` can't override.
+ */
 async function findSteps(
   spec: OperationSpec<Apply>,
   { observation }: OperationPlan,
@@ -105,7 +108,7 @@ async function findSteps(
   return needsAbort ? `\`abort\` to discard the unfinished operation, and then ${line}` : line;
 }
 
-/** Removes a hint that offers the same command with a consent or after `abort`, because that would be refused again. */
+/** Removes a hint to retry with a consent or after `abort`, because the retry would be refused too. */
 function withoutDeadEnd(finding: GateFinding): GateFinding {
   const { severity, code, consent } = finding;
   const isDeadEnd = severity === "error" && (consent === "unhealthy-nodes" || code === "operation_unfinished");

@@ -1,4 +1,4 @@
-/** All operations. A command without a definition, or with that of another command, doesn't compile. */
+/** Maps each command to its operation. A missing or mismatched definition is a compile error. */
 
 import type { OperationCommandOf, OperationName } from "../chatops/command.ts";
 import { applyOperation } from "./apply/definition.ts";

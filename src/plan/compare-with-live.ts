@@ -29,7 +29,7 @@ import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Re
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 import { readKeyHolder, renderControlPlane, withKeys } from "./with-keys.ts";
 
-/** Compares each node's desired config with its live one, and teaches the redactor the secrets of both. */
+/** Compares each node's desired and live configs, and registers the secrets of both with the redactor. */
 export async function compareWithLive(
   request: PlanRequest,
   { cluster, nodes, context }: Revision,
@@ -114,7 +114,7 @@ function markProposals(heads: readonly DesiredResult[], trusted: readonly Desire
 /**
  * Lists the texts from a node's rendering that are safe to show.
  *
- * Rendering reads no secret, and a store never quotes one. So their messages can only quote the repository.
+ * These messages can only quote the repository, because rendering reads no secrets and store errors never quote any.
  */
 function renderedTexts(result: DesiredResult): readonly string[] {
   const messages = result.kind === "failed" ? [result.error] : result.desired.notes;
@@ -123,11 +123,10 @@ function renderedTexts(result: DesiredResult): readonly string[] {
 }
 
 /**
- * Renders the default branch, and teaches the redactor where it has secret references.
+ * Renders the default branch, and registers the positions of its secret references with the redactor.
  *
- * Removing a reference from a template must not reveal the live value in its place.
- * All nodes of the default branch count, because a node may have been renamed. If one doesn't render, a reference
- * may be anywhere.
+ * Removing a reference from a template must not reveal the live value at that position. All nodes are rendered, because
+ * a node may have been renamed. If any node fails to render, all unknown values are hidden.
  */
 async function learnDefaultBranch(
   { beforePush, defaultBranch = beforePush, ...request }: PlanRequest,
@@ -180,7 +179,7 @@ async function withPending(
   const { cluster } = request;
   if (cluster.onMerge !== "sync" || isBranchApproval(cluster)) return sides;
 
-  // A pull request can change what a reference resolves to, such as a SOPS file.
+  // Resolve the default branch's secrets separately, because a pull request can change them, as in a SOPS file.
   const { files, signal } = trusted.context;
   const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
   return sides.map(({ diff, configs }) => {

@@ -1,6 +1,8 @@
 /**
- * topf generates each config in the form of the Talos version that the node runs, not the one in Git.
- * A talhelper layout does so until the node has been upgraded, because an older Talos rejects a newer form.
+ * Renders configs for the Talos version that each node runs, instead of the version in Git.
+ *
+ * topf always does this. A talhelper layout needs it until the node is upgraded, because an older Talos rejects a newer
+ * config format.
  */
 
 import { type DesiredResult, desireStates } from "../desired/layouts/desire-nodes.ts";

@@ -1,4 +1,4 @@
-/** A plan doesn't repeat the warnings about the repository that are older than its change. `validate` lists them. */
+/** Removes "standing" warnings from a plan, which are those that predate the change. `validate` still lists them. */
 
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
@@ -15,18 +15,18 @@ import type { Compared } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
 interface Revisions {
-  /** By node name, as `validate` renders them. Only their warnings can be dropped. */
+  /** The desired states as `validate` renders them, by node name. Only their warnings can be dropped. */
   readonly heads: ReadonlyMap<string, DesiredState>;
-  /** The default branch, as it is without the change. */
+  /** The desired states on the default branch before the change, by node name. */
   readonly bases: ReadonlyMap<string, DesiredState> | undefined;
-  /** The change is the step from the default branch. Otherwise it is all that the nodes lack. */
+  /** The change is measured against the default branch, instead of against the live nodes. */
   readonly isStepFromBase: boolean;
 }
 
 /**
- * Drops the warnings that were there before the change. In doubt, a warning stays.
+ * Drops the warnings that are known to predate the change.
  *
- * So a plan without any change keeps a warning such as "talhelper ignores this key", which may be the reason.
+ * Other warnings stay. For example, "talhelper ignores this key" may explain why a plan has no changes.
  */
 export function dropStandingNotes(
   compared: readonly Compared[],
@@ -40,7 +40,7 @@ export function dropStandingNotes(
     const candidates = rendered.filter((note) => isOldWarning(note, inBase));
     if (candidates.length === 0 || isPatch || (bases && isStepFromBase)) return candidates;
 
-    // Validating is slow, and a live config has no variables to warn of.
+    // Skip the slow validation, which can't find variable warnings in a live config.
     if (candidates.every(({ code }) => code === blankCode)) return [];
 
     const onNode = await validateLive(node);
@@ -73,7 +73,7 @@ export async function dropStandingTemplateNotes(
   return (await read(before)) === (await read(files)) ? others : notes;
 }
 
-/** Checks whether the nodes get another patch version of Talos or Kubernetes, and nothing else. */
+/** Checks whether the only change is a patch update of Talos or Kubernetes. */
 function isPatchUpdate(diffs: readonly NodeDiff[]): boolean {
   const changed = diffs.filter((diff) => diff.kind === "changed");
   const images = diffs.flatMap((diff) => ("image" in diff && diff.image?.upgrade !== "none" ? (diff.image ?? []) : []));
@@ -104,7 +104,7 @@ function isVersionImage(documentKind: string | undefined, { kind, path }: Change
   return kind === "changed" && versioned.some((place) => field === `${place}.image`);
 }
 
-/** Validates the values that the node has, and keeps. The notes may quote them, so they must not be shown. */
+/** Validates the live values that the change keeps. Never show the resulting notes, which may quote those values. */
 async function validateLive({ diff, configs: { desired, live } }: Compared): Promise<readonly Note[]> {
   if (desired?.config === undefined || live === undefined) return [];
 

@@ -14,7 +14,7 @@ import { parseSchematic } from "../talos/schematic/parse-schematic.ts";
 
 export interface BootImage {
   readonly url: string;
-  /** `talos-v1.13.9-37656798-metal-amd64.iso` */
+  /** The file name for the download, such as `talos-v1.13.9-37656798-metal-amd64.iso`. */
   readonly file: string;
   readonly schematic: string;
   readonly nodes: readonly string[];

@@ -1,4 +1,4 @@
-/** Finds the versions that the nodes follow, and the files that have them. */
+/** Finds the "followed" versions, which the nodes are set to run, and warns about version edits that don't affect them. */
 
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import { ownerOf } from "../desired/cluster/neighbors.ts";
@@ -16,27 +16,27 @@ import { shortList } from "../shared/plain-text.ts";
 import { imagePlace } from "../talos/images/kubernetes-images.ts";
 import { atLeast, parseTalosVersion } from "../talos/images/talos-version.ts";
 
-/** The head, and the nodes that were built from it. */
+/** The head revision, and the nodes that were rendered from it. */
 export interface BuiltCluster {
   readonly cluster: Cluster;
   readonly files: RepositoryFiles;
   readonly nodes: readonly DesiredNode[];
-  /** The files that were read for them. */
+  /** The paths of the files that were read to render the nodes. */
   readonly read: ReadonlySet<string>;
   /** How the nodes differ from the base, in an offline plan. */
   readonly diffs?: readonly NodeDiff[];
   readonly signal: AbortSignal;
 }
 
-/** A new version in a changed file, while the nodes follow another one. */
+/** A new version in a changed file that differs from `followed`, the version that the nodes are set to run. */
 export interface StrayVersion extends NewVersion {
   readonly followed: string;
 }
 
-/** Lists the new versions in a changed file that the nodes don't get. */
+/** Lists the new versions in a changed file that won't be applied to the nodes. */
 export async function findStrayVersions(change: FileChange, built: BuiltCluster): Promise<readonly StrayVersion[]> {
   const { head, base } = change;
-  // A file that is as near to another cluster may be that cluster's.
+  // Skip a file that may belong to another cluster.
   if (head === undefined || ownerOf(built.cluster, head.path) !== "own") return [];
   if (head.kind === "secrets" || head.kind === "job") return [];
 
@@ -62,7 +62,7 @@ async function listFollowed(product: Product, built: BuiltCluster): Promise<read
 
 const settingOf = { Talos: "talos", Kubernetes: "kubernetes" } as const;
 
-/** Lists the versions that the nodes' configs name, without a leading `v`. */
+/** Lists the versions in the nodes' configs, without a leading `v`. */
 export function listVersions(product: Product, nodes: readonly DesiredNode[]): readonly string[] {
   const versionOf = (node: DesiredNode) =>
     product === "Talos" ? talosVersionOf(node) : readVersion(imagePlace(node.config, "kubelet").node);
@@ -70,7 +70,7 @@ export function listVersions(product: Product, nodes: readonly DesiredNode[]): r
   return [...new Set(versions.map((version) => version.replace(/^v/, "")))];
 }
 
-/** Warns that the nodes don't get a new version, and names the file that they follow. */
+/** Warns that a new version won't be applied, and points to the file that sets the nodes' version. */
 export async function noteStrayVersion(stray: StrayVersion, built: BuiltCluster): Promise<Note> {
   const { product, to, followed, location } = stray;
   const warning = { code: "version_differs", severity: "warning" } as const;
@@ -94,7 +94,7 @@ export async function noteStrayVersion(stray: StrayVersion, built: BuiltCluster)
   return { ...warning, message, hint: `${effect} that version, so set ${to} ${place} too.` };
 }
 
-/** The origin of an image can be a template, so this looks for the number in all that was read. */
+/** Finds the files that set the followed version. Searches all inputs, as an image's origin can be a template. */
 async function findFilesWith({ product, followed }: StrayVersion, { files, read, signal }: BuiltCluster) {
   const found: string[] = [];
   for (const file of [...read].sort()) {
@@ -104,7 +104,7 @@ async function findFilesWith({ product, followed }: StrayVersion, { files, read,
   return found;
 }
 
-/** Names the keys that a cluster without configs follows. That explains "no new version" after an edit elsewhere. */
+/** Notes which keys set the versions of a cluster without configs, to explain why other edits have no effect. */
 export function noteFollowedKeys({ config: { versions = {} } }: Cluster): readonly Note[] {
   const keys = [versions.talos, versions.kubernetes].flatMap((source) =>
     source ? `${source.key} in ${source.file}` : [],

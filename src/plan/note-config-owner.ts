@@ -1,4 +1,4 @@
-/** If Git has only versions, another tool owns the configs. Says what that tool finds after an upgrade. */
+/** Explains how an upgrade affects the tool that owns the configs, for clusters that only manage versions. */
 
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
@@ -10,7 +10,7 @@ export const configOwnerCode = "config_owner";
 
 type OwnerNote = Note & { readonly code: typeof configOwnerCode; readonly severity: "info" };
 
-/** Returns one note for each product that is upgraded. It claims nothing of the tool's code, which isn't evaluated. */
+/** Returns one note for each upgraded product. The notes are generic, because the tool's code isn't evaluated. */
 export async function noteConfigOwner(
   cluster: Cluster,
   upgraded: readonly Product[],

@@ -6,9 +6,9 @@ import type { Note } from "../shared/errors.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
 /**
- * Names the nodes that a change adds, and that the plan has no diff for.
+ * Returns a note for each added node that has no diff in the plan.
  *
- * Either the machine doesn't answer yet, or the default branch's settings list their nodes, and lack this one.
+ * Such a node is either not reachable yet, or missing from the node list in the default branch's settings.
  */
 export async function noteNewNodes(
   { cluster, files, beforePush, defaultBranch = beforePush, base = defaultBranch }: PlanRequest,

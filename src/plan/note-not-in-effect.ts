@@ -1,4 +1,4 @@
-/** A node can have the repository's config, and still not run it. */
+/** Detects configs that were applied to a node, but haven't taken effect. */
 import pMap from "p-map";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../health/effects/describe-mismatches.ts";

@@ -1,6 +1,9 @@
 import type { Note } from "../shared/errors.ts";
 
-/** Warns that a pull request isn't for the default branch. Its changed files are then only a part of what its commit has. */
+/**
+ * Warns that a pull request targets another branch, so its changed files show only part of the changes.
+ * @param branch the base branch, or undefined if it is the default branch
+ */
 export function noteOtherBase(branch: string | undefined, mode: "live" | "offline" = "live") {
   if (branch === undefined) return [];
 

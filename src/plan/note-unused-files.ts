@@ -20,13 +20,13 @@ const leftToOwner = {
   hint: "Apply the change with the tool that builds your configs.",
 };
 
-/** Names the changed Talos files and versions that a live plan hasn't read. They reach no node, unless tuppr reads them. */
+/** Warns about changed Talos files and versions that a live plan didn't read. Only tuppr could apply them. */
 export async function noteUnusedFiles(
   { cluster, files, defaultBranch, selectors, changedPaths = [] }: PlanRequest,
   { nodes, built, read }: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly Note[]> {
-  // A node that fails may not have got to its files.
+  // A node that failed to render may not have read all of its files.
   if (!selectsAll(cluster, selectors) || nodes.some(({ kind }) => kind === "invalid")) return [];
 
   const noteFile = async (file: string): Promise<readonly Note[]> => {
@@ -51,7 +51,7 @@ export async function noteUnusedFiles(
     ];
   };
 
-  // With versions only, a file is read for one key, and can have a version in another key too.
+  // A cluster without configs reads only one key of a file, so the file's other versions still need checking.
   const isRendered = (path: string) => hasConfigs(cluster) && read.has(path);
   const paths = changedPaths
     .filter((path) => !isRendered(path) && !belongsToNeighbor(cluster, path))

@@ -1,4 +1,4 @@
-/** Compares the versions in changed files with those that the nodes follow. Git doesn't show whether tuppr runs. */
+/** Compares the versions in changed files with the nodes' desired versions. Git doesn't show whether tuppr runs. */
 import { ownerOf } from "../desired/cluster/neighbors.ts";
 import type { DesiredNode } from "../desired/config/desired-node.ts";
 import { findPrograms } from "../desired/layouts/programs/find-programs.ts";
@@ -10,7 +10,7 @@ import { parseTalosVersion } from "../talos/images/talos-version.ts";
 import { kubernetesRange } from "../talos/releases.ts";
 import { type BuiltCluster, findStrayVersions, listVersions, noteStrayVersion } from "./followed-versions.ts";
 
-/** Notes what tuppr's objects ask for, and warns if a changed file has a new version that the nodes don't follow. */
+/** Notes the versions in tuppr's objects, and warns about new versions that won't be applied to the nodes. */
 export async function noteUpgrades(changes: readonly FileChange[], built: BuiltCluster): Promise<readonly Note[]> {
   const strays = await Promise.all(changes.map((change) => findStrayVersions(change, built)));
   const warnings = await Promise.all(strays.flat().map((stray) => noteStrayVersion(stray, built)));
@@ -24,16 +24,16 @@ function noteChangedTuppr({ head, base }: FileChange, built: BuiltCluster): read
   if (head?.kind !== "tuppr") return [];
 
   const { path, text } = head;
-  // A file that is as near to another cluster may be that cluster's.
+  // Don't compare with our nodes if the file may belong to another cluster.
   const nodes = ownerOf(built.cluster, path) === "own" ? built.nodes : [];
   const versions = findNewVersions(path, base?.text ?? "", text);
 
-  // A new object most often names the version that already runs.
+  // Skip a new object that only specifies the nodes' current version, as most new objects do.
   const isNews = ({ product, from, to }: NewVersion) => from || listVersions(product, nodes).some((one) => one !== to);
   return versions.filter(isNews).flatMap((version) => [noteTuppr(version), ...checkSupport(version, nodes)]);
 }
 
-/** Warns if the configs get a new version, and tuppr's object asks for another one. */
+/** Warns if the configs change to a version that differs from the version in tuppr's object. */
 async function noteUnchangedTuppr({ cluster, files, nodes, diffs = [], signal }: BuiltCluster) {
   const isRaised = (product: Product) =>
     diffs.some((diff) =>
@@ -64,7 +64,7 @@ function noteTuppr({ product, to, location }: NewVersion): Note {
   return { code: "tuppr_version", severity: "info", message: `tuppr's object specifies ${product} ${to}`, location };
 }
 
-/** A pull request that raises Talos in the configs too is checked against that version. */
+/** Warns if tuppr's new version is incompatible with the other product's version in the head's configs. */
 function checkSupport({ product, to, location }: NewVersion, nodes: readonly DesiredNode[]): readonly Note[] {
   const [talos] = product === "Talos" ? [to] : listVersions("Talos", nodes);
   const [kubernetes] = product === "Talos" ? listVersions("Kubernetes", nodes) : [to];

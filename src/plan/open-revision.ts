@@ -31,7 +31,7 @@ export async function openRevision(
 /**
  * Prepares one side of an offline diff. This is the only place that allows placeholders.
  *
- * If its template settings are broken, every node has that error: the other side decides whose fault it is.
+ * Broken template settings become an error on every node, so that `compareSides` can tell if the change caused it.
  */
 export async function openOffline(
   cluster: Cluster,
@@ -67,9 +67,9 @@ export async function openBase(cluster: Cluster, files: RepositoryFiles, ports: 
 }
 
 /**
- * Keeps a pull request's schematic from being sent to the Image Factory, which only some need for their id.
+ * Returns ports that never upload a pull request's schematic to the Image Factory, which would store it permanently.
  *
- * The factory keeps a schematic for good, so only one that the default branch has may go there.
+ * Most schematic IDs are computed locally. A schematic that needs the factory must already be on the default branch.
  */
 export function withoutUploads(
   ports: PlanPorts,

@@ -1,4 +1,4 @@
-/** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
+/** The entry point for diffs. It changes nothing, and returns a redacted plan with a digest. */
 
 import { findOptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import { type RepositoryFiles, recordReads } from "../desired/cluster/repository-files.ts";
@@ -53,7 +53,7 @@ export async function planChanges(
   if (ports.mayBeRendered) redactor.expectRendered();
   if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
 
-  // A fork gets no live diff.
+  // The node count of a live diff can be trusted, because forks don't get live diffs.
   if (base === undefined) ports.allowNodes?.(cluster.nodes.length);
   const open = base === undefined ? openRevision : openOffline;
   const head = await open(cluster, files, withoutUploads(ports, request), signal);
@@ -79,7 +79,7 @@ export async function planChanges(
     notes: [...onTemplates, ...(await noteNewNodes(request, diffs, { signal })), ...comparison.notes],
   };
 
-  // They quote only Git. Redacting one would confirm a guess at a secret.
+  // Keep notes that only quote Git visible, because redacting them would confirm a guessed secret.
   const notes = [...plan.nodes, ...(plan.files ?? [])].flatMap((diff) => ("notes" in diff ? diff.notes : []));
   const quoting = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
   redactor.addVisible([...new Set(quoting.map(({ message }) => message))]);
@@ -128,7 +128,10 @@ function coverageOf(compared: readonly Compared[], reads: Planning["reads"]) {
   return { nodes: compared.map(({ diff }) => diff), built, read: new Set(reads.keys()) };
 }
 
-/** A pull request can remove a worker that the default branch's settings still name. Its diff only warns of that. */
+/**
+ * Finds the optional workers. An error becomes a warning, because a pull request can remove a worker that the default
+ * branch's settings still list.
+ */
 function readOptionalWorkers({ cluster }: PlanRequest, { nodes }: Revision) {
   try {
     return { optional: findOptionalWorkers(cluster, nodes), notes: [] };
@@ -158,7 +161,11 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
   return { ...byFile, compared, uncompared, notes: [...unreadable, ...notes, ...byFile.notes] };
 }
 
-/** Only a first comparison shows which files the nodes read. If the base lacked patches that move, it is built again. */
+/**
+ * Compares the configs of both revisions, and repeats the comparison if `findUnreadMoves` finds moved patches.
+ *
+ * Two passes are needed, because only the first pass shows which files the nodes read.
+ */
 async function compareConfigs(
   { request, head, ports, redactor, reads }: Planning,
   base: RepositoryFiles,

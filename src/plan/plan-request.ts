@@ -13,23 +13,23 @@ export interface PlanRequest {
   readonly cluster: Cluster;
   /** The desired state. */
   readonly files: RepositoryFiles;
-  /** The commit, if `files` is a folder that may also hold keys. Only its files are shown one by one. */
+  /** The committed files, if `files` is a folder that may also hold keys. File diffs only show committed files. */
   readonly committed?: RepositoryFiles;
   /** Makes the plan offline: it compares `files` with this revision. */
   readonly base?: RepositoryFiles;
   /** The cluster as `base` has it (default: `cluster`, with the nodes of `base`). */
   readonly baseCluster?: Cluster;
-  /** The trusted revision, if `files` is another one. Live values are redacted wherever it has a secret reference. */
+  /** The trusted revision, if it isn't `files`. Live values are redacted wherever it has a secret reference. */
   readonly defaultBranch?: RepositoryFiles;
-  /** For the live diff of a push: the default branch before it. Its plain values may be shown, and its warnings are old. */
+  /** The default branch before the push being diffed. Its plain values may be shown, and its warnings are dropped. */
   readonly beforePush?: RepositoryFiles;
   /** Marks the changes that `defaultBranch` would make too. */
   readonly marksPending?: boolean;
-  /** The files that a pull request changes. A live plan names the Talos files among them that no node reads. */
+  /** The files that a pull request changes. A live plan warns about changed Talos files that no node reads. */
   readonly changedPaths?: readonly string[];
-  /** The files of the Jobs in a pull request's own settings. They are only shown. */
+  /** The Job files listed in a pull request's own settings. They are shown, but never run. */
   readonly proposedJobs?: readonly string[];
-  /** Names, globs, `all`, `controlplane`, `workers`. */
+  /** The nodes to plan: names, globs, `all`, `controlplane` or `workers`. */
   readonly selectors: readonly string[];
   /** The command in its canonical form, `diff all`; part of the digest. */
   readonly command: string;
@@ -37,24 +37,24 @@ export interface PlanRequest {
 
 export interface PlanAccess {
   readonly liveNodes: LiveNodes;
-  /** If it is given, the plan also reads whether each node's active config is in effect. */
+  /** If set, the plan also checks whether each node's active config is in effect. */
   readonly effects?: NodeProbe & EffectProbe;
   readonly stores: readonly SecretStore[];
   close(): void;
 }
 
 export interface PlanPorts {
-  /** Required for a live plan. Never called for an offline plan. */
+  /** Connects to the nodes and secret stores. Required for a live plan, and never called for an offline plan. */
   readonly openAccess?: () => Promise<PlanAccess>;
   readonly factory?: ImageFactory;
-  /** The plan goes to GitHub, so it hides live text that Git lacks. Its readers may have no access to the secrets. */
+  /** The plan is posted to GitHub, so live text that isn't in Git is hidden. Readers may lack access to secrets. */
   readonly isPosted?: boolean;
-  /** As `Redactor.expectRendered`. */
+  /** If true, the plan calls `Redactor.expectRendered`. */
   readonly mayBeRendered?: boolean;
-  /** As `SecretScope.onVisible`. */
+  /** See `SecretScope.onVisible`. */
   readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
-  /** Gets the number of nodes that a stranger can't have added, because the limit of a diff grows with them. */
+  /** Scales the diff's time and memory limit. `count` excludes nodes that an untrusted author could have added. */
   readonly allowNodes?: (count: number) => void;
   /** Nodes processed in parallel (default: 8). */
   readonly concurrency?: number;
@@ -71,6 +71,6 @@ export interface PlanResult {
   readonly safe: SafePlan;
   /** The configs that an operation sends. They contain secrets. An offline plan has none. */
   readonly configs: readonly NodeConfigs[];
-  /** Knows every secret of this plan. Use it for any other output. */
+  /** A redactor that knows every secret of this plan. Use it for any other output. */
   readonly redactor: Redactor;
 }

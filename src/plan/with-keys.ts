@@ -1,4 +1,4 @@
-/** Tells each node what the other configs say about the cluster's secrets, so that its diff can find them. */
+/** Attaches the cluster's keys from all configs to each node, so that the node's diff can recognize them. */
 
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import type { RenderContext } from "../desired/config/open-render-context.ts";
@@ -13,7 +13,7 @@ import type { MachineConfig } from "../talos/tree/machine-config.ts";
 interface KeySources {
   /** More configs from Git. For a pull request, those of the default branch. */
   readonly others: readonly DesiredResult[];
-  /** The live config of a control plane node, if one answers. */
+  /** The live config of one control plane node. Empty if none is reachable. */
   readonly live: readonly MachineConfig[];
   readonly isProposed: boolean;
 }
@@ -34,7 +34,7 @@ export function withKeys(
   });
 }
 
-/** Renders a control plane node if `built` has none, because only those have all keys. */
+/** Renders a control plane node if `built` has none, because only control plane configs contain all keys. */
 export async function renderControlPlane(built: readonly DesiredResult[], context: RenderContext, cluster: Cluster) {
   if (built.flatMap(builtOf).some(({ node }) => node.role === "controlplane")) return [];
 
@@ -44,9 +44,9 @@ export async function renderControlPlane(built: readonly DesiredResult[], contex
 }
 
 /**
- * Parses the live config of a control plane node, because only those have all keys.
+ * Returns the live config of the first readable control plane node, which contains all keys, or an empty list.
  *
- * @param read returns the reading that the plan has of a node, or else asks that node
+ * @param read returns the plan's existing reading of a node, or reads the node
  */
 export async function readKeyHolder(nodes: readonly DesiredResult[], read: (node: Node) => Promise<LiveReading>) {
   for (const { node } of nodes.flatMap(builtOf).filter(({ node }) => node.role === "controlplane")) {

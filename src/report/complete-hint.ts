@@ -1,4 +1,4 @@
-/** Turns the commands that a hint names into whole commands, which the reader can copy. */
+/** Expands the short commands in a hint, such as `continue`, into full commands that the reader can copy. */
 
 import { changeFlags } from "../chatops/change-flags.ts";
 import type { Command } from "../chatops/command.ts";
@@ -18,9 +18,9 @@ export type Reader =
   | { readonly kind: "comment" }
   | {
       readonly kind: "terminal";
-      /** The options of this call that every next command needs too, such as `--root`. */
+      /** The CLI options of this invocation that every follow-up command needs too, such as `--root`. */
       readonly options: readonly string[];
-      /** The options that only the same command takes again, such as `--kubeconfig`. */
+      /** The CLI options that are only passed on when repeating the same command, such as `--kubeconfig`. */
       readonly ownOptions?: readonly string[];
     };
 
@@ -29,12 +29,12 @@ export const inTerminal: Reader = { kind: "terminal", options: [] };
 
 /** What a hint is about. An `OperationProgress` has this shape. */
 export interface HintSubject {
-  /** In canonical form. For `continue`, it is the command that is resumed. */
+  /** The current command in canonical form. For `continue`, this is the command being resumed. */
   readonly command?: string;
   readonly cluster?: string;
   /** The repository has other clusters, so each command has to name this one. */
   readonly hasNeighbors?: boolean;
-  /** There is no journal that `continue` could read, so the command itself takes its place. */
+  /** There is no journal for `continue` to read, so hints suggest repeating the command instead. */
   readonly resumesByRerun?: boolean;
 }
 
@@ -122,8 +122,10 @@ function withOwnOptions(reader: Reader): Reader {
 }
 
 /**
- * Without a reviewer, a comment with `join` starts at once, and sends the cluster's keys to any machine at that address.
- * The CLI shows the machine's fingerprint first. A destructive command always has an approver, who sees it too.
+ * Checks whether a command could send the cluster's keys to an unverified machine, so that hints suggest the CLI.
+ *
+ * Without a reviewer, `/talos join` starts immediately and sends the keys to whichever machine has that address. The
+ * CLI shows the machine's fingerprint first. A destructive command always has an approver, who sees it too.
  */
 function maySendKeysUnseen(line: string): boolean {
   const command = readLine(line);
@@ -144,7 +146,7 @@ function takesCluster({ risk }: CommandSpec): boolean {
   return risk !== "none" && risk !== "approval";
 }
 
-/** A command that was refused before its cluster was known may name one itself. */
+/** Returns the value for `--cluster`, if needed. If the subject has no cluster yet, uses the one in its command. */
 function clusterToName({ command, cluster, ...subject }: HintSubject): string | undefined {
   if (cluster !== undefined) return subject.hasNeighbors ? cluster : undefined;
   const current = command === undefined ? undefined : readLine(command);
@@ -176,7 +178,7 @@ export function withPlanId(line: string, plan: { readonly id?: string } | undefi
   return command && plan?.id ? formatCommand({ ...command, planId: plan.id }) : line;
 }
 
-/** The fields that lead to a hint in a plan, a progress, a report or an error. Diffs are large, and have none. */
+/** The fields that `completeHints` descends into. Diffs are skipped, because they are large and have no hints. */
 const hintHolders = new Set(["error", "findings", "nodes", "notes", "plan", "reason"]);
 
 /** Copies a plan, a progress, a report or an error, with every `hint` completed as by `completeHint`. */

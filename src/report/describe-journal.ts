@@ -24,7 +24,7 @@ export interface JournalContext {
 }
 
 export interface JournalSummary {
-  /** `waiting`: it goes on without a person. `stopped`: only `continue` resumes it. */
+  /** `waiting` means that the operation resumes automatically, and `stopped` that it requires `continue`. */
   readonly kind: "running" | "waiting" | "stopped";
   /** Plain text without a period, to follow the command and a colon: `scheduled, starts Saturday 02:00 (Europe/Berlin)`. */
   readonly text: string;
@@ -65,7 +65,7 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
   return names.length === 0 ? "" : ` on ${shortList(names, 4)}`;
 }
 
-/** A node that a lost runner has left drained can't wait for the next scheduled run. */
+/** Describes an interrupted operation. A node that was left cordoned requires action before the next scheduled run. */
 function describeLoss(text: string, record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
   const goesOn = resumesByItself(record, cluster, now) && !isLostAgain(record) && !record.nodes.some(wasCordoned);
   return goesOn

@@ -3,10 +3,10 @@
 import type { Availability } from "../health/assess-availability.ts";
 import { plural } from "../shared/plain-text.ts";
 
-/** For a failure outside an operation, which says nothing about the cluster. */
+/** The text for a failure outside an operation, when the cluster's health is unknown. */
 export const notObserved = "The cluster's health wasn't checked. If your apps are working, this isn't urgent.";
 
-/** Says how the cluster is, and how urgent that is. */
+/** Describes the cluster's availability. With `needsPerson`, also says whether the required action is urgent. */
 export function describeService(service: Availability, { needsPerson }: { readonly needsPerson: boolean }): string {
   if (service.kind !== "serves") return `${describeTrouble(service)}${needsPerson ? " This is urgent." : ""}`;
 

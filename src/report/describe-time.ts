@@ -1,15 +1,15 @@
-/** Writes times for people, and says how long a plan is expected to take. */
+/** Formats times and estimated durations. */
 
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { TimeEstimate } from "../operations/state/estimate-time.ts";
 import { durationText } from "../shared/plain-text.ts";
 
-/** Writes `about 14 min`. */
+/** Formats an estimate, such as `about 14 min`. */
 export function estimateText({ minutes }: TimeEstimate): string {
   return `about ${durationText(minutes * 60_000)}`;
 }
 
-/** Writes the sentences on the time and the jobs. Undefined if the plan has neither. */
+/** Describes how long an operation will take, and in how many workflow jobs. Undefined if neither is known. */
 export function describeTime({ estimate, runCount }: { readonly estimate?: TimeEstimate; readonly runCount?: number }) {
   const time = estimate && `The operation will take ${estimateText(estimate)}.`;
   const split =

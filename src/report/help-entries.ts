@@ -1,9 +1,9 @@
-/** Leads from the code of a failure to the part of the documentation that helps with it. */
+/** Maps error codes to the documentation that explains them. */
 import { ownerPlaceholder, publisher } from "../shared/publisher.ts";
 
 export interface HelpEntry {
   readonly title: string;
-  /** Below `docs/`, with an anchor. */
+  /** The path relative to `docs/`, including an anchor. */
   readonly path: string;
 }
 
@@ -28,7 +28,7 @@ export const symptoms: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Finds the entry of the troubleshooting page for a code. Undefined if the code's own hint says all there is. */
+/** Finds the troubleshooting entry for an error code. Undefined if the code has no entry. */
 export function findSymptom(code: string): HelpEntry | undefined {
   const title = Object.keys(symptoms).find((symptom) => symptoms[symptom]?.includes(code));
   const anchor = title?.toLowerCase().replaceAll("'", "").replaceAll(" ", "-");
@@ -40,7 +40,7 @@ export function findHelp(code: string): HelpEntry {
   return findSymptom(code) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code)}` };
 }
 
-/** Writes the line that leads a terminal's user to a symptom's entry. An unpublished copy names its own file. */
+/** Returns the terminal's `help:` line for a code, if any. An unpublished build prints a file path instead of a URL. */
 export function helpLine(code: string): readonly string[] {
   const folder = publisher.startsWith(`${ownerPlaceholder}/`) ? "" : `https://github.com/${publisher}/blob/HEAD/`;
   const entry = findSymptom(code);

@@ -1,4 +1,4 @@
-/** The first sections of every plan: the changes that grant access, and what a new form or release does. */
+/** The alerts at the top of a plan: changes that grant access, changed effective settings, and Talos release changes. */
 
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { releaseCode } from "../diff/dangers/release-notes.ts";
@@ -25,7 +25,7 @@ const sections = [
   { code: releaseCode, title: "Talos release changes that affect this cluster", name: "release notes" },
 ];
 
-/** Checks whether a note or a finding belongs in one of these sections. */
+/** Checks whether a note or a finding belongs in an alert section. */
 export function isAlert(note: { readonly code: string }): boolean {
   return sections.some(({ code }) => code === note.code);
 }
@@ -39,7 +39,7 @@ export function composeAlerts(lines: readonly AlertLine[]): readonly Piece[] {
   });
 }
 
-/** Writes the sections that have lines for a terminal. */
+/** Renders the non-empty alert sections for a terminal. */
 export function terminalAlerts(lines: readonly AlertLine[], options: TerminalOptions): readonly string[] {
   return sections.flatMap(({ code, title, end }) => {
     const own = lines.filter((line) => line.code === code);

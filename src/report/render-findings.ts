@@ -24,7 +24,7 @@ export function isPlanLine({ severity }: Pick<GateFinding, "severity">): boolean
   return severity === "info";
 }
 
-/** Separates the findings that a plan shows before everything else, and the lines below its table. */
+/** Splits findings by their place in a plan: `lead` at the top, informational `lines` below the table, and the `rest`. */
 export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" | "lines", Findings>> {
   return {
     lead: findings.filter(isUpgraderConflict),
@@ -33,7 +33,7 @@ export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" |
   };
 }
 
-/** Writes one alert or plain paragraph for each finding. Of many with the same code, the later ones are folded. */
+/** Renders an alert or a paragraph per finding. If many findings share a code, all but the first are collapsed. */
 export function composeFindings(findings: Findings): readonly Piece[] {
   const byCode = Map.groupBy(listShown(findings), ({ code, severity }) => `${severity} ${code}`);
   const crowds = [...byCode.values()].filter(isLarge);
@@ -59,13 +59,13 @@ function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Pi
   return foldedList(`${findings.length} more of <code>${htmlText(shown.code)}</code>`, items, "errors and warnings");
 }
 
-/** A list item is never split, so it has to fit in a comment. */
+/** The most node names in one list item. An item is never split, so it must fit in a comment. */
 const namesPerItem = 200;
 
 /**
- * Groups findings that say the same about many nodes, or about workers that are left out.
+ * Merges findings that differ only in their node, if there are many or if they are about absent workers.
  *
- * `others` has the nodes besides the finding's own.
+ * `others` lists the affected nodes other than the finding's own node.
  */
 function groupAlike(findings: Findings) {
   const groups = Map.groupBy(findings, ({ node, code, severity, message, evidence, hint = "" }, index) => {

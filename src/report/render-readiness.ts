@@ -27,7 +27,7 @@ const headings = { ready: "## talos-chatops: ✅ ready", unready: "## talos-chat
 
 const replaceSecret = "To replace a wrong secret, delete it in each environment, and run `talos-chatops setup` again.";
 
-/** Tells whether a check was tried, and has found nothing. */
+/** Checks whether a check ran and found no problems. */
 export function hasPassed({ problems }: ReadinessCheck): boolean {
   return problems?.length === 0;
 }
@@ -92,5 +92,5 @@ function composeProblems(checks: Safe<ClusterReadiness>["checks"]): readonly str
   });
 }
 
-/** The table counts all failures, and the comment has to fit also for a fleet. */
+/** The most alerts per cluster, so that the comment fits many clusters. The table still counts all failures. */
 const maxAlerts = 6;

@@ -1,7 +1,7 @@
 import { codeSpan } from "./text/escape-markdown.ts";
 import { safeLink } from "./text/markdown.ts";
 
-/** GitHub keeps a job without a runner queued for a day, and tells nobody. */
+/** How long a job may be queued before we warn. GitHub itself waits a day for a runner without notifying anyone. */
 export const runnerWaitMs = 120_000;
 
 /** Warns that no runner has taken the job. */

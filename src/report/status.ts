@@ -1,19 +1,19 @@
 /**
- * What a cluster, a sync or an operation can be, and whether that needs a person.
+ * The statuses of a cluster, a sync or an operation, and whether each requires a user's action.
  *
- * A person is needed exactly if the cluster is unhealthy, or won't get to Git without one. What the owner has decided,
- * such as a trial, an abort or a lock, is only shown. The dashboard, the comments that call a person and the phone
- * messages all take their first line from this table.
+ * Action is required only if the cluster is unhealthy, or won't converge on Git automatically. A user's own decision,
+ * such as an abort, a lock or a trial (an unmerged pull request applied to nodes), is only displayed. The dashboard,
+ * notice comments and notifications all take their first line from this table.
  */
 
 import type { Notice } from "../operations/ports/notifier.ts";
 
 interface Meaning {
-  /** Follows the subject: "The sync of #3 *needs approval*". Empty if each line has words of its own. */
+  /** The text after the subject: "The sync of #3 *needs approval*". Empty if callers write their own text. */
   readonly phrase: string;
-  /** What is sent about it. Undefined if it is only shown. */
+  /** The notification event. Undefined if the status is only displayed. */
   readonly event?: Notice["event"];
-  /** Default: a raised hand. */
+  /** The icon on the dashboard (default: ✋). */
   readonly sign?: string;
 }
 
@@ -27,7 +27,7 @@ const meanings = {
   asks: { phrase: "needs approval", event: "blocked" },
   outdated: { phrase: "is out of date", event: "blocked" },
   "not-active": { phrase: "isn't fully active", event: "blocked" },
-  /** The first commit after an abort. */
+  /** The first commit after an abort has arrived while automatic sync is suspended. */
   suspended: { phrase: "is waiting for your command", event: "blocked" },
   warned: { phrase: "succeeded", event: "warning" },
   /** A problem that has a comment or a line of its own, such as a failed backup. */
@@ -36,7 +36,7 @@ const meanings = {
   abandoned: { phrase: "was closed without merging", event: "warning" },
   /** A node has a change that no commit explains. */
   drifted: { phrase: "", event: "warning", sign: "🟡" },
-  /** A node lacks a change of Git, or nobody knows why it differs. */
+  /** A node is missing a change from Git, or differs for an unknown reason. */
   behind: { phrase: "", event: "warning", sign: "🟡" },
 
   running: { phrase: "started", event: "started", sign: "⏳" },
@@ -45,9 +45,9 @@ const meanings = {
   trial: { phrase: "isn't merged", sign: "🧪" },
   /** A node runs what Git says. Only the installer image in its config is older, as after `upgrade`. */
   upgraded: { phrase: "", sign: "🟢" },
-  /** A person has stopped an operation. */
+  /** A user stopped an operation. */
   ended: { phrase: "", sign: "🛑" },
-  /** A person has stopped the nodes on their way to Git. */
+  /** A user aborted a sync, so changes from Git remain unapplied. */
   aborted: { phrase: "was aborted", sign: "🛑" },
   locked: { phrase: "", sign: "🔒" },
   unknown: { phrase: "", sign: "⚪" },
@@ -58,12 +58,12 @@ export type Status = keyof typeof meanings;
 
 export const statuses: Readonly<Record<Status, Meaning>> = meanings;
 
-/** Checks whether a notice or a status is a call for a person, and not only news. */
+/** Checks whether a notice or a status requires a user's action, rather than being informational. */
 export function needsPerson({ event }: Pick<Meaning, "event">): boolean {
   return event === "warning" || event === "failed" || event === "paused" || event === "blocked";
 }
 
-/** A difference from Git needs nobody while one of these deals with it. */
+/** For each kind of difference from Git, the other statuses during which the difference requires no action. */
 const answers: Partial<Record<Status, readonly Status[]>> = {
   abandoned: ["running"],
   drifted: ["running"],
@@ -74,7 +74,7 @@ export type Verdict<Item> =
   | { readonly kind: "needs-you" | "unknown" | "decided"; readonly reason: Item }
   | { readonly kind: "fine" };
 
-/** Decides from everything that is known of a cluster whether it needs a person, and picks the first reason. */
+/** Decides from all of a cluster's statuses whether action is required, and picks the first item as the reason. */
 export function judgeCluster<Item extends { readonly status: Status }>(items: readonly Item[]): Verdict<Item> {
   const find = (...wanted: readonly Status[]) => items.find(({ status }) => wanted.includes(status));
   const need = items.find(({ status }) => needsPerson(statuses[status]) && !find(...(answers[status] ?? [])));

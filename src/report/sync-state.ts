@@ -1,4 +1,4 @@
-/** What is on its way from Git to the nodes, and what is stuck. The dashboard and the drift check both read this. */
+/** The state of a cluster's pending or stuck changes, as used by the dashboard and the drift check. */
 
 import type { LockState } from "../operations/ports/cluster-lock.ts";
 import { listUnsettled } from "../operations/state/derive-progress.ts";
@@ -12,7 +12,7 @@ export interface SyncState {
   readonly lock?: LockState;
   /** The latest push or merge, unless its sync is over. */
   readonly push?: PendingPush;
-  /** A person has stopped the nodes on their way to Git, and nothing has resumed that. */
+  /** A user aborted a sync, and syncing hasn't been resumed since. */
   readonly isAborted?: boolean;
   readonly applied?: LastApplied;
 }
@@ -20,22 +20,22 @@ export interface SyncState {
 export interface PendingPush {
   /** `#12`, or `the push of 3f9a1c2`. */
   readonly name: string;
-  /** The commit with its check. */
+  /** The commit that has the push's sync check. */
   readonly sha: string;
-  /** `waits`: its sync starts by itself. In the other states, a person has been called. */
+  /** `waits` means that the sync starts automatically. In the other states, a user has been notified. */
   readonly state: "waits" | "asks" | "blocked" | "failed";
 }
 
-/** Why a node differs from Git. `isNews`: nobody has been told, and no sync removes the difference by itself. */
+/** Why a node differs from Git. `isNews` means that nobody was notified, and no automatic sync will fix it. */
 export type Difference =
   | { readonly node: string; readonly status: "trial" | "abandoned"; readonly trial: Trial }
   | { readonly node: string; readonly status: "drifted" | "behind" | "upgraded"; readonly isNews: boolean };
 
 export interface PendingOperation {
   readonly record: OperationRecord;
-  /** `stuck`: a person has been called. `ended`: a person has stopped it, so nothing more happens. */
+  /** `stuck` means that action is required, and `ended` that a user stopped the operation. */
   readonly state: "running" | "waits" | "stuck" | "ended";
-  /** As `JournalSummary.text`. */
+  /** See `JournalSummary.text`. */
   readonly text: string;
 }
 
@@ -57,9 +57,9 @@ export function pendingOperation(
   return { record, text, state: stateOf(record) === "cancelled" ? "ended" : "stuck" };
 }
 
-/** Checks whether a push that has called a person is settled once the nodes match Git. */
+/** Checks whether the push failed or required approval, and can be considered resolved once the nodes match Git. */
 export function endsWithMatch({ push, lock }: SyncState): boolean {
-  // An operation can fail after its last node has got the change.
+  // Matching Git isn't enough while a journal remains: an operation can fail after changing its last node.
   const isIdle = lock?.kind === "free" && (lock.record === undefined || lock.record.status.kind === "discarded");
   return isIdle && (push?.state === "asks" || push?.state === "failed");
 }

@@ -7,7 +7,7 @@ export type AppAccess = "read" | "write";
 export interface PermissionNeed {
   readonly name: string;
   readonly access: AppAccess;
-  /** Shown to the person who grants it. */
+  /** The reason that is shown to the user who grants the permission. */
   readonly why: string;
 }
 
@@ -37,7 +37,7 @@ export const permissionNeeds: readonly PermissionNeed[] = [
   },
 ];
 
-/** Only an App with a webhook subscribes to events. The bot also finds comments and labels by polling. */
+/** The webhook events to subscribe to, if the App has a webhook. The bot also finds comments and labels by polling. */
 export const eventNeeds: readonly EventNeed[] = [
   { name: "issue_comment", why: "commands" },
   { name: "pull_request", why: "command labels" },
@@ -53,7 +53,7 @@ export function permissionsFor(needs: readonly PermissionNeed[], account: { read
 /** An App that `setup` can register. */
 export interface AppKind {
   readonly role: "bot" | "runner";
-  /** `setup` adds a suffix, because a name must be unique on GitHub. */
+  /** The App's base name. `setup` adds a suffix, because names must be unique on GitHub. */
   readonly name: string;
   readonly description: string;
   readonly permissions: readonly PermissionNeed[];
@@ -68,7 +68,7 @@ export const botApp: AppKind = {
   events: eventNeeds,
 };
 
-/** For deploy/compose. It is an App of its own, because the bot must not be able to change the repository's protection. */
+/** The App for the runner in deploy/compose. It is separate, so that the bot can't change protection rules. */
 export const runnerApp: AppKind = {
   role: "runner",
   name: "talos-runner",

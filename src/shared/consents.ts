@@ -1,8 +1,8 @@
 /**
- * The names that `--allow` takes, each with the risk that it accepts.
+ * The values of `--allow`, each with the risk that it accepts. Passing such a value is called giving consent.
  *
- * Only a command gives consent, so the approver sees it and the digest covers it. A merge or a setting never does.
- * To add a name, add a row here, call `requireConsent` in the gate, and run `npm run generate:docs`.
+ * Only a command can give consent, never a merge or a setting, so the approver sees it and the plan's digest covers it.
+ * To add a value, add a row here, call `requireConsent` in the gate, and run `npm run generate:docs`.
  */
 export const consentReasons = {
   keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",

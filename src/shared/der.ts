@@ -1,5 +1,6 @@
 /** The few DER encodings (ITU-T X.690) that an X.509 certificate needs. */
 
+/** Encodes one element as tag, length and value. */
 export function tlv(tag: number, ...contents: readonly Uint8Array[]): Buffer {
   const body = Buffer.concat(contents);
   return Buffer.concat([Buffer.from([tag]), encodeLength(body.length), body]);
@@ -19,20 +20,20 @@ export const explicit = (number: number, inner: Uint8Array): Buffer => tlv(0xa0 
 /** Replaces a primitive's tag with `[number] IMPLICIT`. */
 export const implicit = (number: number, content: Uint8Array): Buffer => tlv(0x80 + number, content);
 
-/** A non-negative integer from its big-endian bytes. */
+/** Encodes a non-negative integer from its big-endian bytes. */
 export function integer(bytes: Uint8Array): Buffer {
   const start = bytes.findIndex((byte) => byte !== 0);
   const trimmed = start === -1 ? Buffer.from([0]) : bytes.subarray(start);
   return (trimmed[0] ?? 0) >= 0x80 ? tlv(0x02, Buffer.from([0]), trimmed) : tlv(0x02, trimmed);
 }
 
-/** An object identifier in dotted form. */
+/** Encodes an object identifier such as `2.5.4.3`. */
 export function objectIdentifier(dotted: string): Buffer {
   const [first = 0, second = 0, ...rest] = dotted.split(".").map(Number);
   return tlv(0x06, Buffer.from([first * 40 + second, ...rest.flatMap(base128)]));
 }
 
-/** UTCTime until 2049 and GeneralizedTime from 2050 (RFC 5280 4.1.2.5). */
+/** Encodes a date as UTCTime until 2049, and as GeneralizedTime from 2050 (RFC 5280 4.1.2.5). */
 export function time(date: Date): Buffer {
   const digits = `${date.toISOString().replace(/[-:T]|\.\d+/g, "")}`;
   return date.getUTCFullYear() < 2050 ? tlv(0x17, Buffer.from(digits.slice(2))) : tlv(0x18, Buffer.from(digits));

@@ -1,4 +1,4 @@
-/** Errors that a person can fix. Any other error is a bug, and its text never leaves the log. */
+/** Errors that a user can fix. Any other error is a bug, and its text appears only in the log. */
 
 /** `line` and `column` start at 1. */
 export interface SourceLocation {
@@ -88,9 +88,9 @@ export type ErrorCode =
   | "already_decided"
   | "workflow_outdated";
 
-/** What is wrong, and what a person can do about it. Every type that has a message for people extends it. */
+/** A problem and how to fix it. Every type with a user-facing message extends this interface. */
 export interface Problem {
-  /** What has failed, then why, without a full stop. */
+  /** What failed and why, without a final period. */
   readonly message: string;
   /** The next step, as a sentence. */
   readonly hint?: string;
@@ -101,7 +101,7 @@ export interface FileProblem extends Problem {
   readonly location?: SourceLocation;
 }
 
-/** A remark that is reported instead of thrown. */
+/** A finding that is included in a report instead of being thrown. */
 export interface Note extends FileProblem {
   /** Stable reason code, snake_case. */
   readonly code: string;
@@ -111,11 +111,11 @@ export interface Note extends FileProblem {
 
 export type Product = "Talos" | "Kubernetes";
 
-/** What a report has to know about a note, besides its code. No code reads that from the message. */
+/** Structured details of a note, so that reports never have to parse its message. */
 export type NoteSubject =
   | { readonly kind: "version"; readonly product: Product; readonly to?: string }
   | { readonly kind: "foreign-installer" }
-  /** The message has keys from a node, and maybe the name of one of its documents. */
+  /** The message contains keys from a node's live config, and possibly the `name` of a document. */
   | { readonly kind: "live-setting"; readonly name?: string };
 
 export interface UserErrorOptions {
@@ -125,14 +125,14 @@ export interface UserErrorOptions {
   readonly location?: SourceLocation;
   /** Log lines of a node. Unlike the message, they can contain secrets until they are redacted. */
   readonly log?: string;
-  /** The start of the message, if it quotes no server: `Cannot cordon talos-m02`. It stays readable when the rest is redacted. */
+  /** The start of the message that quotes no server, such as `Cannot cordon talos-m02`. It survives redaction. */
   readonly lead?: string;
   /** An external service is unavailable, so the same call may succeed later. */
   readonly isOutage?: boolean;
   readonly cause?: unknown;
 }
 
-/** Reports a problem that a person can fix. The message says what failed, then why. It never contains a secret. */
+/** Reports a problem that a user can fix. The message says what failed and why, and never contains a secret. */
 export class UserError extends Error {
   override readonly name = "UserError";
   readonly code: ErrorCode;
@@ -153,7 +153,7 @@ export class UserError extends Error {
   }
 }
 
-/** How long an operation retries an unavailable service. It must survive an outage of three minutes. */
+/** How long an operation retries an unavailable service. Operations must survive a three-minute outage. */
 export const outageSeconds = 240;
 
 /** Checks whether an error only means that an external service is unavailable. */
@@ -161,7 +161,7 @@ export function isOutage(error: unknown): error is UserError & { readonly isOuta
   return error instanceof UserError && error.isOutage;
 }
 
-/** The reason of an abort signal after an exception that no code has caught. That exception is its `cause`. */
+/** The abort reason after an uncaught exception, which is stored in `cause`. */
 export class UnhandledError extends Error {}
 
 /** Creates the error for a call that has failed. Only `why` may quote the other system. */
@@ -169,7 +169,7 @@ export function failedCall(lead: string, why: string, options: UserErrorOptions)
   return new UserError(`${lead}: ${why}`, { ...options, lead });
 }
 
-/** A store has answered, but refuses one file or no longer has it. Its other files may be readable. */
+/** A store is reachable, but one file is forbidden or missing. Other files may still be readable. */
 export class UnreadableFileError extends UserError {
   constructor({ message, code, hint }: UserError) {
     super(message, { code, hint });
@@ -190,7 +190,7 @@ export class StoreFullError extends UserError {
   }
 }
 
-/** Turns a `UserError` into undefined, as the handler of a `catch`. Any other error is thrown again. */
+/** A `catch` handler that ignores a `UserError` and rethrows any other error. */
 export function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
@@ -202,7 +202,7 @@ export function ignoreCodes(...codes: readonly ErrorCode[]): (error: unknown) =>
   };
 }
 
-/** Turns an error from Kubernetes into undefined, as the handler of a `catch`. */
+/** A `catch` handler that ignores Kubernetes errors and rethrows any other error. */
 export function ignoreKubernetesError(error: unknown): undefined {
   if (!(error instanceof UserError) || !error.code.startsWith("kubernetes_")) throw error;
 }
@@ -217,7 +217,7 @@ export function formatLocation(location: SourceLocation): string {
   return [location.file, location.line, location.column].filter((part) => part !== undefined).join(":");
 }
 
-/** For `catch`: turns the error for a missing file into undefined, and throws any other. */
+/** A `catch` handler that ignores a missing file and rethrows any other error. */
 export function ignoreMissing(error: unknown): undefined {
   if (systemErrorCode(error) !== "ENOENT") throw error;
 }

@@ -1,4 +1,4 @@
-/** The hints of errors that `init` can repair, because the settings no longer fit the files. */
+/** Hints for errors that `init` can fix, where the settings no longer match the repository's files. */
 
 export const movedFileHint = "If the Talos files have moved, run `talos-chatops init` to update the settings.";
 

@@ -1,2 +1,2 @@
-/** The label of everything that talos-chatops creates in Kubernetes for itself. `uninstall` deletes what has it. */
+/** The label on talos-chatops' own Kubernetes objects. `uninstall` deletes the objects with this label. */
 export const managedBy = { "app.kubernetes.io/managed-by": "talos-chatops" } as const;

@@ -1,12 +1,11 @@
 const maxEntries = 256;
-/** For all texts together. */
+/** The maximum combined length of the input texts in one cache. */
 const maxTotalLength = 1024 * 1024;
 
 /**
- * Caches a pure function of a text, because the nodes of a cluster share most of their text.
+ * Caches a pure function of a string, which pays off because a cluster's nodes share most of their config text.
  *
- * Callers must not change a result. The text that was unused for longest leaves first, so that hostile input can't
- * fill the memory.
+ * Callers must not mutate a result. The least recently used entries are evicted, so hostile input can't exhaust memory.
  */
 export function memoize<Result>(compute: (text: string) => Result): (text: string) => Result {
   const results = new Map<string, Result>();
@@ -31,7 +30,7 @@ interface Cache<Key, Result> {
   set(key: Key, result: Result): unknown;
 }
 
-/** Returns the cached result for a key, and computes it if there is none. With a `WeakMap`, it goes with its key. */
+/** Returns the cached result for a key, or computes and stores it. The cache can be a `Map` or a `WeakMap`. */
 export function once<Key, Result>(cache: Cache<Key, Result>, key: Key, compute: () => Result): Result {
   const result = cache.get(key) ?? compute();
   cache.set(key, result);

@@ -1,4 +1,4 @@
-/** What an error about a wrong word can offer. */
+/** Advice for an error about an unknown word. */
 export interface Suggestion {
   /** The word that was probably meant. */
   readonly nearest?: string;
@@ -23,7 +23,7 @@ export function nearestName(word: string, candidates: readonly string[]): string
   return nearest ?? candidates.find((candidate) => typed.length >= 3 && candidate.toLowerCase().startsWith(typed));
 }
 
-/** Counts insertions, deletions, replacements and swapped neighbours, up to `limit`. */
+/** Counts the insertions, deletions, substitutions and transpositions between two words, up to `limit`. */
 export function editDistance(from: string, to: string, limit: number): number {
   if (Math.abs(from.length - to.length) >= limit) return limit;
 

@@ -1,4 +1,4 @@
-/** What adapters share: TLS errors, and HTTP requests with retries, timeouts and a size limit. */
+/** Network helpers for adapters: TLS errors, and HTTP requests with retries, timeouts and a size limit. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { systemErrorCode } from "./errors.ts";
@@ -32,7 +32,7 @@ export const isRejectedCertificate = (code: string): boolean => certificateAlert
  */
 export const fixKeyLabel = (pem: string): string => pem.replaceAll("ED25519 PRIVATE KEY-----", "PRIVATE KEY-----");
 
-/** Stops waiting when the signal aborts. The work continues, because other calls may share it. */
+/** Runs `start`, but rejects as soon as the signal aborts. The work continues, because other callers may share it. */
 export async function untilAborted<Value>(start: () => Promise<Value>, signal: AbortSignal): Promise<Value> {
   signal.throwIfAborted();
 
@@ -47,7 +47,7 @@ export async function untilAborted<Value>(start: () => Promise<Value>, signal: A
   }
 }
 
-/** What a client of an image registry accepts as a manifest. */
+/** The `Accept` header for requesting a manifest from an image registry. */
 export const manifestTypes = [
   "application/vnd.oci.image.index.v1+json",
   "application/vnd.oci.image.manifest.v1+json",
@@ -60,7 +60,7 @@ export type Fetch = typeof globalThis.fetch;
 export interface RetryOptions {
   readonly signal: AbortSignal;
   readonly fetch?: Fetch;
-  /** For each attempt. */
+  /** The timeout for each attempt. */
   readonly timeoutMs: number;
   /** Default: 3. */
   readonly attempts?: number;
@@ -68,15 +68,15 @@ export interface RetryOptions {
   readonly delayMs?: number;
 }
 
-/** For large files. `fetch` itself gives up after five minutes without data. */
+/** The timeout for transferring a large file. `fetch` itself aborts after five minutes without data. */
 export const transferTimeoutMs = 3_600_000;
 
 const maxDelayMs = 5_000;
 
 /**
- * Sends an idempotent request, and retries network errors, timeouts, 429 and 5xx.
+ * Sends an idempotent request, and retries network errors, timeouts, 408, 429 and 5xx.
  *
- * It returns or throws the result of the last attempt.
+ * Returns the last attempt's response, or throws its error.
  */
 export async function fetchRetrying(url: URL | string, init: RequestInit, options: RetryOptions): Promise<Response> {
   const { attempts = 3 } = options;

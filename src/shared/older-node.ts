@@ -1,4 +1,4 @@
-/** Adds what the CLI and the bot use from Node.js 24 to Node.js 20 and 22. */
+/** Polyfills for Node.js 20 and 22, covering the Node.js 24 features that the CLI and the bot use. */
 import { X509Certificate } from "node:crypto";
 import { setMaxListeners } from "node:events";
 
@@ -16,7 +16,7 @@ export function supportOlderNode(): void {
   }
 
   keepCombinedSignals();
-  // Every call in flight listens to one abort signal. Node.js 24 has no limit for that, but these warn above ten.
+  // All calls in flight listen to the same abort signal. Before version 24, Node.js warns above ten listeners.
   setMaxListeners(0);
   hideExperimentalWarnings();
 }
@@ -49,7 +49,7 @@ function withResolvers(): object {
 /**
  * Keeps the sources of a combined signal alive until it aborts.
  *
- * These versions garbage-collect the sources of `AbortSignal.any()`. A timeout or Ctrl-C would then never arrive.
+ * Node.js 20 and 22 garbage-collect the sources of `AbortSignal.any()`, so a timeout or Ctrl-C could be lost.
  */
 function keepCombinedSignals(): void {
   const any = AbortSignal.any.bind(AbortSignal);

@@ -1,24 +1,24 @@
-/** What our issues look like. The workflow of commands repeats the marker's start. */
+/** Identifies the GitHub issues that talos-chatops opens. The command workflow contains a copy of `markerStart`. */
 
-/** Helps people to find our issues. Nothing else reads it, because many repositories delete unlisted labels each night. */
+/** The label that helps users find our issues. No code relies on it, because many repositories prune labels nightly. */
 export const issueLabel = "talos-chatops";
 
 const markerStart = "<!-- talos-chatops issue ";
 
-/** Returns the hidden first line by which we find an issue again. */
+/** Returns the HTML comment that identifies one of our issues. It must be the first line of the body. */
 export function issueMarker(key: string): string {
   return `${markerStart}${encodeURIComponent(key)} -->`;
 }
 
-/** Checks whether an `author_association` shows access to the repository. It hides the private members of an organization. */
+/** Checks whether an `author_association` implies repository access. Private organization members aren't detected. */
 export function isAssociated(association: unknown): boolean {
   return association === "OWNER" || association === "MEMBER" || association === "COLLABORATOR";
 }
 
 /**
- * Checks whether the issue in an event takes commands. That grants nothing, because each command needs permission.
+ * Checks whether an event's issue is one of ours, and so accepts commands. Each command still needs permission.
  *
- * Anyone can copy the marker. But a stranger can neither open an issue as an App, nor edit one that an App has opened.
+ * Anyone can copy the marker, so the author is checked too. Outsiders can't open or edit an issue as an App.
  */
 export function takesCommands({ body, user, author_association }: Readonly<Record<string, unknown>>): boolean {
   const hasMarker = typeof body === "string" && body.startsWith(markerStart);

@@ -10,9 +10,9 @@ export function visibleText(text: string): string {
 const hidden = /[\p{Cf}\u2028\u2029\u115f\u1160\u3164\uffa0]|(?![\n\t])\p{Cc}/gu;
 
 /**
- * Disables workflow commands. The runner reads `::name::value` at the start of a line and `##[name]` anywhere.
- * After wrapping, any word can start a line.
+ * Escapes text for a GitHub Actions log, so that it can't inject workflow commands.
  *
+ * The runner reads `##[name]` anywhere, and `::name::value` at the start of a line, where wrapping can put any word.
  * @see https://docs.github.com/actions/reference/workflow-commands-for-github-actions
  */
 export function logText(text: string): string {
@@ -37,12 +37,12 @@ export function plural(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** Returns the first `max` items. If only one would be left, it returns all, because "and 1 more" saves nothing. */
+/** Returns the first `max` items, or all items if only one would be omitted, because "and 1 more" saves no space. */
 export function firstFew<Item>(items: readonly Item[], max: number): readonly Item[] {
   return items.length > max + 1 ? items.slice(0, max) : items;
 }
 
-/** Keeps the first lines, and counts the rest in a last one. */
+/** Keeps the first lines, and replaces the rest with a line such as `and 3 more`. */
 export function shortLines(lines: readonly string[], max: number): readonly string[] {
   const shown = firstFew(lines, max);
   return shown.length < lines.length ? [...shown, `and ${lines.length - shown.length} more`] : lines;
@@ -54,7 +54,7 @@ export function shortList(items: readonly string[], max: number, separator = ", 
   return shown.join(separator) + (shown.length < items.length ? ` and ${items.length - shown.length} more` : "");
 }
 
-/** Spells a node's role for people. */
+/** Formats a node's role for display. */
 export function roleText(role = ""): string {
   return role === "controlplane" ? "control plane" : role;
 }
@@ -74,7 +74,7 @@ function both(greater: number, unit: string, rest: number, restUnit: string): st
   return rest === 0 ? `${greater} ${unit}` : `${greater} ${unit} ${rest} ${restUnit}`;
 }
 
-/** The part of a long line that is shown. It fits on a phone. */
+/** How many characters `underlineWord` shows before the word and in total, so that the line fits on a phone. */
 const around = { before: 40, total: 100 };
 
 /** Returns the line, with `^^^^` below one word. Needs a monospace font. */
@@ -102,7 +102,7 @@ export function bytesText(bytes: number): string {
   return `${power === 0 ? amount : amount.toFixed(1)} ${units[power]}`;
 }
 
-/** Makes one line of at most this many characters. */
+/** Escapes invisible characters, joins the lines, and truncates the result to `maxLength` characters. */
 export function shorten(text: string, maxLength: number): string {
   const line = singleLine(visibleText(text));
   return line.length <= maxLength ? line : `${line.slice(0, maxLength - 1).toWellFormed()}…`;

@@ -1,7 +1,7 @@
 import packageJson from "../../package.json" with { type: "json" };
 
-/** `owner/talos-chatops` on GitHub. `npm run release:prepare` changes it. */
+/** This project's GitHub repository, as `owner/talos-chatops`. `npm run release:prepare` sets the owner. */
 export const publisher = new URL(packageJson.repository.url).pathname.replace(/^\/|\.git$/g, "");
 
-/** Stands for the owner until the project has one. Nothing may be downloaded from an account of that name. */
+/** The placeholder for the owner until the project has one. Never download from an account with this name. */
 export const ownerPlaceholder = "OWNER";

@@ -1,4 +1,4 @@
-/** When the talosconfig's certificate is due for renewal, and how. `health`, `doctor` and the nightly run all say the same. */
+/** The renewal rule and advice for the talosconfig's certificate, shared by `health`, `doctor` and the nightly run. */
 
 export const renewCommand = "talos-chatops renew";
 

@@ -1,4 +1,4 @@
-/** Exit codes don't tell an outage from a definite failure, but most programs print the network error or the HTTP status. */
+/** The network errors and HTTP statuses that programs print during an outage. Exit codes don't identify outages. */
 const outagePatterns = [
   /connection (refused|reset)|no route to host|unreachable|(unexpected|:) EOF/i,
   /no such host|server misbehaving|could not resolve host|name resolution/i,

@@ -16,9 +16,9 @@ export function storedObject<Shape extends z.core.$ZodShape>(shape: Shape): z.Zo
 }
 
 /**
- * Describes a name from a list that grows with new versions, such as a step.
+ * Returns the schema for an enum that later versions may extend, such as the step names.
  *
- * We write only a `Name`, but accept any text, so that one new name doesn't make the whole record unreadable.
+ * We write only a `Name`, but accept any string, so that one new name doesn't make the whole record unreadable.
  */
 export function growingName<Name extends string>(): z.ZodMiniType<Name> {
   return z.custom<Name>((value) => typeof value === "string");

@@ -1,6 +1,6 @@
 /** GitHub's rules for a workflow that calls another: https://docs.github.com/actions/reference/workflows-and-actions/reusing-workflow-configurations */
 
-/** `{ contents: "read" }` */
+/** A workflow's token permissions, such as `{ contents: "read" }`. */
 export type Permissions = Readonly<Record<string, string>>;
 
 /** A job that runs another workflow of the same repository. */
@@ -23,10 +23,10 @@ export function widest(all: readonly Permissions[]): Permissions {
 }
 
 /**
- * Explains each call that GitHub would refuse.
+ * Returns a message for each workflow call that GitHub would reject.
  *
- * For example, the owner adds a job with `packages: read` to the called workflow. GitHub then starts no job of the
- * caller, even if the new job would be skipped. So no job is there to report the failure.
+ * For example, a user adds a job with `packages: read` to the called workflow. GitHub then starts none of the caller's
+ * jobs, even if the new job would be skipped, so no job can report the failure.
  */
 export function listBrokenCalls(workflows: readonly Workflow[]): readonly string[] {
   return workflows.flatMap(({ path, call }) => {

@@ -1,11 +1,11 @@
 /**
  * The version of the workflows that `setup` writes.
  *
- * Renovate and Dependabot move the action's pin, but leave the jobs as they are.
- * So raise this number whenever the action needs another job, trigger, permission or input than before.
- * The action must still work with the number before it: copy those workflows to test/fixtures/previous-workflows.
+ * Increment this number whenever the action needs a different job, trigger, permission or input, because Renovate and
+ * Dependabot update only the action's pin. The action must still work with the previous version, so copy those
+ * workflows to test/fixtures/previous-workflows.
  */
 export const workflowVersion = 5;
 
-/** The variable under a workflow's `env` that holds its version. Without it, the owner maintains the workflow. */
+/** The `env` variable that holds a workflow's version. A workflow without this variable is maintained manually. */
 export const versionVariable = "TALOS_CHATOPS_WORKFLOW_VERSION";

@@ -1,21 +1,23 @@
 /**
- * What we know of each minor release of Talos. Other files ask `hasFeature`, and never compare a version with a number.
- * Only the release notes and the tables in `fields/` have versions too. CONTRIBUTING.md says how to add a release.
+ * The features and compatibility of each Talos minor release. CONTRIBUTING.md explains how to add a release.
+ *
+ * Other code calls `hasFeature` instead of comparing version numbers. The only exceptions are the release notes and the
+ * tables in `fields/`.
  */
 import { atLeast, parseTalosVersion, releaseOf } from "./images/talos-version.ts";
 
 interface Release<Name extends string = Feature> extends FeatureRow<Name> {
-  /** The minor versions of Kubernetes that it supports. Source: `compatibility/` in Talos' machinery. */
+  /** The supported Kubernetes minor versions. See Talos v1.14.0-rc.1, pkg/machinery/compatibility/. */
   readonly kubernetes: { readonly oldest: number; readonly newest: number };
   /**
-   * One entry for each patch release that our tables cover, from .0 on: the patch number of its default Kubernetes.
-   * The minor version of that default is `kubernetes.newest`. Source: `DefaultKubernetesVersion` at each tag.
-   * An entry is undefined if we couldn't read that default.
+   * The patch number of the default Kubernetes version, indexed by Talos patch number. The minor version is
+   * `kubernetes.newest`. Every known Talos patch release has an entry, which is undefined if we couldn't read it.
+   * Source: `DefaultKubernetesVersion` in pkg/machinery/constants/constants.go at each tag.
    */
   readonly defaultPatches: readonly (number | undefined)[];
-  /** The minor version of its default etcd 3. Source: `DefaultEtcdVersion`. */
+  /** The default etcd minor version: 6 means 3.6. Source: `DefaultEtcdVersion` in the same file. */
   readonly etcd: number;
-  /** The oldest minor version of Talos that its installer upgrades. Source: `MinimumHostUpgradeVersion`. */
+  /** The oldest minor version that the installer upgrades: `MinimumHostUpgradeVersion` in pkg/machinery/compatibility/. */
   readonly upgradesFrom: number;
   /** The first patch release whose own source we haven't compared with `fields/`. */
   readonly unreadFrom?: number;
@@ -23,11 +25,14 @@ interface Release<Name extends string = Feature> extends FeatureRow<Name> {
 
 interface FeatureRow<Name extends string = Feature> {
   readonly minor: number;
-  /** What starts with this release, by patch number. A backported feature is in the row of each release that got it. */
+  /** The features that this release introduces, by patch number. A backport is listed in each release that got it. */
   readonly features: Readonly<Record<number, readonly Name[]>>;
 }
 
-/** We don't operate these releases. But a repository can keep the form of config that they generated. */
+/**
+ * Releases that we can't manage, but that a repository can still pin as the version contract of a generated config.
+ * See Talos v1.13.9, pkg/machinery/config/contract.go.
+ */
 const earlierForms = [
   {
     minor: 4,
@@ -42,7 +47,7 @@ const earlierForms = [
     minor: 5,
     features: {
       0: [
-        /** A generated config turns on `diskQuotaSupport`. */
+        /** A generated config enables `diskQuotaSupport`. */
         "generates-disk-quota",
       ],
     },
@@ -51,7 +56,7 @@ const earlierForms = [
     minor: 6,
     features: {
       0: [
-        /** A generated config turns on KubePrism. */
+        /** A generated config enables KubePrism. */
         "generates-kube-prism",
       ],
     },
@@ -60,7 +65,7 @@ const earlierForms = [
     minor: 7,
     features: {
       0: [
-        /** A generated config turns on the host's DNS cache. */
+        /** A generated config enables the host's DNS cache. */
         "generates-host-dns",
       ],
     },
@@ -71,7 +76,7 @@ const earlierForms = [
       0: [
         /** A generated config forwards the cluster's DNS to the host. */
         "generates-dns-forwarding",
-        /** A generated config keeps external load balancers away from a control plane node, by a label. */
+        /** A generated config labels control plane nodes as excluded from external load balancers. */
         "generates-load-balancer-label",
       ],
     },
@@ -170,7 +175,7 @@ const table = [
         "link-alias-patterns",
         /** The roles `os:image:verifier` and `os:meta:writer` exist. */
         "verifier-and-meta-roles",
-        /** Talos refuses `forwardKubeDNSToHost` unless the host's DNS cache is on. */
+        /** Talos rejects `forwardKubeDNSToHost` unless the host's DNS cache is enabled. */
         "checks-host-dns",
         /** A generated config has no empty `machine.network`. */
         "generates-no-network-section",
@@ -245,7 +250,7 @@ const table = [
         "generates-health-checks",
         /** A generated config has a `WorkloadResourceConfig` with the memory that Talos reserves by default. */
         "generates-reserved-memory",
-        /** trustd's certificate has a key usage of its own. The generated config of a worker insists on it. */
+        /** trustd's certificate has its own key usage, which a generated worker config requires. */
         "trustd-key-usage",
         /** A bond can have a primary link, and Talos warns of `primaryReselect` without one. */
         "bond-primary",
@@ -269,12 +274,12 @@ type FeaturesOf<Row> = Row extends { readonly features: infer ByPatch }
 /** Something that Talos does from a certain release on. */
 export type Feature = FeaturesOf<(typeof earlierForms | typeof table)[number]>;
 
-/** The oldest release first. */
+/** The supported releases, oldest first. */
 export const releases: readonly Release[] = table;
 
 const rows: readonly FeatureRow[] = [...earlierForms, ...releases];
 
-/** The versions that bring each feature, the oldest first. */
+/** The versions that introduce each feature, oldest first. */
 const starts = Map.groupBy(
   rows.flatMap(({ minor, features }) =>
     Object.entries(features).flatMap(([patch, names]) =>
@@ -284,15 +289,15 @@ const starts = Map.groupBy(
   ({ name }) => name,
 );
 
-/** Checks whether a Talos version has a feature. A pre-release counts as its release, and an invalid version has all. */
+/** Checks whether a Talos version has a feature. A pre-release counts as its release. True for an invalid version. */
 export function hasFeature(version: string, feature: Feature): boolean {
   return atLeast(version, firstWith(feature, version));
 }
 
 /**
- * Returns the Talos version that brings a feature, such as `1.13` or `1.13.4`.
+ * Returns the Talos version that introduces a feature, such as `1.13` or `1.13.4`.
  *
- * A backported feature has several. Then `version` chooses the one of its own minor release, or else the next one.
+ * For a backported feature, prefers the minor release of `version`, then the next newer release with the feature.
  */
 export function firstWith(feature: Feature, version = ""): string {
   const minor = parseTalosVersion(version)?.minor ?? 0;
@@ -313,18 +318,18 @@ export const newestContract = `v1.${newestMinor}`;
 /** The first minor release that our tables don't cover, such as `1.16`. */
 export const firstUnknownVersion = `1.${newestMinor + 1}`;
 
-/** Returns the last patch release of a minor version that we know of, such as `v1.13.9`. Default: its first release. */
+/** Returns the last known patch release of a minor version, such as `v1.13.9`, or `.0` for an unknown minor version. */
 export function lastKnownPatch(minor: number): string {
   const count = releases.find((release) => release.minor === minor)?.defaultPatches.length ?? 1;
   return `v1.${minor}.${count - 1}`;
 }
 
-/** Checks whether a version is from a later minor release than our tables cover. An invalid version isn't. */
+/** Checks whether a version's minor release is newer than our tables. False for an invalid version. */
 export function isNewerMinor(version: string): boolean {
   return parseTalosVersion(version) !== undefined && atLeast(version, firstUnknownVersion);
 }
 
-/** Returns the release with which our tables end, if a version is newer. Also a patch release can add a field. */
+/** Returns the last release that our tables cover, if `version` is newer. Even a patch release can add fields. */
 export function knownOnlyUpTo(version: string): string | undefined {
   if (isNewerMinor(version)) return newestTalos;
 
@@ -333,7 +338,7 @@ export function knownOnlyUpTo(version: string): string | undefined {
   return last === undefined || atLeast(last, version) ? undefined : last;
 }
 
-/** Checks whether we know of a release, but may lack some of its fields. */
+/** Checks whether a version of a known minor release may have fields that are missing from `fields/`. */
 export function mayHaveMoreFields(version: string): boolean {
   const { minor, unreadFrom } = findRelease(version) ?? {};
   return unreadFrom !== undefined && atLeast(version, `1.${minor}.${unreadFrom}`);
@@ -349,7 +354,7 @@ export function kubernetesRange(version: string): Release["kubernetes"] | undefi
   return findRelease(version)?.kubernetes;
 }
 
-/** Returns the version of a Kubernetes component whose config names no image. Undefined for an unknown release. */
+/** Returns the Kubernetes version that Talos uses if the config sets no image. Undefined for an unknown release. */
 export function defaultKubernetes(version: string): string | undefined {
   const talos = parseTalosVersion(releaseOf(version));
   const release = findRelease(version);
@@ -359,7 +364,7 @@ export function defaultKubernetes(version: string): string | undefined {
   return patch === undefined ? undefined : `1.${release.kubernetes.newest}.${patch}`;
 }
 
-/** Says what we know of a release's default Kubernetes: `1.37.0`, only `1.37.x`, or `unknown`. */
+/** Formats a release's default Kubernetes version as precisely as we know it: `1.37.0`, `1.37.x` or `unknown`. */
 export function describeDefaultKubernetes(version: string): string {
   const release = findRelease(version);
   const isPreRelease = parseTalosVersion(releaseOf(version))?.suffix !== "";
@@ -367,13 +372,13 @@ export function describeDefaultKubernetes(version: string): string {
   return defaultKubernetes(version) ?? `1.${release.kubernetes.newest}.x`;
 }
 
-/** Returns the minor version of a Talos' default etcd 3. A version outside the table gets that of the nearest row. */
+/** Returns the default etcd minor version, such as 6 for 3.6. An unlisted Talos version uses the nearest row. */
 export function defaultEtcd(version: string): number {
   const { etcd } = releases.findLast(({ minor }) => atLeast(version, `1.${minor}`)) ?? table[0];
   return etcd;
 }
 
-/** Returns the oldest minor version of Talos that an installer upgrades. Outside the table, that is two before its own. */
+/** Returns the oldest Talos minor version that an installer can upgrade. Assumes `minor - 2` for unlisted releases. */
 export function oldestUpgradable(minor: number): number {
   return releases.find((release) => release.minor === minor)?.upgradesFrom ?? minor - 2;
 }

@@ -28,7 +28,7 @@ export async function createApprovalId(plan: OfferedPlan, connector: Connector):
   return approvalIdPrefix(planCommentId) + createHmac("sha256", key).update(message).digest("hex").slice(0, 24);
 }
 
-/** Returns how the approval ID of the plan in this comment begins. */
+/** Returns the first 8 digits of the approval ID, which identify the plan's comment. */
 export function approvalIdPrefix(planCommentId: number): string {
   return createHash("sha256").update(String(planCommentId)).digest("hex").slice(0, 8);
 }

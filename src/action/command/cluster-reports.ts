@@ -1,6 +1,8 @@
 /**
- * Gets the reports that `after` needs. A job makes them itself, or takes them from the outputs of an earlier job.
- * Only the run's own workflow can set those, and that comes from the default branch.
+ * Provides the reports for the `after` setting, which delays a cluster's sync until earlier clusters have the commit.
+ *
+ * A job either creates a report or takes it from an earlier job's outputs. Those outputs are trusted, because only the
+ * run's own workflow can set them, and the workflow comes from the default branch.
  */
 import { type Cluster, clustersAfter, type Settings } from "../../desired/cluster/cluster.ts";
 import { findPush, seemsOpen } from "../../operations/on-merge/find-push.ts";
@@ -18,15 +20,15 @@ export interface BranchHead {
 
 type Access = Pick<Job, "connector" | "publisher" | "repository">;
 
-/** Answers from the reports of another job. */
+/** Creates a `ReadReport` that looks up the reports from another job. */
 export function givenReports(reports: readonly FleetReport[] = []): ReadReport {
   return async (name) => reports.find(({ cluster }) => cluster === name);
 }
 
 /**
- * Answers by looking at the clusters, with this job's credentials. The nodes of each are asked at most once.
+ * Creates a `ReadReport` that inspects the clusters in `own`. Reports are cached unless the cluster is still soaking.
  *
- * @param others answers for the clusters that aren't in `own`
+ * @param others provides the reports for all other clusters
  */
 export function openReports(own: readonly Cluster[], sha: string, job: Access, others = givenReports()): ReadReport {
   const known = new Map<string, FleetReport>();
@@ -41,7 +43,7 @@ export function openReports(own: readonly Cluster[], sha: string, job: Access, o
   return readReport;
 }
 
-/** A cluster that can't be checked holds the others. */
+/** Inspects a cluster. If that fails with a `UserError`, the report is `held`, so later clusters keep waiting. */
 async function makeReport(
   subject: Pick<OnMergeContext, "cluster" | "sha" | "readReport">,
   soakMs: number,
@@ -59,7 +61,7 @@ async function makeReport(
   }
 }
 
-/** Reports on the cluster for the jobs of the clusters after it, if one of them has a merge that waits. */
+/** Returns the cluster's report if a later cluster may have a pending merge, and undefined otherwise. */
 export async function reportForOthers(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Access) {
   const soaks: number[] = [];
   for (const later of clustersAfter(cluster, head.settings.clusters)) {
@@ -68,7 +70,11 @@ export async function reportForOthers(cluster: Cluster, head: BranchHead, readRe
   return soaks.length === 0 ? undefined : readReport(cluster.name, Math.min(...soaks));
 }
 
-/** This job can't read the other cluster's state. A forged check run only keeps a report from that cluster. */
+/**
+ * Checks whether this cluster, or any cluster after it, seems to have a pending merge.
+ *
+ * The job can't read that cluster's state, so it relies on check runs. A forged check run can only withhold a report.
+ */
 async function mayWait(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
   const history = openMergeHistory(cluster, job.repository, job.publisher);
   const branch = { cluster, history, sha: head.sha };

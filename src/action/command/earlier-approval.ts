@@ -1,8 +1,8 @@
 /**
  * Decides whether `continue` may resume an operation under the approval in its journal.
  *
- * The run that an operation has started goes on as the same job would have. A person may come days later, so
- * everything that the approval relied on is read again.
+ * A run that the operation itself started is treated like a continuation of the same job. A user may resume days later,
+ * so in that case everything that the approval relied on is read again.
  */
 
 import { readThread } from "../../adapters/github/thread.ts";
@@ -50,7 +50,7 @@ export async function verifyEarlierApproval(
   return ended ?? (isNextRun ? verifyNextRun(record, context) : verifyCommit(subject, context));
 }
 
-/** Builds the error for a run that relies on an earlier approval, which doesn't cover it. */
+/** Builds the error for a run that the earlier approval doesn't cover. */
 export function approvalEnded(reason: string): UserError {
   const hint = "Run `continue`. It requests a new approval if the remaining steps require one.";
   return new UserError(`Cannot resume under the earlier approval. ${reason}`, { code: "approval_missing", hint });
@@ -64,15 +64,15 @@ const whyNotPaused: Partial<Record<OperationState, string>> = {
 
 function whyNotResumable({ record, command }: ResumeSubject): string | undefined {
   if (stateOf(record) !== "paused") return whyNotPaused[stateOf(record)] ?? "The operation was interrupted";
-  // Its approver has agreed to lose the data of that moment.
+  // The approver only agreed to lose the data that existed at the time of the approval.
   return riskOf(command) === "destroy" ? "The command is destructive" : undefined;
 }
 
-/** Says why an approval no longer counts for any run. */
+/** Returns why the approval can't be used, regardless of who resumes. Undefined if the approval is still valid. */
 async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject, context: CommandContext) {
   const { state, command, cluster, lock } = subject;
 
-  // Only the sync workflow has the reports of those clusters.
+  // Only the sync workflow has the reports of the clusters under `after`.
   const earlier = isFromGit(approval) && cluster.after?.join(", ");
   if (earlier) return `Merges are synced to ${cluster.name} only after ${earlier}`;
 
@@ -88,25 +88,26 @@ async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject
   return invalidReason && describeInvalidReason(invalidReason, approval);
 }
 
-/** From the pause to the dispatch, with the difference between the runner's clock and GitHub's. */
+/** The longest time from a pause to the creation of the next run, including clock skew between runner and GitHub. */
 const maxDispatchMs = 180_000;
 
 export const notNextRun = "The operation didn't start this run";
 
 /**
- * Checks that GitHub created this run when the operation paused. It may have waited for a runner since then.
+ * Returns a reason to refuse, unless GitHub created this run when the operation paused, for the same pull request.
  *
- * Any writer's workflow can start such a run. At that moment, it does only what was about to happen anyway.
+ * The creation time is used because the run may have waited for a runner. Any user with write access can start such a
+ * run from a workflow, but at that moment the run only does what was about to happen anyway.
  */
 async function verifyNextRun(record: OperationRecord, { event, repository }: CommandContext) {
   const run = await readRun(repository.github, Number(repository.run.id), repository);
   const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pauseTimeOf(record) + maxDispatchMs;
-  // The run stops if its pull request is closed, so it can't choose another one.
+  // Closing the pull request stops the run, so the run must not be able to pick a different pull request.
   const hasSamePullRequest = event.pullRequest === record.approval?.pullRequest;
   return startedAtPause && hasSamePullRequest ? undefined : notNextRun;
 }
 
-/** Checks that Git still has the cluster's files as the operation applies them. */
+/** Returns a reason to refuse if the pull request was closed, or Git no longer matches the operation's commit. */
 async function verifyCommit({ record, command, cluster }: ResumeSubject, { repository, target }: CommandContext) {
   const { github, signal } = repository;
   const number = record.approval?.pullRequest;

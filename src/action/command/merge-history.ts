@@ -1,4 +1,4 @@
-/** Connects the on-merge journey to GitHub. */
+/** Connects automatic sync (`operations/on-merge/`) to GitHub. */
 
 import { listCheckRuns } from "../../adapters/github/check-run.ts";
 import { awaitDefaultBranch, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
@@ -87,7 +87,7 @@ export function openMergeHistory(
     },
     async listPushers({ headRef: branch, headSha: sha }) {
       const pushers = (await listPushers(github, { branch, sha }, { signal })) ?? [null];
-      // Any writer can push with a workflow's token.
+      // Any user with write access can push with a workflow's token, so such a pusher counts as unknown.
       return pushers.map((pusher) => (pusher && pusher.login !== actionsLogin ? pusher : undefined));
     },
     readReviewers: () => readReviewers(cluster, repository, publisher),

@@ -1,4 +1,4 @@
-/** Both phases plan an operation. They must do it in the same way, or the digests would differ. */
+/** Planning code that both phases share. They must plan in the same way, or the digests would differ. */
 
 import { recordCheckRun } from "../../adapters/github/check-run.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
@@ -33,7 +33,7 @@ export async function specOf(
     listEarlier: () => listEarlier(cluster, settingsSha, context.repository),
     otherBase,
     command,
-    // Hints repeat this text, and the id of a plan is void once a node has changed.
+    // Hints repeat this text, and a plan ID becomes invalid as soon as a node changes.
     commandText: formatCommand({ ...command, planId: undefined }),
     requester: context.event.author.login,
   };
@@ -75,7 +75,7 @@ export async function publishPlan(
   return { summary: isClean ? summary : redactionFailed, commentId };
 }
 
-/** Shows the diff of a command that has no comment in a check on its commit. */
+/** Posts a plan's diff as a check run on its commit. This is for commands that have nowhere to post a comment. */
 export async function showPlanOnCommit({ command, plan }: OperationPlanView, redactor: Redactor, publisher: Publisher) {
   const { title, summary, text } = checkRunOutput(plan, publisher.links);
   if (!plan.nodes.some(differs) || !publisher.isClean([title, summary, text], redactor)) return;

@@ -14,10 +14,10 @@ const reportSchema = z.union([
 const schema = z.object({
   /** The command's position in its event, from 1. */
   number: z.int().check(z.positive()),
-  /** In canonical form. */
+  /** The command in canonical form. */
   command: z.string().check(z.minLength(1)),
   cluster: z.string().check(z.minLength(1)),
-  /** Empty if no review is needed. */
+  /** The GitHub environment whose reviewers must approve. Empty if no review is required. */
   environment: z.string(),
   /** The cluster's own runner, if it has one. */
   runner: z.optional(z.string()),
@@ -26,15 +26,15 @@ const schema = z.object({
   digest: z.string().check(z.regex(/^[0-9a-f]{64}$/)),
   /** The id of the push or merge whose sync waits for a review. */
   push: z.optional(z.int()),
-  /** For `continue`: it relies on the approval in the journal, which the operate job verifies again. */
+  /** `continue` relies on the approval in the journal, which the operate job verifies again. */
   keepsApproval: z.optional(z.boolean()),
-  /** From the clusters under `after`. The operate job may be unable to reach them. */
+  /** The reports of the clusters under `after`, which the operate job may be unable to reach. */
   reports: z.optional(z.array(reportSchema)),
   /** The comment or label that requested the operation. `planCommentId` is set after an approval by comment. */
   request: z.optional(z.object({ id: z.string(), pullRequest: z.int(), planCommentId: z.optional(z.int()) })),
-  /** Whom the job `close` tells if the operation's runner is lost. It adds the reviewers. */
+  /** Who the job `close` notifies, in addition to the reviewers, if the operate job ends without a result. */
   audience: z.optional(z.object({ pullRequest: z.optional(z.int()), people: z.readonly(z.array(z.string())) })),
-  /** Lets a refusal name what changed. Omitted if the output would be too long. */
+  /** The digest's parts, so that a refusal can say what changed. Omitted if the output would be too long. */
   parts: z.optional(z.record(z.string(), z.string())),
 });
 
@@ -46,7 +46,7 @@ export function requestOf({ id, pullRequest, approval }: CommandEvent): PlannedO
   return { id, pullRequest, planCommentId: approval?.planCommentId };
 }
 
-/** Escaping makes it six times as long, and a job's outputs may have 1 MB in UTF-16. */
+/** The size above which `parts` is omitted. Escaping multiplies it by 6, and job outputs are limited to 1 MB of UTF-16. */
 const maxJsonLength = 60_000;
 
 /**
@@ -62,7 +62,7 @@ export function encodeOperations(operations: readonly PlannedOperation[]): strin
   return escapeAll(json);
 }
 
-/** Encodes the output `report` in the same way. */
+/** Encodes the output `report`, with the same escaping as `encodeOperations`. */
 export function encodeReport(report: FleetReport): string {
   return escapeAll(JSON.stringify(report));
 }

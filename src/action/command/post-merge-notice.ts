@@ -1,4 +1,7 @@
-/** Posts the notice of a sync: in the commit's check, and on the merged pull request. A push that needs a person gets it on the dashboard. */
+/**
+ * Posts the status of an automatic sync in the commit's check and on the merged pull request. A direct push has no pull
+ * request, so its notice goes to the dashboard, and only if action is required.
+ */
 
 import { findDashboard, openDashboard } from "../../adapters/github/dashboard-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
@@ -37,19 +40,19 @@ interface Post {
   readonly to: Recipient;
   readonly notice: MergeNotice;
   readonly plan: OperationPlan | undefined;
-  /** The run gets a job that waits for the reviewers if the sync has to ask. */
+  /** If the sync requires approval, this run can start a job that waits for the environment's reviewers. */
   readonly offersReview: boolean;
 }
 
 /**
- * Tells people about the sync of a push or a merge.
+ * Posts a notice about the sync of a push or a merge, and sends a notification if action is newly required.
  *
- * @throws UserError if a call for approval wasn't posted, so that the next run tries again
+ * @throws UserError if a request for approval wasn't posted, so that the next run tries again
  */
 export async function postMergeNotice(post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
   const { cluster, to, notice, plan } = post;
   const { kind } = notice;
-  // The job that has executed the sync has reported these.
+  // The job that executed the sync has already reported these outcomes.
   if (kind === "succeeded" || kind === "failed") return;
   const context = await describeContext(post, repository, publisher);
   const isRepeat = await showOnCommit(post, context, publisher);
@@ -69,7 +72,8 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   if (isNews) await publisher.notify(call, [cluster]);
   if (call) publisher.called.add(cluster.name);
 
-  // A failed sync must get its outcome in any case, or it would be retried. Without Issues, no later run could do better.
+  // Throw only for an approval request: a failed sync must get its outcome, or it would be retried. If Issues are
+  // disabled, a later run couldn't post either.
   const problem = publisher.problems.slice(earlierProblems).findLast(({ code }) => code !== "issues_disabled");
   if (kind === "asked" && problem) throw problem;
 }
@@ -92,7 +96,7 @@ async function describeContext(
   };
 }
 
-/** Shows why a sync hasn't started. The other notices come with an outcome. Returns true if the check has said so before. */
+/** Shows in the commit's check why a sync hasn't started. Returns true if the check already showed that state. */
 async function showOnCommit({ cluster, to, notice }: Post, context: MergeNoticeContext, { links, post }: Publisher) {
   const sha = to.pull?.headSha ?? to.sha;
   if (sha === undefined || !["blocked", "waiting", "held"].includes(notice.kind)) return false;
@@ -122,7 +126,7 @@ async function writeNotice(
   await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
 }
 
-/** Finds where to tell of a push. Without a dashboard, that is an issue, which the next success closes. */
+/** Finds or opens the issue for a direct push's notice: the dashboard, or else an issue that the next success closes. */
 async function openThread(cluster: Cluster, repository: JobRepository, publisher: Publisher): Promise<number> {
   const { github } = repository;
   if (cluster.dashboard) return (await openDashboard(github, dashboardOf(cluster, {}, publisher), repository)).number;

@@ -1,4 +1,4 @@
-/** Reads what is on its way to the nodes, with no more than the talosconfig. */
+/** Reads a cluster's pending operation and pending push. The only cluster credential needed is the talosconfig. */
 
 import { syncsAll } from "../../chatops/command-table.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
@@ -21,7 +21,7 @@ import { ignoreUserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { openMergeHistory } from "./merge-history.ts";
 
-/** Reads the lock and the latest push. What can't be read is left out, so it explains no drift. */
+/** Reads the lock and the latest push. Unreadable parts are omitted, so they can't be used to explain drift. */
 export async function readSyncState(cluster: Cluster, sha: string, job: Job): Promise<SyncState> {
   const { connector, publisher, repository } = job;
   const { signal } = repository;
@@ -37,7 +37,7 @@ export async function readSyncState(cluster: Cluster, sha: string, job: Job): Pr
   }
 }
 
-/** As `readSyncState`, for a cluster that is open. `now` is in Unix milliseconds. */
+/** Reads the same state as `readSyncState` from a cluster that is already open. `now` is in Unix milliseconds. */
 export async function readBranchState(branch: StoredBranch, now: number): Promise<SyncState> {
   const lock = await branch.lock.read(branch).catch(ignoreUserError);
   const pushes = lock && (await readPushes(branch).catch(ignoreUserError));
@@ -48,7 +48,10 @@ export async function readBranchState(branch: StoredBranch, now: number): Promis
   return { lock, applied, push: await readPush(branch, { ...pushes, lock, now }).catch(ignoreUserError) };
 }
 
-/** Without `onMerge: sync`, an abort is about one commit, and the next one needs a person anyway. */
+/**
+ * Checks whether an abort is still in effect. With `onMerge: sync`, that means automatic sync is suspended. Otherwise,
+ * an abort only covers one commit, because the next commit requires a manual step anyway.
+ */
 function hasAbort({ cluster, sha }: StoredBranch, lock: LockState, { stored, recent: [push] }: Pushes): boolean {
   if (cluster.onMerge === "sync") return suspendedSince(stored?.applied, lock.abortedAt) !== undefined;
 
@@ -60,6 +63,7 @@ function hasAbort({ cluster, sha }: StoredBranch, lock: LockState, { stored, rec
   return appliesHead && isStopped(record) && isAborted(record.startedAt, lock.abortedAt);
 }
 
+/** Returns the latest push and its state, if its sync is waiting, is blocked, requires approval or has failed. */
 async function readPush(
   { cluster, history }: StoredBranch,
   { open, recent: [push], stored, lock, now }: Pushes & { readonly lock: LockState; readonly now: number },
@@ -68,14 +72,14 @@ async function readPush(
 
   const subject = { name: nameOf(push), sha: checkedSha(push) };
   const record = journalOf(lock);
-  // GitHub deletes old checks. The journal that this push has overtaken would then seem to go on.
+  // GitHub deletes old checks. Without this fallback, the operation that the push superseded would look resumable.
   const wasRefused = record !== undefined && stored?.handled?.refusedAt === push.at;
   const shown = (await history.readShown(push)) ?? (wasRefused ? { state: "asked", at: push.at } : undefined);
   if (shown && record && isAnswer(record, shown.at)) return undefined;
   if (shown?.state === "asked") return { ...subject, state: "asks" };
   if (shown?.state === "failed") return { ...subject, state: "failed" };
 
-  // Once its operation has begun, the journal knows better.
+  // Once the push's operation has started, the journal has the more accurate state.
   if (open === undefined || isFor(record?.approval, push)) return undefined;
   if (shown?.state === "blocked") return { ...subject, state: "blocked" };
 
@@ -83,7 +87,7 @@ async function readPush(
   return cluster.onMerge === "sync" && now <= expiresAt ? { ...subject, state: "waits" } : undefined;
 }
 
-/** Checks whether a sync of all nodes was approved after a push's check, as `continue` is after a failed night. */
+/** Checks whether a sync of all nodes was approved after the push's check was posted, such as by a later `continue`. */
 function isAnswer(record: OperationRecord, shownAt: number): boolean {
   return (record.approval?.at ?? 0) > shownAt && syncsAll(recordedCommand(record));
 }

@@ -1,4 +1,4 @@
-/** A command applies a whole commit. If that lacks changes of the default branch, it would undo them. */
+/** Detects commits that are behind the default branch. Applying such a commit would undo the newer changes. */
 
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import { listFileIds } from "../../adapters/github/repository-files.ts";
@@ -79,7 +79,7 @@ async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, r
 /**
  * Lists the paths that a cluster's configs come from.
  *
- * Templates can read files outside the watched folders, so it renders them too.
+ * Templates can read files outside the watched folders, so the configs are rendered to record which files they read.
  */
 async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: JobRepository) {
   const used = new Map<string, string | undefined>();

@@ -49,9 +49,8 @@ export async function showApproval(subject: StatusSubject, publisher: Publisher)
 }
 
 /**
- * Shows on its pull request that a waiting operation was aborted or replaced.
+ * Updates the comment of a waiting operation that was aborted or replaced, so that it no longer promises to resume.
  *
- * The comment of an operation that was waiting must stop saying that it will be resumed.
  * `state` and `text` are Markdown.
  */
 export async function showDiscarded(

@@ -1,4 +1,4 @@
-/** The check that shows on a commit what became of it on the nodes. GitHub shows only the newest check of a name. */
+/** The check run that shows whether a commit was synced to the nodes. GitHub shows only the newest check of a name. */
 
 import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
@@ -9,10 +9,10 @@ import type { Abortable } from "../../health/probes.ts";
 import { checkedSha, type MergeOutcome } from "../../operations/on-merge/merge-ports.ts";
 import type { Push } from "../../operations/state/merge-schema.ts";
 
-/** Names the cluster's check. */
+/** Returns the name of the cluster's sync check. */
 export const syncCheckOf = ({ name }: Pick<Cluster, "name">): string => `talos sync / ${name}`;
 
-/** Names the check of an operation without a comment. The success of some nodes must not hide a failed sync of all. */
+/** Returns the check name for an operation. A partial sync has its own name, so it can't hide a failed full sync. */
 export function operationCheckOf(command: OperationCommand, cluster: string): string {
   const isPartial = command.name === "sync" && !syncsAll(command);
   return `talos ${isPartial ? "sync of some nodes" : command.name} / ${cluster}`;
@@ -31,7 +31,7 @@ const outcomes = {
   outage: { conclusion: "neutral", title: "The Kubernetes API was down, so the soak time for later clusters restarts" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
-/** These are for people. No sync depends on them. */
+/** Informational states. Unlike outcomes, they never affect a sync. */
 const remarks = {
   blocked: { conclusion: "neutral", title: "The sync is blocked" },
   delayed: { conclusion: "neutral", title: "The sync is waiting" },
@@ -70,7 +70,7 @@ export async function showRemark(github: GitHub, check: SyncCheck<keyof typeof r
   return true;
 }
 
-/** Reads the state that a push's check shows. Any writer can add a check, so use it only for what people are told. */
+/** Reads the state of a push's check. Anyone with write access can forge a check, so use this only for display. */
 export async function readShownState(github: GitHub, cluster: Cluster, push: Push, abortable: Abortable) {
   const checks = await listCheckRuns(github, { name: syncCheckOf(cluster), sha: checkedSha(push) }, abortable);
   const shown = checks.find(({ at, externalId }) => at >= push.at && externalId !== "outage");

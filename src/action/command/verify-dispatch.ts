@@ -10,7 +10,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { verifyRun } from "./verify-command.ts";
 
-/** The bot needs time for its own API calls after it has checked the request's age. */
+/** The longest time from a request to its run: the bot's age limit, plus time for the bot's own API calls. */
 const maxDispatchDelayMs = maxRequestAgeMs + 5 * 60_000;
 
 /**
@@ -40,7 +40,7 @@ export async function verifyDispatch(request: UserRequest, repository: JobReposi
 export async function findEarlierRun(request: UserRequest, run: WorkflowRun, repository: JobRepository) {
   const { github } = repository;
   const workflow = await requireBotWorkflow(repository);
-  // Otherwise a later run couldn't find this one.
+  // Later runs find this run by the request ID in its title.
   if (!handlesRequest(run, request)) {
     throw unverified(
       "the run's title doesn't contain the request ID",

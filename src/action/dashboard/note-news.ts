@@ -1,4 +1,4 @@
-/** Notes what only some jobs know, for the dashboard's update at the job's end. */
+/** Collects dashboard sections that only some jobs can produce. They are published at the end of the job. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
@@ -16,12 +16,12 @@ import { describeError } from "../job/outputs.ts";
 
 type Noting = Pick<Job, "publisher">;
 
-/** Notes a live diff of all nodes with the default branch. */
+/** Records the result of a live diff between all nodes and the default branch. */
 export function noteDiff(cluster: Cluster, comparison: GitComparison, job: Noting): void {
   note(cluster, { git: composeGit(comparison, sectionContext(cluster, job)) }, job);
 }
 
-/** Notes why there is no such diff. */
+/** Records why the live diff failed. */
 export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): void {
   const { redactor } = job.publisher;
   const reason = redactor.text(describeError(error, redactor).message);
@@ -32,7 +32,7 @@ export function noteFailedDiff(cluster: Cluster, error: unknown, job: Noting): v
   );
 }
 
-/** Notes the silent nodes that need no further alarm. */
+/** Records which unreachable nodes users were already notified about, to avoid a second notification. */
 export function noteTold(cluster: Cluster, nodes: readonly string[], job: Noting): void {
   note(cluster, { told: composeTold(nodes) }, job);
 }

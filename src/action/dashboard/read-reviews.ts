@@ -5,9 +5,9 @@ import type { Job } from "../job/open-job.ts";
 import { sectionContext } from "./note-news.ts";
 
 /**
- * Writes which operations wait for a reviewer of the cluster's environment. Their jobs are named after their commands.
+ * Renders the dashboard section for operations that await a deployment review. Each job is named after its command.
  *
- * @returns an empty text if none waits, and undefined if this job may not read that
+ * @returns an empty string if nothing is waiting, or undefined if this job isn't allowed to list the waiting jobs
  */
 export async function readReviews(cluster: Cluster, branch: string, job: Job): Promise<string | undefined> {
   const { publisher, repository } = job;
@@ -17,7 +17,7 @@ export async function readReviews(cluster: Cluster, branch: string, job: Job): P
   const waiting = await listWaitingJobs(repository.github, { branch, environment }, repository);
   if (waiting === undefined) return undefined;
 
-  // The operations that this job has planned begin to wait only when it has ended.
+  // Add the operations that this job planned, because their jobs only start waiting after this job ends.
   const own = publisher.planned
     .filter((operation) => operation.cluster === cluster.name && operation.environment !== "")
     .map(({ command }) => ({ name: command, runUrl: publisher.links.runUrl }));

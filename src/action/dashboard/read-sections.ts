@@ -1,4 +1,4 @@
-/** Reads what the dashboard shows of a cluster with no more than its talosconfig. */
+/** Reads the dashboard sections that require no cluster credential other than the talosconfig. */
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { openInspectAccess, readClientCertificate } from "../../open-cluster.ts";

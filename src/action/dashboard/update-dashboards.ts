@@ -1,4 +1,4 @@
-/** Every job that has opened a cluster updates its dashboard. That never fails the job. */
+/** Updates each cluster's dashboard issue. A failed update never fails the job. */
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
@@ -16,7 +16,7 @@ import { readSections } from "./read-sections.ts";
 
 type Branch = { readonly name: string; readonly sha: string };
 
-/** Reads the clusters that the job has opened once more, as the default branch describes them. */
+/** Refreshes the dashboard of each cluster that the job has opened, using the default branch's settings. */
 export function updateDashboards(job: Job): Promise<void> {
   return update([...job.connector.opened], job, async (cluster, { name, sha }) => ({
     ...job.publisher.news.get(cluster.name),
@@ -25,7 +25,7 @@ export function updateDashboards(job: Job): Promise<void> {
   }));
 }
 
-/** Updates only what waits for a reviewer, for a job that can't reach the cluster. */
+/** Updates only the list of pending reviews, for a job that can't reach the cluster. */
 export function updateReviews(clusterName: string, job: Job): Promise<void> {
   return update([clusterName], job, async (cluster, { name }) => ({ reviews: await readReviews(cluster, name, job) }));
 }
@@ -73,7 +73,7 @@ async function update(
   }
 }
 
-/** Checks the run's branch. Another branch's copy of the workflow may have the credentials of another cluster. */
+/** Checks whether the run is on this branch. Another branch's workflow may have another cluster's credentials. */
 const runsOn = ({ name }: Branch, { repository }: Job) => repository.run.ref === `refs/heads/${name}`;
 
 function onlyClean(sections: Sections, { publisher }: Job): Sections {

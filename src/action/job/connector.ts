@@ -26,14 +26,15 @@ export interface Connector {
   /** @throws UserError `talosconfig_invalid` */
   optionsFor(cluster: Cluster): ClusterOptions;
   /**
-   * Opens the cluster, and closes it when `work` ends. The resolved secrets are removed from an error that it throws.
-   * The runner masks them only after approval: in a plan, a mask would confirm a right guess, or hide a change.
+   * Opens the cluster, runs `work`, and closes the cluster. Resolved secrets are redacted from any thrown error.
+   *
+   * The runner masks those secrets only after approval. In a plan, a mask would confirm a guess or hide a change.
    */
   withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>): Promise<T>;
   /**
-   * Sends a notice to the clusters' `notifications`, and to a target that they share only once. A failure is a warning.
+   * Sends a notice to the clusters' `notifications`. A shared target gets the notice once. A failure is a warning.
    *
-   * @param files for the addresses of the nodes, if an Alertmanager is in a cluster that isn't open
+   * @param files provides the node addresses, which are needed to reach an Alertmanager inside a cluster
    */
   notify(notice: Notice, clusters: readonly Cluster[], files: RepositoryFiles): Promise<void>;
 }
@@ -41,18 +42,18 @@ export interface Connector {
 export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation"> &
   Pick<ClusterAccess, "audit" | "notifier"> & { readonly timeLimitSeconds: number };
 
-/** `scope` removes the resolved secrets from an error that the work reports itself. */
+/** Work on an open cluster. Use `scope` to redact resolved secrets from errors that are reported instead of thrown. */
 type ClusterWork<T> = (ports: ClusterPorts, scope: SecretScope) => Promise<T>;
 
 interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">> {
   readonly log: RunLog;
   /** Whether anyone can read what the job posts. */
   readonly isPublished: boolean;
-  /** Whether a notification is retried for minutes. */
+  /** Whether a failed notification is retried for several minutes. */
   readonly outlastsOutages?: boolean;
 }
 
-/** Creates the job's access to clusters, with the talosconfig from the inputs or the runner. It connects later. */
+/** Creates the job's access to clusters, with the talosconfig from the inputs or the runner. Connects on demand. */
 export function createConnector(
   inputs: Inputs,
   environment: NodeJS.ProcessEnv,
@@ -102,7 +103,7 @@ export function createConnector(
   const retry: Retry = (call) =>
     outlastsOutages && !signal.aborted ? retryOutage(call, { clock: realClock, signal }) : call();
 
-  /** An open connection still works after the run was cancelled. */
+  /** Sends a notice for one cluster. Prefers an open connection, which still works after the run was cancelled. */
   const send = async (notice: Notice, cluster: Cluster, files: RepositoryFiles) => {
     const notifier = openNotifiers.get(cluster.name);
     if (notifier !== undefined) return notifier.send(notice, retry);
@@ -126,7 +127,7 @@ export function createConnector(
   };
 }
 
-/** Leaves a URL that several clusters use to the first of them. Clusters without a target are left out. */
+/** Removes each shared notification URL from all clusters but the first, and drops clusters with no target left. */
 function withDistinctTargets(clusters: readonly Cluster[]): readonly Cluster[] {
   const seen = new Set<string>();
   const isFirst = ({ address }: NotificationTarget) =>

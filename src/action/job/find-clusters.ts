@@ -1,4 +1,4 @@
-/** Reads clusters for a notice, which has to go out even if the settings are what has failed. */
+/** Looks up clusters for a notice, which must be sent even if the settings are invalid. */
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -17,7 +17,7 @@ export async function findClusters(name: string | undefined, { repository }: Pic
   }
 }
 
-/** As `findClusters`, for one cluster. */
+/** Finds a cluster by name. Undefined if the cluster doesn't exist or the settings can't be read. */
 export async function findCluster(name: string, job: Pick<Job, "repository">): Promise<Cluster | undefined> {
   return (await findClusters(name, job))[0];
 }

@@ -62,7 +62,7 @@ export function readInputs() {
 
 /** The job's token expires after 24 hours, even if the job may run longer. */
 const tokenMinutes = 24 * 60;
-/** GitHub ends a job on its own runners then, whatever `timeout-minutes` says. */
+/** The time limit of a job on a GitHub-hosted runner, regardless of `timeout-minutes`. */
 const hostedMinutes = 6 * 60;
 
 function readJobMinutes(text: string): number {
@@ -71,7 +71,7 @@ function readJobMinutes(text: string): number {
   return Math.min(Number(text), isHostedRunner() ? hostedMinutes : tokenMinutes);
 }
 
-/** Tells whether this job runs on one of GitHub's own runners. */
+/** Checks whether this job runs on a GitHub-hosted runner. */
 export function isHostedRunner(): boolean {
   return process.env["RUNNER_ENVIRONMENT"] === "github-hosted";
 }

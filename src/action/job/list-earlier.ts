@@ -5,7 +5,7 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { JobRepository } from "./repository.ts";
 
-/** Each revision costs API calls, and is rendered within the limit of a diff. */
+/** How many pushes to look back. Each revision costs API calls, and rendering it counts toward the diff's limit. */
 const maxPushes = 5;
 
 /**

@@ -2,18 +2,18 @@ import { UnhandledError } from "../../shared/errors.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Cancel {
-  /** Aborts on the first signal: start no further node. */
+  /** Aborts on the first signal. After that, no work may start on another node. */
   readonly stop: AbortSignal;
   /** Aborts work in progress: at once, or after the grace period if that is enabled. */
   readonly signal: AbortSignal;
-  /** Call this before changing the cluster. */
+  /** Gives work in progress a few seconds to finish after a cancellation. Call this before changing the cluster. */
   enableGracePeriod(): void;
   end(): void;
 }
 
 const signals = ["SIGINT", "SIGTERM"] as const;
 
-/** Ends before the runner's second signal, which leaves time to save the progress. */
+/** The grace period. It ends before the runner's second signal, which leaves time to save the progress. */
 const graceMs = 6_500;
 
 /**

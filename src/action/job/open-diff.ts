@@ -1,4 +1,7 @@
-/** The limit of a diff and a cancel both end the main step at once, so the post step shows what became of the diff. */
+/**
+ * Saves the state of a running diff for the post step. If the diff exceeds its limit or is cancelled, the main step
+ * ends immediately, and the post step reports what happened.
+ */
 
 import { appendFileSync } from "node:fs";
 import { getState, saveState, setFailed } from "@actions/core";
@@ -17,7 +20,7 @@ export interface OpenDiff {
   readonly started?: CheckRun | undefined;
 }
 
-/** Tells the post step where to show an early end. Pass undefined when the diff has ended by itself. */
+/** Saves where the post step should report an interrupted diff. Pass undefined when the diff has finished. */
 export function saveOpenDiff(diff: OpenDiff | undefined): void {
   saveState("diff", diff);
 }

@@ -1,4 +1,4 @@
-/** Connects the action to the runner's environment. Nothing is called yet. */
+/** Builds a `Job` from the runner's environment, without making any API calls. */
 
 import type { context } from "@actions/github";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
@@ -17,7 +17,7 @@ import type { CurrentRun, JobRepository } from "./repository.ts";
 import { openJobRepository } from "./repository.ts";
 import type { RunLog } from "./run-log.ts";
 
-/** Only the entry point of a phase takes a job. It passes each step the parts that the step needs. */
+/** A workflow job's inputs and connections. Prefer passing a function only the parts that it needs. */
 export interface Job {
   readonly inputs: Inputs;
   readonly repository: JobRepository;
@@ -25,7 +25,7 @@ export interface Job {
   readonly connector: Connector;
 }
 
-/** What the runner tells a step. */
+/** The event context and environment variables that the runner provides. */
 export interface Runner {
   readonly context: typeof context;
   readonly environment: NodeJS.ProcessEnv;
@@ -79,7 +79,11 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   };
 }
 
-/** The actor of a scheduled run is whoever has last changed the schedule. A mention of an organization notifies nobody. */
+/**
+ * Picks the user to mention if no person is involved: the run's actor, the repository's owner, or the last pusher.
+ *
+ * A scheduled run's actor is whoever last changed the schedule. Mentioning an organization notifies nobody.
+ */
 async function findCaretaker({ actor, payload, ref, repo }: Runner["context"], github: GitHub): Promise<string> {
   if (actor && isPerson(actor)) return actor;
   if (payload.repository?.owner?.["type"] === "User") return repo.owner;

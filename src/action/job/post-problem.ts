@@ -1,4 +1,4 @@
-/** What needs a person, and has no pull request, is a comment on the cluster's dashboard. Without one, it is an issue. */
+/** Reports problems that have no pull request: as a comment on the cluster's dashboard, or else as an issue. */
 
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import {
@@ -25,7 +25,7 @@ export interface Problem extends StickyIssue {
   readonly cluster: Cluster | undefined;
 }
 
-/** Returns the call for `Publisher.post` that reports a problem, or its end if it has no `body`. */
+/** Returns a callback for `Publisher.post` that reports a problem, or resolves the problem if `body` is undefined. */
 export function postProblem({ cluster, ...problem }: Problem, publisher: Pick<Publisher, "links">) {
   return async (github: GitHub, abortable: Abortable): Promise<PublishedIssue> => {
     if (!cluster?.dashboard) return publishStickyIssue(github, problem, abortable);
@@ -33,13 +33,14 @@ export function postProblem({ cluster, ...problem }: Problem, publisher: Pick<Pu
     const dashboard = dashboardOf(cluster, {}, publisher);
     const comment = async (number: number) => {
       const posted = await publishProblem(github, { ...problem, number }, abortable);
-      // The first line depends on the open problems, and a job without the talosconfig has no other update.
+      // The dashboard's status line depends on the open problems, and a job without a talosconfig won't update it
+      // later.
       if (posted.action !== "untouched") await updateDashboard(github, dashboard, abortable).catch(ignoreUserError);
       return posted;
     };
     if (problem.body !== undefined) return comment((await openDashboard(github, dashboard, abortable)).number);
 
-    // It has an issue of its own if it began with invalid settings.
+    // A problem that was reported while the settings were invalid has its own issue.
     const closed = await publishStickyIssue(github, problem, abortable);
     const number = await findDashboard(github, cluster.name, abortable);
     return number === undefined ? closed : comment(number);

@@ -21,37 +21,38 @@ export interface Publisher {
   readonly links: { readonly repositoryUrl: string; readonly runUrl: string; readonly docsUrl?: string };
   /** The posts that failed, in order. */
   readonly problems: readonly UserError[];
-  /** What has gone wrong, for the notice about a scheduled run. `conclude` adds its reasons. */
+  /** The failure messages for the notice about a scheduled run. `conclude` adds to this list. */
   readonly failures: SafeText[];
-  /** The operations whose outcome this job has dealt with. */
+  /** The numbers of the operations whose outcome this job has handled. */
   readonly concluded: Set<number>;
-  /** By cluster: the sections of its dashboard that this job has found out. */
+  /** The dashboard sections that this job has collected, by cluster name. */
   readonly news: Map<string, Sections>;
   /** The operations that this job passes to the operate phase. */
   readonly planned: { readonly cluster: string; readonly command: string; readonly environment: string }[];
   /** Anyone can read what the job posts. */
   readonly isPublished: boolean;
-  /** The clusters for which this job has called a person. Their errors need no second notice. */
+  /** The clusters that this job has already notified a user about. Their errors don't need a second notice. */
   readonly called: Set<string>;
-  /** Returns the logins to mention: the people among those involved, or else someone who looks after the repository. */
+  /** Returns the logins to mention: the humans in `involved`, or else a maintainer of the repository. */
   whomToCall(involved?: readonly string[]): Promise<readonly string[]>;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
   notify(notice: Notice, clusters: readonly Cluster[]): Promise<void>;
-  /** @returns undefined after a `UserError`, or if the given signal has aborted */
+  /** Runs a write to GitHub. After a `UserError` or a timeout of `signal`, records the problem and returns undefined. */
   post<T>(write: (github: GitHub, abortable: Abortable) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** Posts an update that a later post replaces. It never rejects: any failure is only a warning. */
   postProgress(write: (github: GitHub, abortable: Abortable) => Promise<unknown>): Promise<void>;
   /** Creates or updates a comment. Does nothing without a place. @returns its id */
   comment(place: CommentPlace | undefined, parts: readonly string[], signal?: AbortSignal): Promise<number | undefined>;
   react(commentId: number | undefined, content: "eyes" | "rocket" | "+1" | "-1", signal?: AbortSignal): Promise<void>;
-  /** For posts that must also be made in the last seconds of a cancelled run. */
+  /** Returns a timeout signal for posts that must be made even in the last seconds of a cancelled run. */
   finalSignal(): AbortSignal;
-  /** The last check before publishing: the texts contain no credential of the run and no key of the plan. */
+  /** Checks that the texts contain none of the run's credentials or the plan's keys. Call this right before publishing. */
   isClean(texts: readonly string[], planRedactor?: Redactor): boolean;
   /** Fails the step if there is a failure or a failed post. */
   conclude(failures: readonly string[]): void;
 }
 
+/** Identifies a comment by its thread and a key. Posting to the same place again updates the comment. */
 export interface CommentPlace {
   /** The pull request or issue. */
   readonly number: number;
@@ -66,14 +67,14 @@ export interface PublisherOptions {
 }
 
 const progressPostMs = 60_000;
-/** Longer than the client's retries. */
+/** The timeout for a final post, which is long enough for all of the client's retries. */
 const finalPostMs = 600_000;
-/** The runner kills a cancelled job within seconds. */
+/** The timeout for a post after a cancellation. The runner kills a cancelled job within seconds. */
 const cancelledPostMs = 2_000;
 
 type Recipients = Pick<Publisher, "whomToCall" | "isPublished" | "notify">;
 
-/** Published in place of a text that isn't clean. */
+/** The replacement for a text that fails `isClean`. */
 export const redactionFailed = "> [!CAUTION]\n> Details are omitted because their secrets couldn't be redacted.\n";
 
 /** Creates the job's publisher, which collects failed posts until `conclude` reports them. */

@@ -16,7 +16,7 @@ import { reportOverrun } from "./open-diff.ts";
 
 interface RepositoryAccess {
   readonly github: GitHub;
-  /** Uses the input `team-token`, because the workflow's own token can't read teams. */
+  /** A client with the input `team-token`, because the workflow's own token can't read teams. */
   readonly teams: GitHub | undefined;
   readonly run: CurrentRun;
   readonly signal: AbortSignal;
@@ -36,17 +36,17 @@ export interface CurrentRun {
   readonly action?: string;
 }
 
-/** Names the branch that the workflow runs on. */
+/** Returns the name of the branch that the workflow runs on. */
 export const branchOf = ({ ref }: CurrentRun): string => ref.replace("refs/heads/", "");
 
 export interface JobRepository extends RepositoryAccess {
   readonly settingsPath: string;
-  /** For work on a pull request's files that changes nothing. */
+  /** The resource limit for read-only work on a pull request's files. */
   readonly limit: DiffLimit;
   filesAt(sha: string): RepositoryFiles;
   /** @param nodesAt the commit whose files define the nodes that the settings don't list */
   settingsAt(sha: string, nodesAt?: string): Promise<Settings>;
-  /** For read-only work, which may use the input `root`. Operations always use a commit. */
+  /** Selects clusters and files for read-only work, which may use the input `root`. Operations always use a commit. */
   select(target: Target, selectors: readonly string[], options?: { readonly mayDetect: boolean }): Promise<Selection>;
 }
 
@@ -59,9 +59,9 @@ export interface Target {
   readonly pullRequest?: number;
   /** The pull request's base branch, if it isn't the default branch. */
   readonly otherBase?: string;
-  /** Commands on a merged pull request or on an issue use the default branch. */
+  /** The command is on a merged pull request or an issue, and therefore uses the default branch. */
   readonly isMerged?: boolean;
-  /** The push has removed commits from the default branch. `readBase` names none of them. */
+  /** The push removed commits from the default branch. `readBase` never returns a removed commit. */
   readonly isForcePush?: boolean;
   /** False for forks, which never reach secrets or nodes. */
   readonly trusted: boolean;
@@ -77,9 +77,9 @@ export interface Selection {
   readonly clusters: readonly Cluster[];
   /** The settings have several clusters, so a command has to name one. */
   readonly hasOthers?: boolean;
-  /** The default branch has no settings. Nobody has reviewed detected or proposed ones, so they never reach secrets or nodes. */
+  /** The default branch has no settings. Detected or proposed settings are unreviewed, so they get no secrets or nodes. */
   readonly isDetected?: boolean;
-  /** Without any settings: each cluster as the base commit has it, by its name in `clusters`. */
+  /** The clusters detected at the base commit, keyed by their names in `clusters`. Set only if there are no settings. */
   readonly baseClusters?: ReadonlyMap<string, Cluster>;
 }
 
@@ -104,13 +104,13 @@ export function openJobRepository(
     filesAt,
     settingsAt: (sha, nodesAt = sha) => readSettings(filesAt(sha), { path, nodesFrom: filesAt(nodesAt), signal }),
     async select(target, selectors, options) {
-      // A fork could have filled the folder.
+      // Never use the workspace for a fork, which could have written the files there.
       const files = root !== undefined && target.trusted ? await openWorkspace(root) : filesAt(target.sha);
       const settingsFiles = target.sha === target.settingsSha ? files : filesAt(target.settingsSha);
       const mayDetect = options?.mayDetect === true && path === defaultSettingsPath;
       const isDetected = mayDetect && (await settingsFiles.read(path, { signal })) === undefined;
 
-      // Such as the pull request of `setup`.
+      // For example, the pull request from `setup` adds the settings.
       const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
       if (isDetected && !addsSettings) {
         const { pairClusters } = await import("../../desired/settings/pair-clusters.ts");

@@ -6,8 +6,8 @@ import { terminalCommand } from "./terminal-command.ts";
 /**
  * Refuses to change nodes from a workflow that this action wasn't tested with, because its jobs could fail halfway.
  *
- * Many owners automerge updates of actions, so the previous version of the workflows passes too.
- * Backups, reads and `abort` don't ask: they try with any version.
+ * The previous workflow version is accepted too, because many users automerge action updates. Backups, read-only
+ * commands and `abort` skip this check.
  *
  * @throws UserError `workflow_outdated`
  */

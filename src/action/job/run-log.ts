@@ -9,9 +9,9 @@ import { renderErrorText } from "../../report/render-error.ts";
 import { visibleText } from "../../shared/plain-text.ts";
 
 export interface RunLog {
-  /** Knows every secret that this run has read, except those of a `SecretScope`. */
+  /** Redacts every secret that this run has read, except the secrets of a `SecretScope`. */
   readonly redactor: Redactor;
-  /** Before approval, it knows only the run's own credentials. */
+  /** The redactor for the final check before publishing. It holds only credentials, not resolved secrets. */
   readonly credentials: Redactor;
   info(message: string): void;
   warn(message: string): void;

@@ -1,4 +1,4 @@
-/** Brings a notice to people: as a new comment or an issue, because GitHub tells nobody about an edit, and to their phones. */
+/** Delivers notices to the notification targets, and as new comments or issues. GitHub doesn't notify about edits. */
 
 import { notice as annotate } from "@actions/core";
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
@@ -16,9 +16,9 @@ import { postProblem } from "./post-problem.ts";
 import type { Publisher } from "./publisher.ts";
 import type { JobRepository } from "./repository.ts";
 
-/** Who is told about an operation, and where. */
+/** Who is notified about an operation, and where. */
 export interface Audience {
-  /** Or the issue of the command. Without one, the notice goes to the cluster's dashboard. */
+  /** The command's pull request or issue. If undefined, the notice goes to the cluster's dashboard. */
   readonly pullRequest?: number;
   /** The logins of the requester and the approvers. */
   readonly people: readonly string[];
@@ -27,18 +27,18 @@ export interface Audience {
 export interface Message {
   readonly notice: Notice;
   readonly audience: Audience;
-  /** People get one notice for each incident, however many jobs report it. */
+  /** The deduplication key. Users get one notice per incident, however many jobs report it. */
   readonly incident: string;
-  /** The clusters whose `notifications` get it. */
+  /** The clusters whose `notifications` receive the notice. */
   readonly clusters: readonly Cluster[];
   readonly detailsUrl?: string;
 }
 
 /**
- * Posts a notice on GitHub if it needs a person, and sends it to the targets in the settings.
- * A success or a scheduled sync resolves the earlier notice of its topic instead.
+ * Posts a notice on GitHub if action is required, and sends the notice to the targets in the settings. A success or a
+ * scheduled sync resolves the earlier notice of its topic instead of being posted.
  *
- * @returns false if GitHub lacks a notice that it should have
+ * @returns false if the notice should have been posted on GitHub, but posting failed
  */
 export async function tell(message: Message, publisher: Publisher): Promise<boolean> {
   const notice = withoutSecrets(message.notice, publisher);
@@ -69,7 +69,7 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
   return { ...notice, title: `talos-chatops: ${notice.event}`, text, hint: undefined };
 }
 
-/** `isNew` is false if people have got this incident before. */
+/** Posts a notice on the audience's thread, or else with `postProblem`. `isNew` is false for a known incident. */
 async function postNotice(
   { notice, audience, incident, clusters, detailsUrl }: Message,
   github: GitHub,
@@ -92,12 +92,12 @@ async function postNotice(
   return { isNew: action !== "untouched", url };
 }
 
-/** Ends the call about a cluster's last operation, because a person or a commit has answered it. */
+/** Resolves the notice about a cluster's last operation. `farewell` is the closing message. */
 export function endOperationProblem(cluster: Cluster, farewell: string, publisher: Publisher): Promise<void> {
   return resolve(problemOf({ topic: "operation", cluster: cluster.name, title: "" }, [cluster]), farewell, publisher);
 }
 
-/** A job that has done its work doesn't fail for a notice that stays open. */
+/** Resolves a problem. A `UserError` is only logged, so that a successful job doesn't fail over an open notice. */
 async function resolve(problem: ReturnType<typeof problemOf>, farewell: string, publisher: Publisher): Promise<void> {
   const post = postProblem({ ...problem, body: undefined, farewell }, publisher);
   const close = (github: GitHub, abortable: Abortable) =>
@@ -108,7 +108,7 @@ async function resolve(problem: ReturnType<typeof problemOf>, farewell: string, 
   await publisher.post(close, publisher.finalSignal());
 }
 
-/** Identifies the problem that a notice begins or ends. */
+/** Identifies the problem that a notice opens or resolves. */
 export function problemOf(
   { topic, cluster = "", title }: Pick<Notice, "topic" | "cluster" | "title">,
   clusters: readonly Cluster[],
@@ -116,19 +116,19 @@ export function problemOf(
   return { key: `notice ${topic} ${cluster}`, title, cluster: clusters.length === 1 ? clusters[0] : undefined };
 }
 
-/** What a job is there for: the run's task, or the operation with this number. */
+/** What a job is responsible for: the run's task, or the operation with this number. */
 export type JobSubject = "task" | number;
 
 const annotationTitle = "talos-chatops outcome";
 const annotationOf = (subject: JobSubject) =>
   `The outcome of ${subject === "task" ? "the task" : `operation ${subject}`} is reported.`;
 
-/** Names the incident of an operation that has ended in this run. */
+/** Returns the incident key for an operation that ended in this run. */
 export function incidentOf({ run }: Pick<JobRepository, "run">, number: number): string {
   return `run-${run.id}-${run.attempt} ${number}`;
 }
 
-/** Notes that this job has reported its outcome. Otherwise the job `close` reports that the runner was lost. */
+/** Adds an annotation that marks the outcome as reported. Without it, the job `close` reports an interrupted run. */
 export function markReported(subject: JobSubject): void {
   annotate(annotationOf(subject), { title: annotationTitle });
 }

@@ -1,4 +1,4 @@
-/** A command can finish the sync of a push or a merge. That then gets its outcome, as it does from the sync workflow. */
+/** A command can finish the sync of a push or a merge. The outcome is then recorded just as in the sync workflow. */
 
 import { concludeCommand, concludeSync } from "../../operations/on-merge/on-merge.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
@@ -8,7 +8,7 @@ import type { Job } from "../job/open-job.ts";
 import type { OperateOutcome } from "./report-outcome.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
-/** Records how the sync has ended. If that fails, the next scheduled run does it. */
+/** Records the outcome of the sync. If recording fails, the next scheduled run records the outcome. */
 export async function concludeMerge(
   { progress, origin }: OperateOutcome,
   { cluster, context }: VerifiedOperation,

@@ -1,4 +1,4 @@
-/** Finds out how an operation goes on after it has paused for a check, a drain or a node. */
+/** Determines a paused operation's outlook: whether it resumes automatically, on `continue`, or after a new approval. */
 
 import { riskOf } from "../../chatops/command-table.ts";
 import { type Cluster, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
@@ -10,7 +10,7 @@ import { isScheduled, isWaiting, type OperationRecord } from "../../operations/s
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { UserError } from "../../shared/errors.ts";
 
-/** Reads the outlook from the journal, which decides for the later runs too. Undefined if that can't be read. */
+/** Reads the outlook from the journal, which later runs also use. Undefined unless a waiting journal can be read. */
 export async function findOutlook(
   progress: Pick<OperationProgress, "state">,
   lock: Pick<ClusterLock, "read">,
@@ -27,7 +27,7 @@ export async function findOutlook(
   return record && isWaiting(record) ? outlookOf(record, cluster) : undefined;
 }
 
-/** Applies the rules of the sync workflow and of `verifyEarlierApproval` to a journal that has just paused. */
+/** Computes the outlook for a journal that just paused. Must agree with the sync workflow and `verifyEarlierApproval`. */
 export function outlookOf(
   record: Pick<OperationRecord, "command" | "approval">,
   cluster: Pick<Cluster, "onMerge" | "windows">,

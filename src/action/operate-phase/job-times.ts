@@ -8,9 +8,9 @@ export async function readPlanJob({ github, run, signal }: JobRepository) {
 }
 
 /**
- * Finds out when the job started, in Unix milliseconds. Earlier steps have used some of its time.
+ * Finds when the job started, in Unix milliseconds. Earlier steps count toward the job's time limit too.
  *
- * If the run has several jobs under way, the oldest counts: an early pause does no harm.
+ * If several jobs of the run are in progress, the oldest is used, because pausing too early is safe.
  */
 export async function findJobStart({ github, run, signal }: JobRepository): Promise<number> {
   const jobs = await listJobs(github, Number(run.id), { signal }).catch((error: unknown) => {

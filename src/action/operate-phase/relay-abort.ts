@@ -1,4 +1,7 @@
-/** An operation may occupy the only runner, where the job of `/talos abort` would wait for its end. So it reads that comment itself. */
+/**
+ * Lets the operate job read `/talos abort` comments itself. The operation may occupy the only runner, and then the
+ * abort's own job couldn't start until the operation had ended.
+ */
 
 import { type CommentCursor, listNewComments, type NewComment } from "../../adapters/github/comments.ts";
 import { isIssueFor } from "../../adapters/github/dashboard-issue.ts";
@@ -27,16 +30,16 @@ interface AbortScope {
 interface Relay extends AbortScope {
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
-  /** The journal, if the job continues the operation of an earlier one. */
+  /** The journal, if this job resumes an earlier job's operation. */
   readonly paused?: Pick<OperationRecord, "status" | "approval">;
 }
 
-/** A workflow's token has 1,000 API calls per hour. */
+/** The time between polls. A workflow's token is limited to 1,000 API calls per hour. */
 const pollEveryMs = 15_000;
-/** The next poll is sooner than the client's later retries. */
+/** The timeout for one poll. After this long, polling again is faster than waiting for the client's retries. */
 const pollTimeoutMs = 45_000;
 
-/** Private members of an organization look like strangers, so this many are looked up even if calls are scarce. */
+/** How many users may be denied before lookups depend on the rate limit. Private org members look like strangers. */
 const maxFreeLookups = 10;
 
 /** What the polls have found so far. */
@@ -156,16 +159,16 @@ async function findFirstCursor(relay: Relay, signal: AbortSignal): Promise<Comme
   return { since, lastId: 0 };
 }
 
-/** Finds since when no job has read the comments. An abort from before the approval doesn't count. */
+/** Returns the time since which no job has read comments, in ISO 8601. Aborts from before the approval don't count. */
 function findGapStart(paused: NonNullable<Relay["paused"]>): string {
   const lastReadAt = pauseTimeOf(paused) - 4 * pollEveryMs;
   return new Date(Math.max(lastReadAt, paused.approval?.at ?? 0)).toISOString();
 }
 
 /**
- * Reads since when an abort counts, by GitHub's clock, which also dates the comments.
+ * Reads the time from which aborts count, in ISO 8601. Uses GitHub's clock, which also dates the comments.
  *
- * The job of an abort that is posted during the plan may get the runner only after this job. So that time counts too.
+ * This is the start of the plan job, because an abort posted during planning may only get a runner after this job.
  */
 async function readStart({ context: { repository } }: Relay, signal: AbortSignal) {
   const planJob = await readPlanJob({ ...repository, signal });
@@ -177,7 +180,11 @@ function findAbort(body: string, cluster: Cluster): Command | undefined {
   return commands.find((command) => command.name === "abort" && (command.cluster ?? cluster.name) === cluster.name);
 }
 
-/** Looks up the authors of the waiting aborts. Those who may be strangers come last, and can wait for calls to spare. */
+/**
+ * Returns the first waiting abort that is authorized and meant for this cluster, and discards rejected aborts.
+ *
+ * Possible strangers are looked up last, and stay in the inbox if there are many and the API rate limit is low.
+ */
 async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: AbortScope, signal: AbortSignal) {
   const named = cluster.permissions.flatMap(({ users = [] }) => users).map((login) => login.toLowerCase());
   const isKnown = ({ author, isAssociated }: Abort) => isAssociated || named.includes(author.login.toLowerCase());
@@ -188,7 +195,7 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: A
     const mayBeFlood = !isKnown(abort) && denied.size >= maxFreeLookups;
     if (mayBeFlood && !(await hasCallsToSpare(context.repository.github, { signal }))) break;
 
-    // A new context, because one remembers a failed lookup.
+    // Use a new context, because a context caches failed lookups.
     const { author, command } = abort;
     const rights = await openCommand({ author, lines: [] }, context.repository).rightsOf(author, cluster);
     const isAllowed = authorizeCommand(command, cluster, rights).kind === "allowed";
@@ -202,7 +209,7 @@ async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: A
 
 const keyOf = ({ author, issue }: Pick<Abort, "author" | "issue">) => `${author.id} ${issue}`;
 
-/** On the dashboard of another cluster, an abort has to name this one. */
+/** Checks that an abort's thread applies to this cluster. On another cluster's dashboard, it must name this cluster. */
 async function isInPlace({ command, issue }: Abort, { cluster, context }: AbortScope, signal: AbortSignal) {
   if (issue === undefined) return true;
   return isIssueFor(

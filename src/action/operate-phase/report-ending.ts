@@ -57,7 +57,7 @@ export async function reportEnding<Written extends { readonly commentUrl?: strin
   return written;
 }
 
-/** Each scheduled run resumes a paused operation. Its pause is news only if the operation has got further. */
+/** Returns the incident key for a pause. Scheduled runs retry, so the key only changes with the reason or the progress. */
 function pauseOf(ending: Ending, { isContinued }: EndingContext): string | undefined {
   if (ending.state !== "paused" || !("id" in ending) || isContinued) return undefined;
 

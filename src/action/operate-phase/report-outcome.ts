@@ -94,7 +94,7 @@ const conclusions: Partial<Record<OperationState, CheckResult["conclusion"]>> = 
   cancelled: "cancelled",
 };
 
-/** An operation without a comment gets a check. For the sync of a push, the check with its outcome follows. */
+/** Posts the result as a check, for an operation without a comment. A push's sync gets its outcome check afterward. */
 async function showOnCommit(progress: SafeProgress, summary: string, publisher: Publisher): Promise<void> {
   const { cluster, command, revision: sha, state } = progress;
   const name = operationCheckOf(recordedCommand(progress), cluster);
@@ -151,7 +151,7 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
 
   if (isAbort(outcome)) return;
 
-  // A handover has a reason if no run could take over. That is a failure too.
+  // A handover only has a reason if no run could take over, which counts as a failure.
   const isPlannedPause = state === "paused" && progress?.reason?.code !== noNextRunCode;
   const reason = isPlannedPause ? undefined : progress?.reason?.message;
   if (!isSuccess(outcome) || reason !== undefined) conclude([reason ?? error?.message ?? state]);

@@ -165,7 +165,7 @@ interface OpenCluster {
   readonly lockState?: LockState;
 }
 
-/** Starts or resumes an operation, shows its progress, and tells people how it has ended. */
+/** Starts or resumes an operation, shows its progress, and reports the outcome. */
 async function executeOperation(
   verified: VerifiedOperation,
   { opened, scope, lockState }: OpenCluster,
@@ -235,7 +235,7 @@ async function executeOperation(
   }
 }
 
-/** Leaves one comment on the pull request of a replaced operation. A sync of all nodes does the rest of its work too. */
+/** Marks an earlier operation's comment as replaced, or as superseded if a sync of all nodes takes over its merge. */
 async function showReplaced(
   record: OperationRecord,
   { cluster, command, context }: VerifiedOperation,
@@ -298,17 +298,14 @@ async function unlock(lock: ClusterLock, state: LockState, { digest, number }: P
   return { state: "succeeded" } as const;
 }
 
-/** Returns the journal that `continue` resumes. It is `continued` too if this run goes on under its approval. */
+/** Returns the journal that `continue` resumes as `record`, and also as `continued` if its approval is reused. */
 function describeResumed(state: LockState | undefined, verified: VerifiedOperation) {
   const record = state?.kind === "person" ? undefined : state?.record;
   const continued = verified.resumes !== undefined || keepsApproval(verified) ? record : undefined;
   return { record, continued, tookOverNode: continued?.status.kind === "handed-over" };
 }
 
-/**
- * Lets a later run go on where the operation was approved: with its approvers,
- * and the comment on that pull request.
- */
+/** Switches a resumed operation to the approvers and the pull request of its original approval, if that is reused. */
 function withEarlierApproval(verified: VerifiedOperation, continued: OperationRecord | undefined): VerifiedOperation {
   const approval = continued?.approval;
   if (approval === undefined) return verified;
@@ -337,7 +334,7 @@ async function resume(state: LockState, verified: VerifiedOperation, ports: Oper
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
 
   const record = await verifyResume(state, verified, ports.write.lock);
-  // The next run has shown no plan of its own.
+  // A handover run has posted no plan, so there is no new approval to compare with.
   const approval = context.event.handOver ? undefined : verified.operation;
   return continueOperation({ ...request, id: record.id, approval }, ports, options);
 }
@@ -358,7 +355,7 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
   return { onQueued, onDequeued: verified.verifyAgain };
 }
 
-/** Builds the ports of an operation that a command started. The sync workflow brings its own. */
+/** Builds the ports of an operation that a command started. The sync workflow provides its own ports. */
 async function commandPorts(verified: VerifiedOperation, record: OperationRecord | undefined, publisher: Publisher) {
   return {
     ...approvalPort(verified, record),
@@ -383,7 +380,7 @@ function approvalPort(verified: VerifiedOperation, resumed: OperationRecord | un
     approvalSettings,
   };
 
-  // The sync workflow resumes it in the next window.
+  // The sync workflow resumes such an operation in the next maintenance window.
   const followsWindows = command.name === "sync" ? !command.now : isScheduled(resumed);
   return { approvalFor: ({ configs }) => (followsWindows ? withDesired(approval, configs) : approval) };
 }
@@ -394,7 +391,7 @@ async function newerMergePort(
   publisher: Publisher,
 ): Promise<Pick<OperatePorts, "reasonToPause">> {
   const { sha: requested, settingsSha, pullRequest, isMerged } = await context.target();
-  // A merge between two jobs counts too.
+  // After a handover, compare with the operation's own commit, so that a merge between the two jobs is noticed.
   const isNextJob = context.event.handOver !== undefined;
   const sha = isNextJob ? operation.sha : requested;
   const isDefaultBranch = isNextJob ? pullRequest === undefined || isMerged : sha === settingsSha;

@@ -52,7 +52,7 @@ export async function takeScheduledSnapshots(eventName: string | undefined, job:
   publisher.conclude(failures);
 }
 
-/** Saves a snapshot of one cluster, and says in a sentence where it is, or why it has failed. */
+/** Saves a snapshot of one cluster. The returned `text` says where the snapshot is stored, or why it failed. */
 export async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, job: Job) {
   const { connector, repository } = job;
   const { run, signal } = repository;
@@ -66,7 +66,7 @@ export async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, job:
     );
     if (snapshot === undefined) return failure(progress.reason ?? { message: progress.state });
     noteSnapshot(cluster, snapshot, job);
-    // Nobody reads the warnings of a run that passes.
+    // Treat a warning as a failure, because nobody reads the warnings of a successful run.
     return { isSuccess: !snapshot.temporary && !snapshot.warning, text: describeSnapshot(snapshot) };
   } catch (error) {
     if (signal.aborted || !(error instanceof UserError)) throw error;

@@ -27,20 +27,20 @@ import type { VerifiedOperation } from "./verify-operation.ts";
 export interface ProgressDisplay {
   url(): string | undefined;
   update(progress: SafeProgress): void;
-  /** Names the run that resumes the operation in the log, and links it in the comment. */
+  /** Logs the run that resumes the operation, and links to that run in the comment. */
   showNextRun(run: DispatchedRun | undefined): void;
-  /** @returns the final text */
+  /** Writes the final comment, clears the post step's state, and returns the comment's text. */
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
   /** Writes the comment again after `finish`, with what was learned since. */
   amend(progress: SafeProgress, extras: Partial<ProgressContext>, planRedactor: Redactor): Promise<void>;
-  /** Returns the last progress as the error has ended it, or undefined if the operation hasn't started. */
+  /** Returns the last progress, marked as ended by the error. Undefined if the operation hasn't started. */
   fail(error: unknown, state: FinalState): (SafeProgress & { readonly state: FinalState }) | undefined;
 }
 
 /**
  * Creates the display for an operation's progress.
  *
- * Call it before acquiring the lock: it also tells the post step to release that.
+ * Call this before acquiring the lock, because it also tells the post step to release the lock.
  */
 export function showProgress(verified: VerifiedOperation, holder: LockHolder, publisher: Publisher): ProgressDisplay {
   const { links, log, redactor } = publisher;
@@ -101,7 +101,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       saveProgress(progress);
     },
     fail(error, state) {
-      // The journey has released the lock.
+      // The engine has already released the lock.
       if (latest === undefined) {
         saveHeld(undefined);
         return undefined;
@@ -127,7 +127,7 @@ export function openProgressComment(
   const write = async (id: string, text: string, github: GitHub, options: Parameters<LiveComment["write"]>[1]) => {
     if (number === undefined) return;
     live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
-    // A command's own comment has no earlier attempt.
+    // Only a resumed operation, which has no `planKey`, can have an earlier failure to keep.
     await live.write((found) => replaceStatus(planKey ? found : keepFailure(found), text), options);
   };
 

@@ -1,6 +1,6 @@
 /**
- * The operate phase of the sync workflow. It decides again, or requires a review of this run.
- * From the plan job, it trusts only the reports on other clusters.
+ * The operate phase of the sync workflow. It either decides again whether a sync is due, or verifies this run's review.
+ * The only data that it trusts from the plan job is the reports on other clusters.
  */
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
@@ -46,7 +46,7 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
   const sync = isReviewed ? await verifyAt(sha) : due;
   if (sync === undefined) {
     publisher.log.info("Nothing to do: the sync is no longer due");
-    // A commit that changes other files starts no run by itself.
+    // Any new commit makes the reports stale, but a commit to unrelated files doesn't trigger a run.
     const needsNewReports = planned.reports?.some((report) => !isCurrent(report, sha, Date.now()));
     if (needsNewReports) await runAgain(repository);
     return markReported(planned.number);
@@ -71,7 +71,7 @@ export async function syncMerges(job: Job, cancel: Cancel, triesLeft = 2): Promi
     .catch(toRefusal);
   const { state, progress, error } = outcome;
   const end = progress ?? { state, nodes: [], reason: error };
-  // A hiccup or another run can come between the decision and the start. A new decision deals with both.
+  // A transient error or another run can interfere between the decision and the start. Deciding again handles both.
   const isHiccup = state === "refused" && !isReviewed && end.reason !== undefined && isTransient(end.reason);
   if (isHiccup && !error?.isOutage && triesLeft > 0) return syncMerges(job, cancel, triesLeft - 1);
 

@@ -2,7 +2,7 @@
 import type { Clock } from "../../operations/ports/clock.ts";
 
 export interface PacedUpdates {
-  /** The text is rendered when it is written. */
+  /** Sets the latest text. `text` is only called at the time of a write. */
   update(text: () => string): void;
   /** Drops the pending text, and waits for the current write. */
   stop(): Promise<void>;
@@ -12,9 +12,9 @@ export interface PacingOptions {
   readonly clock: Clock;
   /** The minimum time between writes. */
   readonly intervalMs: number;
-  /** Over a long time, writes are this far apart on average. */
+  /** The long-term average time between writes. */
   readonly sustainedMs: number;
-  /** How many writes may be ahead of that pace. */
+  /** How many writes may be ahead of the sustained rate. */
   readonly burst: number;
   /** Without updates, the text is still written this often, because it shows durations. */
   readonly refreshMs: number;

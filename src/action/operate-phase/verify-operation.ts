@@ -34,9 +34,9 @@ export interface VerifiedOperation {
   readonly approvedBy: readonly string[];
   /** The id of an operation whose signed approval was verified. `continue` then needs no new one. */
   readonly resumes?: string;
-  /** Replaces the ports that a command gets. */
+  /** The sync workflow's ports, which are used instead of `commandPorts`. */
   readonly ports?: Partial<OperatePorts>;
-  /** Starts the sync workflow, which resumes an operation by itself. */
+  /** Starts the sync workflow again, which resumes an operation automatically. Set only in that workflow. */
   readonly runAgain?: () => Promise<DispatchedRun | undefined>;
   /** Repeats every check with fresh data. */
   verifyAgain(): Promise<void>;
@@ -122,9 +122,9 @@ export function keepsApproval({ operation, command, context }: Subject): boolean
   return command.name === "continue" && (operation.keepsApproval === true || context.event.handOver !== undefined);
 }
 
-/** Infers the risk of `continue` from its environment. `verifyResume` checks the real one in the journal. */
+/** Infers the risk of `continue` from its environment. `verifyResume` later checks the actual risk in the journal. */
 function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk {
-  // `choosePolicy` would throw if nobody can approve a change, even when this isn't one.
+  // Avoid `choosePolicy`, which throws if nobody can approve the risk `change`, even when the risk is `destroy`.
   const changeEnvironment = cluster.approvals.change === "environment" ? cluster.environment : "";
   return environment === changeEnvironment ? "change" : "destroy";
 }

@@ -9,7 +9,11 @@ import { ignoreUserError } from "../../shared/errors.ts";
 import type { Target } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
-/** Adds a receipt to a diff's check run, so that a merge can approve it, if it shows the changes of every node. */
+/**
+ * Adds a receipt to a diff's check run, provided that the diff shows every node's changes.
+ *
+ * A receipt is a signed list of the changes that reviewers were shown. Merging approves only those changes.
+ */
 export function addReceipt(
   diff: ClusterDiff,
   target: Target,
@@ -33,7 +37,7 @@ export function addReceipt(
   return { ...diff, check: { ...diff.check, summary: `${diff.check.summary}\n${receipt}` } };
 }
 
-/** Returns the default branch's Jobs, with the pull request's own changes to their manifests, which its plan shows. */
+/** Returns the default branch's Jobs with the pull request's changes to their manifests, as shown in the plan. */
 export function readMergedJobs(
   jobs: readonly JobSetting[],
   { files, changedPaths }: { readonly files: RepositoryFiles; readonly changedPaths: readonly string[] },

@@ -1,5 +1,3 @@
-/** Tells people while a cluster's talosconfig is due for renewal. */
-
 import type { ClientCertificate } from "../../adapters/talos/talosconfig/read-credential.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { readClientCertificate } from "../../open-cluster.ts";
@@ -12,9 +10,9 @@ import { postProblem } from "../job/post-problem.ts";
 import { terminalCommand } from "../job/terminal-command.ts";
 
 /**
- * Reports it 30 days before the certificate expires, and resolves that after the renewal. It contacts no node.
+ * Posts a notice 30 days before the talosconfig's certificate expires, and resolves the notice after renewal.
  *
- * A talosconfig that can't be read does neither. The drift check reports it.
+ * No node is contacted. An unreadable talosconfig is ignored here, because the drift check reports it.
  */
 export async function announceExpiry(cluster: Cluster, { connector, publisher, repository }: Job): Promise<void> {
   if (!connector.hasTalosconfig) return;
@@ -31,7 +29,7 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
     cluster,
     key: `talosconfig of ${cluster.name}`,
     title,
-    // The expiry itself then gets a comment, so people are told again.
+    // The incident changes on expiry, so that users are notified a second time.
     incident: `${hasExpired ? "expired" : "due"}-${day}`,
     body: headline ? `${headline} ${explainRenewal(certificate, day, command)}` : undefined,
     farewell: "The talosconfig was renewed.",

@@ -14,7 +14,7 @@ import { requireCurrentWorkflow } from "../job/require-current-workflow.ts";
 import type { CommandResult } from "./command-result.ts";
 import { limitDiff } from "./limit-diff.ts";
 
-/** These commands build a pull request's files, also those of a fork. */
+/** The commands that may render a pull request's files, even from a fork, and therefore run under the diff limit. */
 const fileCommands: ReadonlySet<Command["name"]> = new Set(["diff", "render", "schematic", "download-image"]);
 
 /**

@@ -6,11 +6,11 @@ import type { ClusterDiff } from "./present-diff.ts";
 
 /** What the plan phase produces for one command. */
 export interface CommandResult {
-  /** For the reply that all commands of the event share. Plans have their own comments. */
+  /** The answers for the single reply that all commands of the event share. Plans have their own comments. */
   readonly answers?: readonly SafeAnswer[];
   readonly diffs?: readonly ClusterDiff[];
   readonly summary?: string;
-  /** Becomes a job of the operate phase. */
+  /** The operation to execute, which becomes a job of the operate phase. */
   readonly operation?: PlannedOperation;
 }
 

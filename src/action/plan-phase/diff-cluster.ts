@@ -13,7 +13,7 @@ import type { RunLog } from "../job/run-log.ts";
 
 interface DiffRequest extends Omit<Selection, "clusters"> {
   readonly cluster: Cluster;
-  /** The diff looks for drift. An offline one would say nothing about drift. */
+  /** The diff is a drift check, so it must not fall back to an offline diff. */
   readonly seeksDrift: boolean;
   /** The files that the pull request changes, if it is open. */
   readonly changedPaths: readonly string[];

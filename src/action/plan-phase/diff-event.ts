@@ -49,7 +49,7 @@ interface CommitTask {
  * @throws UserError `github_failed` if the commits can't be resolved. Later failures are posted like diffs.
  */
 export function diffEvent(task: DiffTask, job: Job): Promise<void> {
-  // The limit ends the whole job, and these files have just been planned without it.
+  // Skip the limit if a sync is planned: exceeding it would end the job, and the same files were just rendered.
   if (job.publisher.planned.length > 0) return showDiffs(task, job);
 
   const pull = task.kind === "pull-request" ? { sha: task.headSha, pullRequest: task.number } : undefined;
@@ -97,7 +97,7 @@ function isOfflinePush(task: CommitTask, { connector }: Job): boolean {
   return task.trigger === "push" && !connector.hasTalosconfig;
 }
 
-/** Finds out cheaply whether the diff is needless. In a home repository, most commits are about apps. */
+/** Checks cheaply whether the diff can be skipped. In a home repository, most commits only change apps. */
 async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
   if (task.kind === "pull-request") return screenChanges(task, job);
   if (!isOfflinePush(task, job)) return { kind: "needs-diff" };
@@ -118,7 +118,7 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
     return { kind: "answered" };
   }
 
-  // A comparison leaves out what a force push has taken off the default branch, and the check has to say so.
+  // GitHub's comparison omits commits that a force push removed, so a force push needs a full diff with a warning.
   const isPlain =
     !onDefaultBranch || (await readMergeBase(github, { base: baseSha, head: headSha }, { signal })) === baseSha;
   return isPlain ? screenChanges({ baseSha, headSha }, job) : { kind: "needs-diff" };
@@ -141,7 +141,7 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
     const isWhole = !target.isMerged && selectors.every((selector) => selector === "all");
     if (isWhole) return { ...places, keepsCheck: target.pullRequest === undefined };
 
-    // It must not replace the diff of all nodes.
+    // Use a separate key, so that this diff doesn't replace the diff of all nodes.
     const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
     return places.comment ? { comment: { ...places.comment, key } } : {};
   };
@@ -159,7 +159,7 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
   const { sha, before } = task;
   const target = { sha, settingsSha, trusted: true };
   if (!isDefaultHead) {
-    // A branch gets the diff that its pull request would get, because a branch rule takes either check.
+    // Give a branch the same diff as its pull request, because either check can satisfy a branch protection rule.
     return { ...target, readBase: () => readMergeBase(github, { base: settingsSha, head: sha }, { signal }) };
   }
 
@@ -190,7 +190,7 @@ export async function diffForComment(cluster: Cluster, selection: Selection, com
   return diff(cluster, { comment }, () => undefined);
 }
 
-/** Reads what the diffs of all clusters share, and returns the function that computes one. */
+/** Reads the data that all clusters' diffs share, and returns a function that computes one cluster's diff. */
 async function openDiffs(selection: Selection, job: Job) {
   const { connector, inputs, publisher, repository } = job;
   const changedPaths = await listChanges(selection, repository, publisher.log);

@@ -1,4 +1,4 @@
-/** Decides whether changed files can matter to a cluster. It builds the configs and watches what they read. */
+/** Decides whether changed files can affect a cluster, by building the configs and recording which files are read. */
 
 import { isDeepStrictEqual } from "node:util";
 import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
@@ -16,9 +16,9 @@ import { desireOptions, openOffline } from "../../plan/open-revision.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
 export interface Changes extends Revisions {
-  /** The changed files that the base has. */
+  /** The changed files that exist in the base commit. */
   readonly before: readonly string[];
-  /** The changed files that the head has. */
+  /** The changed files that exist in the head commit. */
   readonly after: readonly string[];
   /** The text of the default branch's settings, if it has any. */
   readonly settings: string | undefined;
@@ -29,15 +29,15 @@ interface Choice {
   readonly cluster: string | undefined;
   readonly selectors: readonly string[];
   readonly settingsPath: string;
-  /** As `PlanPorts.allowNodes`. */
+  /** See `PlanPorts.allowNodes`. */
   readonly allowNodes?: (count: number) => void;
 }
 
-/** What building the configs has asked for, whether or not it exists. */
+/** The paths that the build tried to read or list, whether or not they exist. */
 interface Used {
   readonly files: Set<string>;
   readonly folders: Set<string>;
-  /** GitHub didn't answer. A build reports that like a mistake in a file, and stops reading. */
+  /** A GitHub request failed. The build treats that like an invalid file and stops, so the sets are incomplete. */
   isCutShort: boolean;
 }
 
@@ -50,16 +50,16 @@ interface Build {
 }
 
 export interface Unaffected {
-  /** Empty if the settings are broken. */
+  /** The names of the clusters. Empty if the settings are invalid. */
   readonly names: readonly string[];
-  /** Without a known layout, the changes only look unrelated. */
+  /** False if the layout is unknown, in which case the changes only appear to be unrelated. */
   readonly isProven: boolean;
 }
 
 /**
- * Names the clusters if the changes affect none of them.
+ * Returns the clusters' names if the changes affect none of the clusters.
  *
- * If the head's configs read no changed file, the base's read the same texts. So one side is enough.
+ * Only the head is built: if its configs read no changed file, the base's configs read the same content.
  * @returns undefined if the changes need a diff
  */
 export async function findUnaffected(
@@ -77,7 +77,7 @@ export async function findUnaffected(
   };
 
   try {
-    // The files' own texts often decide, and cost no further call.
+    // Look at the changed files first. Their content often settles the question without another API call.
     if (await hasTalosFile({ used: new Set(), mayMissScript: editsCommands })) return undefined;
 
     const used: Used = { files: new Set(), folders: new Set(), isCutShort: false };
@@ -150,7 +150,7 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
   );
 }
 
-/** No build reads such a file, but the shell may get the value of a placeholder from it. */
+/** Checks for an env file that may affect Talos. No build reads it, but the shell may fill placeholders from it. */
 async function isTalosEnvFile(path: string, files: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
   return /\.env(rc)?$/.test(path) && mayBuildConfigs(path, (await files.read(path, { signal })) ?? "");
 }
@@ -164,7 +164,7 @@ async function buildClusters(
   let isComplete = true;
   const placeholders: string[] = [];
   for (const cluster of clusters) {
-    // The first read decides which files come with it, so it has to be in the cluster's folder.
+    // The first read decides which files are prefetched, so it must be in the cluster's folder.
     await files.read(cluster.config.base, { signal }).catch(ignoreUserError);
     choice.allowNodes?.((await clusterAt(cluster, base, { signal })).nodes.length);
 
@@ -176,6 +176,7 @@ async function buildClusters(
   return { clusters, isComplete, placeholders } satisfies Build;
 }
 
+/** Wraps `files` so that every read and listing is recorded in `used`. */
 function watch(files: RepositoryFiles, used: Used): RepositoryFiles {
   const noteFailure = (error: unknown): never => {
     if (error instanceof UserError && error.code === "github_failed") used.isCutShort = true;

@@ -1,4 +1,4 @@
-/** The nightly run keeps the issue and the alert about a cluster's last operation true. */
+/** The part of the nightly run that keeps the issue and the alert about a cluster's last operation up to date. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
@@ -10,9 +10,9 @@ import type { Job } from "../job/open-job.ts";
 import { tell } from "../job/tell.ts";
 
 /**
- * Reports an operation whose terminal was killed, renews the alert of an unfinished one, and resolves what is over.
+ * Reports an operation whose CLI was killed, renews an unfinished operation's alert, or resolves an outdated notice.
  *
- * @param matchesGit the drift check has read every node, and found no difference
+ * @param matchesGit the drift check read every node and found no difference
  */
 export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job): Promise<void> {
   const { connector, publisher, repository } = job;

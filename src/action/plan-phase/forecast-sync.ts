@@ -35,7 +35,7 @@ export interface ForecastRequest extends Selection {
   readonly changedPaths: readonly string[];
 }
 
-/** The diff is worth posting without a forecast, especially if the cluster is in trouble. */
+/** The time limit for a forecast. The diff is worth posting without one, especially if the cluster is unhealthy. */
 const timeoutMs = 30_000;
 
 /** Predicts what a sync of the diff would do, and what would block or delay it. It gives up after 30 seconds. */
@@ -50,7 +50,7 @@ export async function forecastSync(
   const blockers = findUncompared(diff.safe).map(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
-  // Only a reviewer approves a plan.
+  // A merge can't approve an incomplete plan, which only matters if the cluster requires approval.
   const mustAsk = blockers.length > 0 && cluster.approvals.change !== "none";
   let onMerge = cluster.onMerge === "sync" && mustAsk ? "ask" : cluster.onMerge;
   if (target.otherBase !== undefined) onMerge = "plan";
@@ -82,7 +82,7 @@ export async function forecastSync(
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
 
   if (onMerge === "sync" && planned.asksBecause) onMerge = "ask";
-  // A merge never gives consent.
+  // A merge can't give the consent that `--allow` gives, so such a sync requires a command.
   const needsConsent = planned.command !== undefined && planned.command !== commandText;
   return diff.redactor.data({ ...known, ...planned, onMerge: needsConsent ? "plan" : onMerge });
 }
@@ -92,7 +92,7 @@ function describeApprover({ approvals, environment = "the environment" }: Cluste
   return approvers[approvals.change];
 }
 
-/** Plans the sync as it would start. For example, a merge waits for an unhealthy node that refuses a command. */
+/** Plans the sync. `isUnattended` matters: an unhealthy node delays an automatic sync, but blocks a command. */
 async function planSync(
   spec: OperationSpec,
   { connector, repository }: Job,
@@ -107,7 +107,7 @@ async function planSync(
       const stored = state && spec.cluster.onMerge === "sync" ? await lock.readMerges(abortable) : undefined;
       const asksBecause = stored && whyAsks(first, stored, state?.abortedAt);
 
-      // The plan of a command differs only if there is an obstacle.
+      // A manual sync's plan only differs from the automatic sync's plan if a gate found an obstacle.
       const needsCommand = asksBecause !== undefined || commandFor(first, spec) !== spec.commandText;
       const mayDiffer = isUnattended && needsCommand && first.findings.some(obstacleOf);
       const plan = mayDiffer ? await prepareOperation(spec, ports, abortable) : first;
@@ -123,7 +123,7 @@ async function planSync(
 
 const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlocking(finding);
 
-/** Adds the consents that the sync needs to its command. It needs none for a finding that it waits for. */
+/** Returns the sync command with the consent flags that it requires. Findings that only delay the sync need none. */
 function commandFor(plan: OperationPlan, { commandText }: OperationSpec): string {
   const consenting = withConsents(
     commandText,
@@ -132,6 +132,7 @@ function commandFor(plan: OperationPlan, { commandText }: OperationSpec): string
   return consenting === commandText ? consenting : withPlanId(consenting, plan);
 }
 
+/** Returns why the automatic sync would require confirmation, or undefined if it wouldn't. */
 function whyAsks(plan: OperationPlan, { applied }: MergeState, abortedAt: number | undefined): string | undefined {
   if (suspendedSince(applied, abortedAt) !== undefined) return "Automatic sync has been suspended since the last abort";
   return whyPlanAsks(plan, compareStates(plan, applied).conflicts);

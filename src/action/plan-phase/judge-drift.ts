@@ -1,9 +1,10 @@
 /**
- * Says why nodes differ from Git, and what the nightly comparison has to report. One incident is one alarm, so it leaves
- * out what a person has decided or was told, and what a sync removes by itself.
+ * Explains why nodes differ from Git, and decides what the nightly drift check reports. To notify only once per
+ * incident, it omits differences that a user chose or already knows about, or that an automatic sync will fix.
  *
- * Say that an upgrade has lost talos-m01, and its owner was told. That explains why talos-m01 is silent, and why the
- * other nodes have the old version. It explains neither a sysctl that someone has set on talos-m02, nor a silent talos-m03.
+ * For example, talos-m01 didn't come back from an upgrade, and the owner was notified. That explains why talos-m01 is
+ * unreachable and why the other nodes run the old version. It doesn't explain a sysctl that someone set on talos-m02,
+ * or an unreachable talos-m03.
  */
 
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
@@ -21,11 +22,11 @@ export interface Explanations extends Pick<SyncState, "push" | "isAborted">, Pic
   readonly operation?: PendingOperation;
   /** The nodes that differ only in the installer image of their configs. */
   readonly upgraded?: readonly string[];
-  /** The unmerged pull requests of the trials, by number. */
+  /** The unmerged pull requests that were applied to nodes, by number: `trial` if open, `abandoned` if closed. */
   readonly pulls: ReadonlyMap<number, "trial" | "abandoned">;
 }
 
-/** Compares the configs of a diff with what the cluster remembers. */
+/** Compares the configs of a diff with the last applied state that is stored in the cluster. */
 export function compareWithRecord(
   configs: readonly NodeConfigs[],
   state: SyncState,
@@ -57,13 +58,14 @@ export function explainDifferences(nodes: readonly string[], known: Explanations
   });
 }
 
+/** Classifies a difference that no trial explains. `isNews` means that users should be notified. */
 function explainRest(node: string, conflicts: readonly Conflict[], known: Explanations): Difference {
   const { push, isAborted } = known;
   const record = unfinishedOf(known);
   const appliesGit = record && definitionOf(recordedCommand(record)).traits.setsParts;
   const isPlanned = appliesGit !== undefined && record?.nodes.some(({ name }) => name === node);
 
-  // A command applies whatever its plan has shown, also a new secret, or a value over a change by hand.
+  // A command applies everything in its plan, even a new secret or a value that overwrites a manual change.
   const isCommanded = isPlanned && ["command", "review"].includes(record?.approval?.kind ?? "");
   const isForeign = ({ cause, id }: Conflict) =>
     cause === "by_hand" ? !record?.overriddenManualChanges.includes(id) : cause === "not_from_git" && !isCommanded;
@@ -74,7 +76,7 @@ function explainRest(node: string, conflicts: readonly Conflict[], known: Explan
   return { node, status: "behind", isNews: !(isPlanned || isAborted || push?.state === "failed" || startsByItself) };
 }
 
-/** Keeps the silent nodes that no unfinished operation has taken down. */
+/** Returns the unreachable nodes whose outage isn't explained by an unfinished operation. */
 export function findUnexplainedSilence(nodes: readonly string[], known: Pick<Explanations, "operation">) {
   const record = unfinishedOf(known);
   const unsettled = record ? listUnsettled(record) : [];

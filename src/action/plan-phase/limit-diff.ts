@@ -2,9 +2,9 @@ import { type OpenDiff, saveOpenDiff } from "../job/open-diff.ts";
 import type { JobRepository } from "../job/repository.ts";
 
 /**
- * Runs work that reads a pull request's files within the limit of a diff.
+ * Runs work on a pull request's files under the diff's resource limit (`DiffLimit`).
  *
- * @param places where to show an overrun before the first cluster's diff has begun
+ * @param places where to report an exceeded limit, until the first cluster's diff has started
  */
 export async function limitDiff<Result>(work: () => Promise<Result>, places: OpenDiff, { limit }: JobRepository) {
   saveOpenDiff(places);

@@ -18,7 +18,7 @@ export async function linkImages(
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
 
-  // This submits the schematics, and machines are installed from the default branch anyway.
+  // Use the default branch: this submits schematics to the Image Factory, and installs use that branch anyway.
   const files = filesAt((await context.target()).settingsSha);
   const images = await findBootImages(cluster, files, command, { factory: await openFactory(cluster), signal });
   for (const { schematic } of images) redactor.allow(schematic);

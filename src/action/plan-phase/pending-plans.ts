@@ -27,7 +27,7 @@ export interface PendingPlan {
   readonly position: number;
   /** The commit that the plan was made for. `unlock` has none. */
   readonly sha: string | undefined;
-  /** Posted before the current decision. Their authors may lack permission, and their runs may not have started yet. */
+  /** The decisions posted before this one. Their authors may lack permission, and their runs may not have started. */
   readonly earlierDecisions: readonly Decision[];
 }
 

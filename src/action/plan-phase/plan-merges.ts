@@ -15,7 +15,7 @@ import { findReviewers } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 
-/** Plans the syncs that are due, and returns whether a new one is among them. */
+/** Plans the syncs that are due. Returns true if any of them is new rather than resumed. */
 export async function planMerges(job: Job): Promise<boolean> {
   const { inputs, publisher, repository } = job;
   const { name, sha, settings } = await readBranch(repository);
@@ -52,7 +52,7 @@ export async function planMerges(job: Job): Promise<boolean> {
   return startsSync;
 }
 
-/** Puts each cluster behind those under its `after`, whose merges may need only an outcome. */
+/** Sorts each cluster after the clusters in its `after`, whose merges may only need their outcome recorded. */
 function inOrder(clusters: readonly Cluster[]): readonly Cluster[] {
   const withEarlier = (cluster: Cluster): readonly Cluster[] => [
     ...clusters.filter(({ name }) => cluster.after?.includes(name)).flatMap(withEarlier),
@@ -61,7 +61,7 @@ function inOrder(clusters: readonly Cluster[]): readonly Cluster[] {
   return [...new Set(clusters.flatMap(withEarlier))];
 }
 
-/** Outputs the cluster's report if other jobs need it. Otherwise, it only starts the soak for their next merge. */
+/** Outputs the cluster's report if later clusters' jobs need it. Otherwise, only starts the soak time, if any. */
 async function serveLaterClusters(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Job): Promise<void> {
   const hasOwnJob = job.inputs.cluster !== undefined;
   const report = hasOwnJob ? await reportForOthers(cluster, head, readReport, job) : undefined;

@@ -13,13 +13,13 @@ import type { ClusterDiff } from "./present-diff.ts";
 export interface DiffPlaces {
   readonly check?: { readonly name: string; readonly sha: string } | undefined;
   readonly comment?: CommentPlace;
-  /** If the commit has a diff in this check already, that one stays. After a sync, a new one would be empty. */
+  /** Keeps the commit's existing check, because a new diff would be empty after a sync. */
   readonly keepsCheck?: boolean;
-  /** The diff reads no node, so it must not cover what a live diff of the same push finds. */
+  /** This is the offline diff of a push, which must not replace a live diff of the same push. */
   readonly isOfflinePush?: boolean;
   /** No command asked for this diff. */
   readonly isUnasked?: boolean;
-  /** It is the scheduled diff, which reports drift. */
+  /** This is the scheduled drift check. */
   readonly seeksDrift?: boolean;
 }
 
@@ -50,7 +50,7 @@ export async function publishDiff(
       saveOpenDiff({ ...places, started: run });
       return run;
     });
-    // The comment needs our identity. Both calls report their errors where they are awaited.
+    // Prefetch our identity for the comment. Errors of both calls are handled where the calls are awaited.
     void Promise.allSettled([started, readIdentity(github, { signal })]);
   };
 
@@ -72,7 +72,11 @@ export async function publishDiff(
   }
 }
 
-/** GitHub shows only the latest check of a name. Only a live diff, or a re-run of the same run, may replace a failure. */
+/**
+ * Checks whether the commit has a check run that must stay visible. GitHub shows only the latest check of a name.
+ *
+ * A success is always kept. Only a live diff, or a re-run of the same run, may replace a failure.
+ */
 async function hasCheckToKeep(
   github: GitHub,
   check: NonNullable<DiffPlaces["check"]> & { readonly externalId: string },

@@ -93,11 +93,11 @@ export async function inspect(
   await requirePermission(command, cluster, context);
 
   const { sha, settingsSha, trusted } = await context.target();
-  // A fork can't change the addresses of nodes.
+  // A fork must not be able to change the addresses of nodes.
   const files = filesAt(trusted ? sha : settingsSha);
   const request = { cluster, files, selectors: nodesOf(command), runsChecks: command.name === "health" };
   const openAccess = async (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
-  // A pull request's schematic isn't sent anywhere.
+  // Never send a pull request's schematic to the Image Factory from here.
   const factory = files.revision === settingsSha ? await openFactory(cluster) : undefined;
   const ports = { openAccess, factory, redactor, now: Date.now() };
   const subject = aboutCluster(cluster);

@@ -1,4 +1,4 @@
-/** A live diff of the default branch says whether the nodes match Git. */
+/** Reports drift and unreachable nodes, based on a live diff of the default branch. */
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readDashboard } from "../../adapters/github/dashboard-issue.ts";
@@ -31,13 +31,13 @@ import { type ClusterDiff, presentDiff } from "./present-diff.ts";
 interface Comparison {
   readonly cluster: Cluster;
   readonly sha: string;
-  /** It is the scheduled one. After any other, a person is looking, or gets the notice of a sync. */
+  /** Whether to notify users. Only the scheduled check does: otherwise a user is watching, or gets a sync's notice. */
   readonly callsPerson: boolean;
 }
 
 type PlannedDiff = Extract<ClusterDiff, { readonly kind: "planned" }>;
 
-/** Shows the diff on the dashboard, ends the problems that it disproves, and reports what nothing explains. */
+/** Shows the diff on the dashboard, resolves problems that no longer exist, and reports unexplained differences. */
 export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job: Job): Promise<void> {
   const { cluster, callsPerson } = comparison;
   const { publisher } = job;
@@ -55,7 +55,7 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
   const differences = explainDifferences(differing, known);
   if (diff.showsDetails) noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
 
-  // Not every job that compares may write issues and checks.
+  // Ignore errors, because some jobs aren't allowed to write issues and checks.
   await endProblems(safe.nodes, comparison, job).catch(ignoreUserError);
 
   const told = await listTold(namesOf(safe.nodes.filter(mayBeSilent)), cluster, job);
@@ -65,7 +65,7 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
     await reportNews(differences, { ...diff, push: known.push }, cluster, job);
   }
 
-  // The notice of a failed or blocked sync tells of the silent nodes too.
+  // The notice of a failed or blocked sync also lists the unreachable nodes.
   const hasCalled = publisher.called.has(cluster.name) && publisher.problems.length === 0;
   noteTold(cluster, hasCalled ? [...told, ...untold] : told, job);
 }
@@ -74,7 +74,7 @@ const nothingKnown: Explanations = { conflicts: [], changes: new Map(), pulls: n
 
 const namesOf = (nodes: readonly SafeNodeDiff[]) => nodes.map(({ name }) => name);
 
-/** A node whose config doesn't render may not have been asked. */
+/** Checks whether a node may be unreachable. A node whose config doesn't render may not have been contacted. */
 const mayBeSilent = (node: SafeNodeDiff) => isMissing(node) || node.kind === "invalid";
 
 async function endProblems(nodes: readonly SafeNodeDiff[], comparison: Comparison, job: Job): Promise<void> {
@@ -87,13 +87,18 @@ async function endProblems(nodes: readonly SafeNodeDiff[], comparison: Compariso
   if (nodes.every(isSettled)) await settlePush(comparison, job);
 }
 
-/** A push that breaks a template has called a person already, so the nightly run only turns red. */
+/** Suppresses the failure notice if a blocked push, such as a broken template, has already notified a user. */
 async function excuseFailure({ cluster, sha }: Comparison, job: Job): Promise<void> {
   const { push } = await readSyncState(cluster, sha, job);
   if (push?.state === "blocked") job.publisher.called.add(cluster.name);
 }
 
-/** The dashboard remembers them, because the journal is gone with the only control plane node, and void after `abort`. */
+/**
+ * Returns the unreachable nodes that users were already notified about.
+ *
+ * The dashboard stores this list, because the journal is unavailable when the only control plane node is down, and no
+ * longer applies after `abort`.
+ */
 async function listTold(silent: readonly string[], cluster: Cluster, { repository }: Job): Promise<readonly string[]> {
   if (silent.length === 0 || !cluster.dashboard) return [];
 
@@ -110,7 +115,7 @@ function driftProblem(cluster: Cluster) {
   };
 }
 
-/** A push that has asked or failed is settled, however the nodes have got its change. */
+/** Marks the check of a failed or unapproved push as resolved, regardless of how its change reached the nodes. */
 async function settlePush({ cluster, sha }: Comparison, job: Job): Promise<void> {
   const { publisher, repository } = job;
   if (cluster.onMerge === "plan") return;
@@ -153,7 +158,7 @@ async function reportNews(
   if (posted?.url) publisher.log.info(`Drift: ${posted.url}`);
 }
 
-/** Tells a change by hand from one in Git as the sync itself does, and looks up the pull requests of the trials. */
+/** Separates manual changes from changes in Git, as a sync does, and looks up the pull requests of the trials. */
 async function readExplanations(
   { result }: PlannedDiff,
   { cluster, sha }: Comparison,
@@ -170,7 +175,7 @@ async function readExplanations(
   return { ...known, pulls, upgraded: namesOf(result.safe.nodes.filter(lacksOnlyInstaller)) };
 }
 
-/** Plans the sync, because only its observation says whether the cluster serves without these nodes. */
+/** Reports unreachable nodes. Plans a sync first, because only that plan shows whether the cluster is still available. */
 async function reportSilence(nodes: readonly string[], { cluster, sha }: Comparison, job: Job): Promise<void> {
   const { connector, publisher, repository } = job;
   if (nodes.length === 0) return;

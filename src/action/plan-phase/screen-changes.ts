@@ -16,7 +16,7 @@ import type { PullRequestCommits } from "../job/repository.ts";
 import { type Changes, findUnaffected, isBelow, type Unaffected } from "./find-unaffected.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
-/** A push has no number. */
+/** The commits of a pull request or a push. A push has no `number`. */
 type ChangedCommits = Pick<PullRequestCommits, "baseSha" | "headSha"> & Partial<PullRequestCommits>;
 
 export type Screening =
@@ -24,7 +24,7 @@ export type Screening =
   /** `defaultSha` is the head of the default branch, if that has been read. */
   | { readonly kind: "needs-diff"; readonly defaultSha?: string };
 
-/** Gives an unrelated pull request its check, and an unrelated push none. In any doubt, they need a diff. */
+/** Handles changes that don't affect Talos: a pull request gets a check, a push nothing. If unsure, requests a diff. */
 export async function screenChanges(commits: ChangedCommits, job: Job): Promise<Screening> {
   const { github, settingsPath, limit, signal } = job.repository;
   if (!isOfflinePlan(commits, job)) return { kind: "needs-diff" };
@@ -57,9 +57,9 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
 }
 
 /**
- * Checks whether only the two commits decide the diff.
+ * Checks whether the diff depends only on the two commits.
  *
- * A live diff also shows what the nodes lack, and earlier steps can change the files in `root`.
+ * A live diff also depends on the nodes, and earlier workflow steps can change the files in `root`.
  */
 function isOfflinePlan({ fork }: ChangedCommits, { connector, inputs }: Job): boolean {
   const mayBeLive = !fork && connector.hasTalosconfig;
@@ -68,7 +68,7 @@ function isOfflinePlan({ fork }: ChangedCommits, { connector, inputs }: Job): bo
 
 const inCommit = (sha: string) => (path: string) => `${sha}:${path}`;
 
-/** Opens both commits with the tree of the head alone. The overview has the files in which they differ. */
+/** Opens both commits while fetching only the head's tree. The files that differ come from the overview. */
 function openSides(
   { before, after, mergeBase, headSha }: Pick<Changes, "before" | "after"> & Record<"mergeBase" | "headSha", string>,
   { texts }: Overview,
@@ -138,7 +138,7 @@ async function answerUnrelated(
   publisher.conclude([]);
 }
 
-/** Lists the plans that earlier commits got. With settings, other jobs may be in charge of other clusters. */
+/** Lists the keys of existing plan comments. With settings, skips other clusters, which other jobs may handle. */
 function findPlanKeys({ comments, settings }: Overview, clusters: readonly string[]): readonly string[] {
   const keys = new Set(comments.flatMap((body) => markedKey(body) ?? []));
   const isOwnCluster = (key: string) => settings === undefined || clusters.includes(key.slice("plan ".length));

@@ -1,4 +1,4 @@
-/** `after` doesn't hold a command, because a repair must have a way in. Its approver is warned instead. */
+/** The `after` setting never blocks a command, because repairs must stay possible. The approver gets a warning. */
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
@@ -9,7 +9,7 @@ import type { Job } from "../job/open-job.ts";
 
 const orderedCommands: readonly OperationCommand["name"][] = ["sync", "apply", "upgrade", "upgrade-k8s"];
 
-/** A cluster that doesn't answer must not delay the repair of another. */
+/** The time limit for checking earlier clusters. An unreachable cluster must not delay the repair of another. */
 const timeoutMs = 30_000;
 
 type Access = Pick<Job, "connector" | "publisher">;

@@ -15,7 +15,7 @@ const newerAction =
 const lateSync = "A sync can miss its maintenance window, or wait a day for a check or another cluster.";
 const movedFiles = "Some Talos files are outside their `paths`, so changes to those files don't trigger a run.";
 
-/** Tells a person once if `setup` has to update the workflows' version, schedule or paths, and resolves that after the update. */
+/** Posts a notice if the workflows' version, schedule or paths are outdated, and resolves it after `setup` has run. */
 export async function checkWorkflow({ publisher, repository }: Job): Promise<void> {
   const { github, run, signal } = repository;
   if (run.workflowVersion === undefined) return;

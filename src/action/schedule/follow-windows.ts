@@ -45,7 +45,7 @@ async function follow(job: Job): Promise<void> {
   else await startWaitingRun(until, sha, job);
 }
 
-/** If an operation follows this job, the job of that operation sees what is left. */
+/** Checks whether to look for a waiting sync in this cluster. If an operate job follows, that job looks instead. */
 function mayWait({ name, windows }: Cluster, { connector, publisher }: Job): boolean {
   return windows.length > 0 && connector.opened.has(name) && !publisher.planned.some(({ cluster }) => cluster === name);
 }
@@ -58,7 +58,7 @@ async function readWaitingSync(cluster: Cluster, sha: string, job: Job): Promise
   if (record === undefined || isBetweenJobs(record) || record.status.kind === "handed-over") return undefined;
 
   const { kind } = describeJournal(record, { cluster, now: Date.now(), isRunning: false });
-  // A window that passes while a person has locked the cluster isn't missed.
+  // A window doesn't count as missed while a user has the cluster locked.
   const pausedAt = Math.max(pauseTimeOf(record), unlockedAt);
   return kind === "waiting" ? { ...record, pausedFor: pauseReasonOf(record), pausedAt } : undefined;
 }

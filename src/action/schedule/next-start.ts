@@ -6,10 +6,10 @@ import { isWindowOpen, nextWindow, type WindowOpening } from "../../desired/clus
 
 type Windows = Pick<Cluster, "windows">;
 
-/** The schedule counts whole hours, but a window can open at any minute. */
+/** The longest wait for a window. The extra hour is needed because the schedule uses whole hours, and windows don't. */
 export const maxWaitMs = (leadHours + 1) * 3_600_000;
 
-/** A private repository pays for each minute on GitHub's runners, and a public one mustn't be a burden to GitHub. */
+/** The longest wait on a GitHub-hosted runner. Private repositories pay per minute, and public ones shouldn't waste it. */
 export const maxHostedWaitMs = 4 * 3_600_000;
 
 const retryEveryMs = 30 * 60_000;
@@ -17,7 +17,7 @@ const retryEveryMs = 30 * 60_000;
 /**
  * Chooses when to start the sync workflow: when a window opens, and every half hour while it is open.
  *
- * The time is the earliest of all clusters, whichever of them waits. So one waiting job can stand in for any other.
+ * The result is the earliest time for any cluster, waiting or not, so that one `wait` job can replace any other.
  * @param waiting the clusters with a waiting sync
  * @returns undefined if their windows are so far away that a scheduled run comes first
  */

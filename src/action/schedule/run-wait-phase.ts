@@ -9,7 +9,7 @@ import type { Job } from "../job/open-job.ts";
 import { maxHostedWaitMs, maxWaitMs } from "./next-start.ts";
 import { type WaitEnd, waitPolitely } from "./wait-politely.ts";
 
-/** The rest of the job's time is for its other steps, and for starting the next run. */
+/** The share of the job's time limit that is spent waiting. The rest is for other steps and starting the next run. */
 const usableShare = 0.9;
 
 const endings: Readonly<Record<WaitEnd, string>> = {

@@ -12,7 +12,7 @@ export interface WaitingSync extends Pick<OperationRecord, "id" | "command" | "a
   readonly pausedAt: number;
 }
 
-/** Tells the people who approved a waiting sync, once, if its window has passed without a start. */
+/** Notifies a waiting sync's requester and approvers, once, if its maintenance window passed without a run. */
 export async function tellMissedWindow(record: WaitingSync, cluster: Cluster, { publisher }: Job): Promise<void> {
   const { id, command, approval } = record;
   const missed = findMissedWindow(record, cluster, Date.now());

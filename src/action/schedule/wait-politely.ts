@@ -1,4 +1,4 @@
-/** Waits for a time on a runner that other jobs may need. Times are Unix milliseconds. */
+/** Waits until a given time, but frees the runner if another job needs it. Times are Unix milliseconds. */
 
 import type { ActiveJob, ActiveJobs } from "../../adapters/github/active-jobs.ts";
 import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
@@ -14,18 +14,18 @@ export interface Wait {
 export interface WaitPorts {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** @returns undefined if GitHub doesn't answer */
+  /** Lists the queued and running jobs. Returns undefined if the request fails. */
   listJobs(): Promise<ActiveJobs | undefined>;
 }
 
-/** `due`: the time has come. `yielded`: a new run has to wait for the rest. `replaced`: a newer run waits already. */
+/** `due`: the time was reached. `yielded`: a new run must continue waiting. `replaced`: a newer run is waiting. */
 export type WaitEnd = "due" | "yielded" | "replaced";
 
-/** At most 450 of the repository's 1,000 API calls an hour. */
+/** The pause per API call, which limits polling to 450 of the repository's 1,000 calls per hour. */
 const pausePerCallMs = 8_000;
 const pauseAfterErrorMs = 60_000;
 
-/** How long a job with our own labels waits at most, if GitHub has given the runner to us first. */
+/** The longest that this job delays an already queued job with the same runner labels. */
 const maxDelayMs = 5 * 60_000;
 
 /** Waits until the time has come, another job needs the runner, or this job's time is up. */
@@ -64,10 +64,10 @@ interface Start {
 }
 
 /**
- * Decides when to free the runner for a queued job. A workflow's token can't see which labels the runner has.
+ * Returns when to free the runner for a queued job. A workflow's token can't see which labels the runner has.
  *
- * A new job gets the runner at once. A job that was queued when we got the runner probably needs another one.
- * It waits as long again as it had waited by then, so a job that never starts costs about ten runs in eight hours.
+ * A newly queued job gets the runner immediately. A job that was already queued when this job started probably needs a
+ * different runner. Its waiting time is doubled, so a job that never starts costs about ten runs in eight hours.
  */
 function yieldTimeFor(job: ActiveJob, { startedAt, queuedAtStart, own }: Start): number {
   if (!queuedAtStart.some(({ id }) => id === job.id)) return startedAt;

@@ -1,7 +1,7 @@
 /**
- * A pull request decides what its diff has to parse, so a second thread watches the work and ends the process.
+ * Limits the CPU time and memory of a diff with a watchdog thread, because a pull request controls the diff's input.
  *
- * Never change a node within this limit: an overrun or a cancel ends the process wherever it is.
+ * Never change a node inside `run`: exceeding the limit or canceling ends the process immediately.
  */
 import { closeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
@@ -9,15 +9,15 @@ import { Worker } from "node:worker_threads";
 import { UserError } from "../../shared/errors.ts";
 
 export interface DiffLimit {
-  /** Runs the work. If it takes too much CPU time or memory, the process exits with 1. Waiting costs nothing. */
+  /** Runs the work, and exits with code 1 if it uses too much CPU time or memory. Idle time doesn't count. */
   run<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** Raises the limit for a cluster's nodes. Count only nodes that a stranger can't have added. */
+  /** Raises the limit by `count` nodes. Only count nodes that an untrusted pull request can't have added. */
   allowNodes(count: number): void;
 }
 
 interface LimitOptions {
   readonly signal: AbortSignal;
-  /** Shows `diff_too_large`. It interrupts the work, and the process exits right after, so it must be synchronous. */
+  /** Reports `diff_too_large`. Must be synchronous, because it interrupts the work and the process exits right after. */
   readonly report: (error: UserError) => void;
 }
 
@@ -25,13 +25,13 @@ const basicLimit = { seconds: 20, mebibytes: 512 };
 const limitPerNode = { seconds: 0.25, mebibytes: 1 };
 const cancelSignals = ["SIGINT", "SIGTERM"] as const;
 
-/** Creates the limit for the diffs of this process. They must run one after the other. */
+/** Creates the limit for this process's diffs, which must not run concurrently. */
 export function createDiffLimit({ signal, report }: LimitOptions): DiffLimit {
   const nodes = sharedNumber();
   return {
     allowNodes: (count) => void Atomics.add(nodes, 0, count),
     async run(work) {
-      // A signal that has arrived but isn't handled yet would get lost with its listener.
+      // Let pending signals be handled first. They would be lost when their listeners are removed.
       await setImmediate();
       signal.throwIfAborted();
 
@@ -51,7 +51,10 @@ function sharedNumber(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4));
 }
 
-/** A busy thread never calls a listener, and no other thread can have one. Without any, the system ends the process. */
+/**
+ * Removes the SIGINT and SIGTERM listeners, so that these signals end the process. Returns a function to restore them.
+ * A busy main thread would never call a listener, and worker threads can't listen for signals.
+ */
 function removeCancelListeners(): () => void {
   const removed = cancelSignals.map((name) => ({ name, listeners: process.listeners(name) }));
   for (const { name } of removed) process.removeAllListeners(name);
@@ -64,8 +67,9 @@ function removeCancelListeners(): () => void {
 const exitFunction = "talosChatopsExitDiff";
 
 /**
- * The inspector runs a function on the main thread even in the middle of a loop or a regular expression. It opens no port.
- * It can't interrupt native code, so the process is killed if it works on for two more seconds.
+ * The watchdog thread's code. It uses the inspector, without opening a port, to run `exit` on the main thread even in
+ * the middle of a loop or regular expression. The inspector can't interrupt native code, so the watchdog kills the
+ * process after two more seconds of CPU time.
  */
 const watchdogScript = `
 const { isOver, nodes, start, basicLimit, limitPerNode } = require("node:worker_threads").workerData;
@@ -115,7 +119,7 @@ function exit(exceeded: string, report: LimitOptions["report"]): void {
   try {
     report(new UserError(`Cannot finish the diff: it needs more than ${exceeded}`, { code: "diff_too_large", hint }));
   } finally {
-    // Node.js would print that it waits for a debugger.
+    // Close stderr, or Node.js would print that it is waiting for the debugger.
     closeSync(2);
     process.exit(1);
   }

@@ -78,7 +78,7 @@ export async function readForkApproval(github: GitHub, options: GitHubCallOption
   return lookUp(call, "read the approval policy for forks", (data) => data.approval_policy);
 }
 
-/** Lists the paths of the workflows that were turned off, by a person or after 60 idle days. */
+/** Lists the paths of the workflows that were disabled, either manually or after 60 days of inactivity. */
 export async function listDisabledWorkflows(
   github: GitHub,
   options: GitHubCallOptions,

@@ -5,22 +5,22 @@ export interface ActiveJob {
   readonly id: number;
   readonly name: string;
   readonly labels: readonly string[];
-  /** It waits for a runner. Otherwise it runs. */
+  /** True if the job is waiting for a runner, false if it is running. */
   readonly isQueued: boolean;
   /** Unix milliseconds. */
   readonly createdAt: number;
   readonly runId: number;
-  /** The repository, branch and file that its workflow comes from. A fork can imitate only the last two. */
+  /** Identifies the workflow's repository, branch and file. A fork can imitate only the branch and the file. */
   readonly source: string;
 }
 
 export interface ActiveJobs {
   readonly jobs: readonly ActiveJob[];
-  /** The API calls that the list has cost. */
+  /** The number of API calls that were needed to build the list. */
   readonly calls: number;
 }
 
-/** Each run costs a call. A run that waits for a reviewer can do so for weeks, and rarely has a queued job too. */
+/** How many runs to inspect per status, at one call each. Runs can await a review for weeks, rarely with a queued job. */
 const latestRuns = [
   { status: "queued", per_page: 10 },
   { status: "in_progress", per_page: 10 },

@@ -6,7 +6,7 @@ import { UserError } from "../../shared/errors.ts";
 
 export interface AppCredentials {
   readonly appId: number;
-  /** PEM. */
+  /** The App's RSA key as PEM. */
   readonly privateKey: string;
 }
 

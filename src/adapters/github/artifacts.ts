@@ -1,4 +1,4 @@
-/** Snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
+/** Stores snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
 
 import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
@@ -22,7 +22,7 @@ export interface ArtifactOptions {
   readonly runUrl: string;
 }
 
-/** Opens the workflow artifacts as a destination for snapshots. It lists only those from the default branch. */
+/** Opens the workflow artifacts as a destination for snapshots. Only artifacts from the default branch are listed. */
 export function openArtifacts(github: GitHub, { repositoryUrl, runUrl }: ArtifactOptions): Destination {
   return {
     location: "the workflow artifacts",
@@ -38,7 +38,7 @@ async function list(github: GitHub, repositoryUrl: string, abortable: Abortable)
   const artifacts = await awaitApi(call, "list the artifacts", "actions: read");
 
   return artifacts.flatMap(({ id, name, size_in_bytes: bytes, expired, workflow_run: run }): StoredFile[] => {
-    // Any pull request, also from a fork, can upload an artifact and encrypt it to the public key.
+    // Any pull request, even from a fork, can upload an artifact that is encrypted to our public key.
     if (expired || run?.head_branch !== branch.name || run.head_repository_id !== run.repository_id) return [];
     const location = `${repositoryUrl}/actions/runs/${run.id}/artifacts/${id}`;
     return [
@@ -55,7 +55,7 @@ async function list(github: GitHub, repositoryUrl: string, abortable: Abortable)
 
 async function* download(github: GitHub, id: number, abortable: Abortable): AsyncGenerator<Uint8Array> {
   const { rest, repo } = await openApi(github, abortable);
-  // Octokit would hold the file in memory. The format is always `zip`, but the file arrives as it was uploaded.
+  // Follow the redirect ourselves, because Octokit would buffer the file. Despite `zip`, the file arrives as uploaded.
   const request = { ...repo.request, redirect: "manual" } as const;
   const call = rest.actions.downloadArtifact({ ...repo, request, artifact_id: id, archive_format: "zip" });
   const found = await awaitApi(call.catch(ignoreStatus(404, 410)), "download the artifact", "actions: read");
@@ -80,7 +80,7 @@ async function upload(path: string, { signal }: Abortable): Promise<number> {
   // The package is several megabytes, so it has a file of its own in the bundle.
   const { default: client } = await import("@actions/artifact");
 
-  // The package takes no signal, so a cancelled job only stops waiting for it.
+  // The package takes no abort signal, so a canceled job only stops waiting for the upload.
   const send = () => client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
   const { id } = await untilAborted(send, signal).catch((error: unknown) => {
     signal.throwIfAborted();
@@ -97,12 +97,15 @@ function uploadFailed(reason: string): UserError {
   return /\b409\b/.test(reason) ? new NameTakenError(error.message, error) : error;
 }
 
-/** The package wraps its `UsageError` in a plain error, so only the message is left. */
+/** Detects a quota error by its message, because the package wraps its `UsageError` in a plain error. */
 function isOverQuota(error: unknown): boolean {
   return error instanceof Error && error.message.includes("storage quota");
 }
 
-/** Deleting doesn't take back the usage so far: https://docs.github.com/billing/concepts/product-billing/github-actions */
+/**
+ * Creates the error for an exhausted quota. Deleting artifacts doesn't reduce the usage that has already accrued.
+ * See https://docs.github.com/billing/concepts/product-billing/github-actions.
+ */
 function full(): StoreFullError {
   return new StoreFullError(
     "Cannot upload the snapshot's artifact: the account's storage quota is used up",
@@ -111,7 +114,7 @@ function full(): StoreFullError {
   );
 }
 
-/** Describes a failed upload. The package puts the call and the status in its message, except for errors of the storage. */
+/** Describes a failed upload. Adds the request and status to storage errors, whose messages lack both. */
 function describeUploadError(error: unknown): string {
   if (!(error instanceof Error)) return "the transfer failed";
   if (!("statusCode" in error) || typeof error.statusCode !== "number") return quoteMessage(error.message);

@@ -1,9 +1,11 @@
-/** GitHub can answer from a replica that hasn't seen a write yet, even after it has answered or announced that write. */
+/** Waits out GitHub's replication lag. A read can miss a write that GitHub has already confirmed or sent an event for. */
 
 import { setTimeout } from "node:timers/promises";
 import { failureStatus } from "./github-error.ts";
 
-/** Measured lags are under a second: https://github.com/tektoncd/pipelines-as-code/issues/2920 */
+/**
+ * The delays between reads. Measured lags are under a second: https://github.com/tektoncd/pipelines-as-code/issues/2920
+ */
 const pausesSeconds = [0.25, 0.75, 1, 2];
 
 /** After this time, we assume that every read shows a write. */
@@ -13,9 +15,9 @@ type Connection = { readonly secondMs?: number };
 type CallOptions = { readonly signal: AbortSignal | undefined };
 
 /**
- * Reads until the answer shows something that must be there, in up to five attempts within `maxLagMs`.
+ * Repeats `read` until its result passes `isVisible`, for up to five attempts within `maxLagMs`.
  *
- * @returns the last answer, even if it still doesn't show it. The caller must then treat it as missing.
+ * @returns the last result, even if it doesn't pass. The caller must then treat the data as missing.
  */
 export async function awaitVisible<T>(
   { secondMs = 1000 }: Connection,
@@ -31,7 +33,9 @@ export async function awaitVisible<T>(
   return read();
 }
 
-/** Repeats a call while GitHub answers 404, as `awaitVisible` does. A write that got a 404 has changed nothing. */
+/**
+ * Retries a call while GitHub returns 404, like `awaitVisible`. This is safe for writes, because a 404 changes nothing.
+ */
 export async function awaitFound<T>(github: Connection, call: () => Promise<T>, options: CallOptions): Promise<T> {
   const attempt = () => Promise.allSettled([call()]);
   const isFound = ([result]: Awaited<ReturnType<typeof attempt>>) =>

@@ -1,18 +1,19 @@
-/** The rulesets and the classic branch protection that keep a writer from changing owned files alone. */
+/** Reads and writes the rulesets and classic branch protection that require a code owner's review. */
 import type { RestEndpointMethodTypes } from "@octokit/rest";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, failureStatus, ignoreStatus, lookUp } from "./github-error.ts";
 
 export type BranchRules =
   /**
-   * `exempt` lists who can bypass the review, besides admins. It is undefined if the token can't see that.
-   * With `reviewsAll`, files without a code owner need a review too.
+   * Code owners must review changes to their files. With `reviewsAll`, all other files need a review too.
+   * `exempt` lists who besides admins can bypass the review, and is undefined if the token can't read the list.
    */
   | { readonly kind: "reviewed"; readonly exempt: readonly string[] | undefined; readonly reviewsAll: boolean }
   /**
-   * `classic` lists what the classic protection lacks, if the branch has one. It is `unknown` if the token can't tell.
-   * `hasRuleset` is set if a ruleset requires pull requests, but is too weak.
-   * A rule that is too weak can still ask for a review of all files, or of those with a code owner.
+   * The branch has no rule that is strong enough.
+   * - `classic` lists what the classic protection lacks, if the branch has any. `unknown` if the token can't read it.
+   * - `hasRuleset` is set if a ruleset requires pull requests, but is too weak.
+   * - `reviewsAll` and `reviewsOwned` are set if a weak rule requires a review of all files, or of owned files.
    */
   | {
       readonly kind: "open";
@@ -21,7 +22,7 @@ export type BranchRules =
       readonly reviewsAll?: boolean;
       readonly reviewsOwned?: boolean;
     }
-  /** A private repository on GitHub Free, which has no environments either. */
+  /** Rules aren't available in a private repository on GitHub Free, and neither are environments. */
   | { readonly kind: "unavailable" };
 
 type Protection = RestEndpointMethodTypes["repos"]["getBranchProtection"]["response"]["data"] | undefined;
@@ -69,7 +70,7 @@ export async function readBranchRules(
   };
 }
 
-/** "Require approval of the most recent reviewable push" needs one approval, even if the required number is 0. */
+/** Checks whether a rule requires an approval. `require_last_push_approval` does so even if the required count is 0. */
 function requiresAnyReview(rule?: { required_approving_review_count?: number; require_last_push_approval?: boolean }) {
   return Boolean(rule?.required_approving_review_count || rule?.require_last_push_approval);
 }
@@ -105,19 +106,15 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
   return { kind: "reviewed", exempt, reviewsAll };
 }
 
-/**
- * Turns the 404 for a branch without protection into an empty answer.
- *
- * Only its text tells it from the 404 for a person who isn't an admin.
- */
+/** Turns the 404 for an unprotected branch into an empty response. Non-admins also get a 404, with another text. */
 function emptyIfUnprotected(error: unknown) {
   if (failureStatus(error) !== 404 || !String(error).includes("Branch not protected")) throw error;
   return { data: undefined };
 }
 
 /**
- * Ignores the 403 for a GitHub plan without rulesets.
- * Only its text tells this answer from a missing permission, which must never lead to repository secrets.
+ * Ignores the 403 for a GitHub plan without rulesets, which differs from a missing permission only in its text.
+ * A missing permission must never make us fall back to repository secrets.
  */
 function ignorePlanLimit(error: unknown): undefined {
   if (failureStatus(error) !== 403 || !String(error).includes("Upgrade to GitHub")) throw error;

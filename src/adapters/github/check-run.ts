@@ -73,7 +73,7 @@ interface CheckPlace {
 }
 
 interface EndedCheck extends CheckPlace, Pick<CheckResult, "conclusion" | "title" | "summary" | "text"> {
-  /** For code that reads the check run later. GitHub doesn't show it. */
+  /** An ID for finding the check run later. GitHub doesn't display the ID. */
   readonly externalId?: string;
 }
 
@@ -92,9 +92,9 @@ export async function recordCheckRun(
 }
 
 /**
- * Creates finished check runs that differ only in their names. Several take one call too, unless GraphQL fails.
+ * Creates finished check runs that differ only in their names. Uses one GraphQL call, with REST as the fallback.
  *
- * @param repositoryId its id in the GraphQL API
+ * @param repositoryId the repository's ID in the GraphQL API
  */
 export async function recordCheckRuns(
   github: GitHub,
@@ -120,7 +120,7 @@ interface CheckRuns extends Pick<CheckResult, "conclusion" | "title" | "summary"
   readonly sha: string;
 }
 
-/** Tells whether all check runs were created. If not, creating one a second time does no harm. */
+/** Creates check runs in one mutation, and returns whether all succeeded. Duplicates from a retry are harmless. */
 async function createAll(github: GitHub, inputs: readonly object[], options: GitHubCallOptions): Promise<boolean> {
   const { request } = await openApi(github, options);
   const variables = Object.fromEntries(inputs.map((input, index) => [`c${index}`, input]));
@@ -151,7 +151,7 @@ export async function findRunningCheck(
   return found && { id: found.id, url: found.html_url ?? "" };
 }
 
-/** Lists the commit's check runs with this name as GitHub has them, also the unfinished ones. */
+/** Lists the commit's check runs with this name in GitHub's own format, including unfinished ones. */
 export async function readCheckRuns(github: GitHub, { name, sha }: CheckPlace, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, check_name: name, filter: "all", per_page: 100 });

@@ -1,27 +1,27 @@
-/** Guesses which files are read next. A template names its includes one by one, so waiting would cost a call for each. */
+/** Chooses files to prefetch. A template requests its includes one by one, which would otherwise cost a call each. */
 import { posix } from "node:path";
 import { isLikelyFile } from "../../shared/likely-files.ts";
 import type { TreeEntry } from "./list-tree.ts";
 
 interface Candidates {
-  /** Files that have been asked for. */
+  /** The files that callers have already requested. */
   readonly waiting: readonly TreeEntry[];
   /** Entries that haven't been read yet. */
   readonly others: readonly TreeEntry[];
   /** How many files a batch can have. */
   readonly size: number;
-  /** Whether files without any sign of being needed fill the rest of the batch. */
+  /** Whether to fill the rest of the batch with unrelated files. */
   readonly fillsUp: boolean;
 }
 
 const maxBatchBytes = 4 * 1024 * 1024;
 
-/** GitHub doesn't return a longer text in full. */
+/** The largest file that GitHub's GraphQL API returns in full. */
 const maxTextBytes = 512_000;
 
 const noConfig = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
 
-/** Chooses the files for one call: this one, the others that are asked for, then the most promising of the rest. */
+/** Chooses the files for one call: `file`, then other requested files, then those most likely to be needed next. */
 export function chooseBatch(file: TreeEntry, candidates: Candidates): readonly TreeEntry[] {
   const { waiting, size } = candidates;
   const batch = new Map<string, TreeEntry>();
@@ -37,7 +37,7 @@ export function chooseBatch(file: TreeEntry, candidates: Candidates): readonly T
   return [...batch.values()];
 }
 
-/** Puts the file's siblings first, then likely files, then those that are nearest to it and to the root. */
+/** Ranks files for prefetching: siblings of `file`, likely config files, then by closeness to `file` and to the root. */
 function rankAround(file: TreeEntry, { others, fillsUp }: Candidates): readonly TreeEntry[] {
   const texts = others.filter(
     ({ kind, path, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path),

@@ -1,4 +1,4 @@
-/** What `uninstall` reads and removes, with an administrator's token. A list that the token can't read is an error. */
+/** The GitHub calls of `uninstall`, which need an admin's token. A list that the token can't read throws an error. */
 import { posix } from "node:path";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
@@ -42,7 +42,7 @@ export async function listRepositorySecrets(github: GitHub, options: GitHubCallO
 
 const nameOf = ({ name }: { readonly name: string }) => name;
 
-/** Deletes a secret of an environment, or else of the repository. */
+/** Deletes an environment secret, or a repository secret if `environment` is undefined. */
 export async function deleteSecret(
   github: GitHub,
   { name, environment }: { readonly name: string; readonly environment: string | undefined },
@@ -69,14 +69,14 @@ export async function deleteLabel(github: GitHub, name: string, options: GitHubC
   await awaitApi(rest.issues.deleteLabel({ ...repo, name }), `delete the label ${name}`, "issues: write");
 }
 
-/** Turns a workflow off, so that no event starts it. */
+/** Disables a workflow, so that no event triggers it. */
 export async function disableWorkflow(github: GitHub, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.disableWorkflow({ ...repo, workflow_id: posix.basename(path) });
   await awaitApi(call, `disable ${path}`, "actions: write");
 }
 
-/** Finds a run of the workflow that is executing a job now. A run that waits for a runner or a reviewer isn't. */
+/** Finds a run of the workflow that is executing a job. Runs that wait for a runner or a reviewer don't count. */
 export async function findActiveRun(github: GitHub, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.listWorkflowRuns({ ...repo, workflow_id: posix.basename(path), status: "in_progress" });
@@ -84,7 +84,7 @@ export async function findActiveRun(github: GitHub, path: string, options: GitHu
   return run && { id: run.id, url: run.html_url };
 }
 
-/** Lists the open issues that start with our marker, if a bot or this person opened them. */
+/** Lists the open issues that start with our marker and were opened by a bot or by `login`. */
 export async function listMarkedIssues(github: GitHub, login: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.issues.listForRepo, { ...repo, state: "open", per_page: 100 });

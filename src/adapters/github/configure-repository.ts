@@ -13,7 +13,7 @@ export interface Protection {
 /**
  * Creates or updates the environment. Only branches added with `allowBranch` can use it.
  *
- * @returns the ids of the reviewers that it has now. GitHub drops those without access to the repository, with no error.
+ * @returns the IDs of the accepted reviewers. GitHub silently drops reviewers without access to the repository.
  */
 export async function protectEnvironment(
   github: GitHub,
@@ -23,7 +23,7 @@ export async function protectEnvironment(
   const { rest, repo } = await openApi(github, options);
   // GitHub's description lacks `can_admins_bypass`, but it works: https://github.com/google/go-github/issues/2725
   const reviewRules = { reviewers: [...reviewers], prevent_self_review: preventsSelfReview, can_admins_bypass: false };
-  // Plans without reviewers refuse these fields even if they are empty.
+  // GitHub plans that don't support reviewers reject these fields, even if they are empty.
   const review = reviewers.length > 0 ? reviewRules : {};
   const call = rest.repos.createOrUpdateEnvironment({
     ...repo,
@@ -133,7 +133,7 @@ export async function createLabel(github: GitHub, name: string, options: GitHubC
   );
 }
 
-/** Turns a workflow on again. */
+/** Enables a workflow. */
 export async function enableWorkflow(github: GitHub, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.enableWorkflow({ ...repo, workflow_id: posix.basename(path) });

@@ -13,7 +13,7 @@ export async function connectApp(
   return connectGitHub({ ...connection, token });
 }
 
-/** The repository that an App is for. Its owner owns the App too. */
+/** The repository that an App is created for. The repository's owner also owns the App. */
 export interface AppHome {
   /** Such as `https://github.com`. */
   readonly webUrl: string;
@@ -46,7 +46,7 @@ export async function updateWebhook(
   options: GitHubCallOptions,
 ): Promise<void> {
   const { request } = await openApi(app, options);
-  // In `data`, because Octokit would take a parameter `url` as the address of this call, and send the token there.
+  // Nest the change in `data`. Octokit would treat a top-level `url` as the request's URL, and send the token there.
   const call = (await app.octokit()).request("PATCH /app/hook/config", { data: change, request });
   await awaitApi(call, "update the App's webhook");
 }

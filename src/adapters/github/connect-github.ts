@@ -9,12 +9,12 @@ export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "requ
 export interface GitHub extends Pick<GitHubConnection, "outlastsOutages"> {
   octokit(): Promise<GitHubClient>;
   /**
-   * Sends a GraphQL request at once, and only once. Octokit's own would wait a second, as it does between writes.
-   * Without it, each file costs a call.
+   * Sends a GraphQL request without throttling or retries. Octokit's `graphql` would wait a second, as for a write.
+   * If this method is missing, each file is read with its own REST call.
    */
   query?<Answer>(text: string, variables: Record<string, unknown>): Promise<Answer>;
   readonly at: { readonly owner: string; readonly repo: string };
-  /** How long a second lasts while waiting for GitHub to show a write (default: 1,000). */
+  /** Scales the waits for replication lag: the length of one second in milliseconds (default: 1,000). */
   readonly secondMs?: number;
 }
 
@@ -33,11 +33,11 @@ export function connectGitHub(connection: GitHubConnection): GitHub {
 }
 
 /**
- * Returns the client, and the common parameters to spread into a call.
+ * Returns the client, and the common parameters to spread into a call, usually as `...repo`.
  *
- * Wrap a call in `onceFound` if it names something that may have been created a moment ago.
- * Use `repoForCreate` for a call that isn't idempotent. Only an operation retries such a call, because a duplicate run
- * or issue does less harm than a lost handover or report.
+ * Wrap a call in `onceFound` if its target may have been created a moment ago.
+ * Use `repoForCreate` for a call that isn't idempotent. Such a call is only retried during an operation, where a
+ * duplicate run or issue is better than a missing follow-up run or report.
  */
 export async function openApi(github: GitHub, { signal }: GitHubCallOptions) {
   const client = await github.octokit();

@@ -16,7 +16,7 @@ export type RepositoryClient = InstanceType<typeof Client>;
 
 const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
-/** The plugin waits n² seconds before retry n, which adds up to 204 seconds. */
+/** The retries during an outage. The plugin waits n² seconds before retry n, which adds up to 204 seconds. */
 const outageRetries = 8;
 const definiteStatuses = [400, 401, 403, 404, 405, 409, 410, 422, 451];
 
@@ -50,7 +50,7 @@ export function limitRetries({ hook }: Pick<Octokit, "hook">): void {
   let isDown = false;
 
   hook.wrap("request", async (send, options) => {
-    // The plugins count retries in this object, which a call without options shares with all others.
+    // Copy the object, because the plugins count retries in it and all calls without options share it.
     const request = { ...options.request };
     options.request = request;
     const signal: AbortSignal = request.signal ?? new AbortController().signal;
@@ -87,7 +87,7 @@ export function clientOptions(connection: GitHubConnection) {
   return {
     baseUrl: apiUrl.replace(/\/+$/, ""),
     userAgent: "talos-chatops",
-    // Octokit's messages can quote untrusted text.
+    // Disable Octokit's log, whose messages can quote untrusted text.
     log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
     request: { fetch: fetchWithin(requestTimeoutMs) },
     retry: {
@@ -115,7 +115,7 @@ export function fetchWithin(timeoutMs: number): typeof fetch {
     const signal = init?.signal ? AbortSignal.any([init.signal, deadline]) : deadline;
     try {
       const response = await fetch(input, { ...init, signal });
-      // Octokit would treat an interrupted body as an empty one, and so report an empty list.
+      // Read the whole body here. Octokit would treat an interrupted body as empty, and so report an empty list.
       await response.clone().arrayBuffer();
       return response;
     } catch (error) {

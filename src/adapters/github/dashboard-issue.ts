@@ -1,4 +1,4 @@
-/** Keeps the issue that shows a cluster, and the comments on it that call a person. */
+/** Maintains a cluster's dashboard issue, and the comments on the dashboard that notify users of problems. */
 
 import { issueMarker, takesCommands } from "../../shared/own-issue.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
@@ -19,7 +19,7 @@ export interface Dashboard {
   /** The name of the cluster. */
   readonly cluster: string;
   readonly title: string;
-  /** Returns the issue's text, given the one that it has, and the comments on problems that last. */
+  /** Renders the issue's body from its previous body and the comments about unresolved problems. */
   render(earlier: string, problems: readonly { readonly body: string; readonly url: string }[]): string;
 }
 
@@ -30,12 +30,12 @@ interface OpenIssue {
 
 const keyOf = ({ cluster }: Pick<Dashboard, "cluster">) => `dashboard ${cluster}`;
 
-/** Writes the issue's text. It opens a new issue if none is open. */
+/** Updates the dashboard's body, and opens a new issue if none is open. */
 export async function updateDashboard(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<void> {
   const { rest, repo, onceFound } = await openApi(github, options);
   const { number, body: earlier } = await openDashboard(github, wanted, options);
   const comments = await listComments(github, number, options);
-  // The comment on drift has the cluster's name as its key. The section on Git knows better whether it still needs a person.
+  // Skip the drift comment, whose key has the cluster's name. The Git section knows better whether action is required.
   const isProblem = (key = "") => key.startsWith("problem ") && key !== `problem ${wanted.cluster}`;
   const problems = comments.filter(({ body }) => isProblem(markedKey(body)));
   const body = `${issueMarker(keyOf(wanted))}\n${wanted.render(earlier, problems)}`;
@@ -45,7 +45,7 @@ export async function updateDashboard(github: GitHub, wanted: Dashboard, options
   await awaitApi(call, "update the dashboard", "issues: write");
 }
 
-/** By key. GitHub may not list an issue that was just opened. */
+/** The issues that this process has opened, by key. GitHub may not list a new issue yet. */
 const opened = new WeakMap<GitHub, Map<string, OpenIssue>>();
 
 /** Finds the issue, or opens a new one. */
@@ -53,7 +53,7 @@ export function openDashboard(github: GitHub, wanted: Dashboard, options: GitHub
   return awaitApi(findOrOpen(github, wanted, options), "open the dashboard", "issues: write");
 }
 
-/** GitHub takes no more than 2,500 comments, so a stranger could silence us by filling the issue. */
+/** The comment count at which a dashboard is replaced. GitHub allows 2,500, so spam could block our comments. */
 const maxComments = 2400;
 
 async function findOrOpen(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
@@ -61,7 +61,7 @@ async function findOrOpen(github: GitHub, wanted: Dashboard, options: GitHubCall
   const issues = await listOwnIssues(github, keyOf(wanted), options);
   const oldest = issues.find(({ comments }) => comments < maxComments);
 
-  // The others are full, or two runs have opened one at the same time.
+  // Close the other dashboards, which are either full or duplicates from concurrent runs.
   for (const { number } of issues.filter((issue) => issue !== oldest)) {
     await rest.issues.update({ ...repo, issue_number: number, state: "closed", state_reason: "not_planned" });
   }
@@ -78,18 +78,18 @@ async function create(github: GitHub, wanted: Dashboard, options: GitHubCallOpti
   return issue;
 }
 
-/** Returns the number of the cluster's issue. It opens none. */
+/** Returns the number of the cluster's dashboard, or undefined if none is open. */
 export async function findDashboard(github: GitHub, cluster: string, options: GitHubCallOptions) {
   const [oldest] = await listOwnIssues(github, keyOf({ cluster }), options);
   return oldest?.number ?? opened.get(github)?.get(keyOf({ cluster }))?.number;
 }
 
-/** Returns the text of the cluster's issue, or an empty one. */
+/** Returns the body of the cluster's dashboard, or "" if none is open. */
 export async function readDashboard(github: GitHub, cluster: string, options: GitHubCallOptions): Promise<string> {
   return (await listOwnIssues(github, keyOf({ cluster }), options))[0]?.body ?? "";
 }
 
-/** Checks whether an issue takes commands, and isn't the dashboard of another cluster than this one, if one is given. */
+/** Checks whether an issue accepts commands. If `cluster` is given, other clusters' dashboards don't count. */
 export async function isIssueFor(
   github: GitHub,
   { number, cluster }: { readonly number: number; readonly cluster: string | undefined },
@@ -104,7 +104,7 @@ export async function isIssueFor(
   return cluster === undefined || !marker.includes(" dashboard%20") || marker === issueMarker(keyOf({ cluster }));
 }
 
-/** Keeps one comment for a lasting problem, as `publishStickyIssue` keeps one issue. A new incident gets a new one. */
+/** Posts, updates or resolves the comment for an ongoing problem. A new incident or node gets a new comment. */
 export async function publishProblem(
   github: GitHub,
   { number, ...problem }: StickyIssue & { readonly number: number },

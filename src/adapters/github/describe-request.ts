@@ -55,9 +55,10 @@ export function quoteMessage(message: string): string {
 }
 
 /**
- * Returns the path of a URL, with placeholders for two kinds of segment.
+ * Returns a URL's path, with placeholders for manifest codes and SHAs.
  *
- * A manifest code can be exchanged for the App's private key. A SHA looks like a secret, so the redactor would hide the whole path.
+ * A manifest code can be exchanged for the App's private key. A SHA looks like a secret, so the redactor would hide the
+ * whole path.
  */
 function pathOf(url: string): string {
   const path = url.replace(/^\w+:\/\/[^/]*|\?.*/g, "");

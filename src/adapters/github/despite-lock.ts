@@ -1,11 +1,13 @@
-/** Bots lock old pull requests, and owners lock issues against spam. People with write access can still comment there, but Apps can't. */
+/**
+ * Writes to locked conversations, such as old pull requests. Users with write access can comment there, but Apps can't.
+ */
 
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { failureStatus } from "./github-error.ts";
 
 const lockReasons = ["off-topic", "too heated", "resolved", "spam"] as const;
 
-/** Writes to an issue or pull request. If its lock is in the way, it lifts that for the one call, and then restores it. */
+/** Runs `write`. If the conversation is locked, unlocks it, retries the write, and locks it again. */
 export async function despiteLock<Result>(
   github: GitHub,
   number: number,
@@ -26,7 +28,7 @@ export async function despiteLock<Result>(
   try {
     return await write();
   } finally {
-    // Not even a cancelled run may leave it unlocked.
+    // Drop the abort signal, so that even a canceled run restores the lock.
     await rest.issues.lock({ ...issue, lock_reason: reason, request: {} });
   }
 }

@@ -6,16 +6,16 @@ export type EnvironmentProtection =
   | {
       readonly kind: "found";
       readonly reviewers: number;
-      /** The reviewers that are people. */
+      /** The IDs of the reviewers that are users. */
       readonly userIds: readonly number[];
-      /** `organization/team`. */
+      /** The reviewers that are teams, as `organization/team`. */
       readonly teams: readonly string[];
       readonly preventsSelfReview: boolean;
       readonly limitsBranches: boolean;
     }
   /** GitHub creates a missing environment on first use, without any protection. */
   | { readonly kind: "missing" }
-  /** The token can't read it. */
+  /** The token can't read the environment. */
   | { readonly kind: "forbidden"; readonly reason: string };
 
 /** Reads whether an environment has reviewers and limits its branches. */
@@ -142,7 +142,7 @@ function reviewerName(
   reviewer: { readonly login: string } | { readonly slug: string; readonly html_url: string },
 ): string {
   if ("login" in reviewer) return reviewer.login;
-  // https://github.com/orgs/acme/teams/infra
+  // A team's URL looks like https://github.com/orgs/acme/teams/infra.
   const organization = /\/orgs\/([^/]+)\/teams\//.exec(reviewer.html_url)?.[1];
   return organization === undefined ? reviewer.slug : `${organization}/${reviewer.slug}`;
 }

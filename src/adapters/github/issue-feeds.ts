@@ -7,7 +7,7 @@ import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.t
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 export interface FeedCursor {
-  /** Of the first page. */
+  /** The ETag of the first page. */
   readonly etag?: string;
   /** The highest ID that an earlier poll has seen. */
   readonly lastId: number;
@@ -19,7 +19,7 @@ export interface FeedQuery extends FeedCursor {
 }
 
 export interface FeedUpdate<Item> {
-  /** Oldest first. They can include items from earlier polls, because GitHub may list an item after a newer one. */
+  /** The recent items, oldest first. Items can repeat between polls, because GitHub may list items out of order. */
   readonly items: readonly Item[];
   readonly cursor: FeedCursor;
 }

@@ -1,6 +1,6 @@
 import type Bottleneck from "bottleneck";
 
-/** With one more write each second, no minute has more than GitHub's 80. */
+/** The number of writes allowed without delay. With one more per second, we stay within GitHub's 80 per minute. */
 const burst = 20;
 
 /**
@@ -14,7 +14,10 @@ export function limitWrites(secondMs: number) {
   return { write: createTokenBuckets(secondMs), notifications: createTokenBuckets(secondMs) };
 }
 
-/** Bottleneck's own reservoir refills on a timer that doesn't keep a process alive, so a job would end before its write. */
+/**
+ * Creates token buckets in the shape of a Bottleneck group.
+ * Bottleneck's own refill timer doesn't keep the process alive, so a job would exit before its write.
+ */
 function createTokenBuckets(refillMs: number): Bottleneck.Group {
   const buckets = new Map<string, { readonly tokens: number; readonly at: number }>();
 

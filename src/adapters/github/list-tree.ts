@@ -19,16 +19,16 @@ export interface Tree {
 }
 
 interface Listing {
-  /** Their paths start at the listed folder. */
+  /** The entries, with paths relative to the listed folder. */
   readonly entries: readonly TreeEntry[];
-  /** False if it has only the folder's own entries, because GitHub truncated the full listing. */
+  /** False if the listing only has direct children, because GitHub truncated the recursive listing. */
   readonly isDeep: boolean;
 }
 
 /** Listings by the id of a commit or folder. Two commits share the folders that didn't change. */
 const listings = new WeakMap<GitHub, Map<string, Promise<Listing>>>();
 
-// Each of them costs one API call.
+// The most folders to list separately, at one API call each.
 const maxFolders = 500;
 
 /** Opens the tree of a commit. If it is too large for one call, its folders are listed when they are needed. */

@@ -1,6 +1,6 @@
 /**
- * Finds what was brought to the default branch, by a merge, a push or a force push.
- * It reads GitHub's activity log, because the author of a commit chooses its names and dates.
+ * Finds the merges, pushes and force pushes to the default branch.
+ * The source is GitHub's activity log, because a commit's author can forge the commit's names and dates.
  */
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { Push } from "../../operations/state/merge-schema.ts";
@@ -20,9 +20,10 @@ interface Search extends Head {
 }
 
 /**
- * Yields the pushes that changed the paths, newest first. It looks only at the branch's last 50 pushes.
+ * Yields the pushes that changed the paths, newest first, out of the branch's last 50 pushes.
  *
- * @returns the time of the oldest of those, or 0 if there are no others. Undefined if GitHub's list is behind.
+ * @returns how far back the search went in Unix milliseconds, 0 if it covered all pushes, or undefined if GitHub's data
+ * is lagging
  */
 export async function* listPushes(
   github: GitHub,
@@ -50,7 +51,7 @@ export async function* listPushes(
 
 const pageSize = 50;
 
-/** `kind` is GitHub's: `push`, `force_push`, `pr_merge`, `merge_queue_merge` … */
+/** A push with GitHub's activity type, such as `push`, `force_push`, `pr_merge` or `merge_queue_merge`. */
 type Activity = Push & { readonly kind: string };
 
 const isMerge = (kind: string) => kind.endsWith("_merge");
@@ -72,7 +73,7 @@ async function readActivity(github: GitHub, branch: string, options: GitHubCallO
     }));
 }
 
-/** A merge queue pushes in its own name, so the pull request says who has merged. */
+/** Adds the pull request to a merge, and takes the merging user from it, because a merge queue pushes in its own name. */
 async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOptions): Promise<Push | undefined> {
   const find = () => findMergedPull(github, push.sha, options);
   const number = await awaitVisible(github, find, (found) => found !== undefined, options);
@@ -90,7 +91,7 @@ async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOp
   };
 }
 
-/** By commit. A merge is final, but a later read can be older than the one that showed it. */
+/** Caches the merged pull request's number by commit. A merge is final, but a later read can return stale data. */
 const mergedPulls = new WeakMap<GitHub, Map<string, number | undefined>>();
 
 async function findMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
@@ -118,9 +119,9 @@ async function readMergedPull(github: GitHub, sha: string, options: GitHubCallOp
 const lagPausesMs = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
 
 /**
- * Waits until GitHub lists the push of the branch's head, and links a merge to its pull request. At first, it may not.
+ * Waits up to a minute until GitHub lists the push of the branch's head and, for a merge, its pull request.
  *
- * @returns false if one of them is still missing
+ * @returns false if the push or the pull request is still missing
  */
 export async function awaitPush(github: GitHub, { name, sha }: Head, options: Timing): Promise<boolean> {
   const isListed = async () => {

@@ -7,13 +7,11 @@ export interface OwnComment {
   readonly id: number;
   readonly body: string;
   readonly url: string;
-  /** Counts from 1. */
+  /** The position within a text that is split over several comments, starting at 1. */
   readonly part: number;
 }
 
-/**
- * Returns the first line of our comments. It counts only there and only from our own account.
- */
+/** Returns the hidden marker that identifies our comment. A marker only counts on the first line, from our own account. */
 export function commentMarker(key: string, part: number): string {
   return `${markerStart(key)}${part} -->`;
 }
@@ -26,7 +24,7 @@ export async function listOwnComments(github: GitHub, { number, key }: CommentTa
   });
 }
 
-/** Lists the keys of our comments whose first part passes the test. */
+/** Lists the keys of our comments whose body satisfies `matches`. */
 export async function findOwnKeys(
   github: GitHub,
   { number, matches }: { readonly number: number; readonly matches: (body: string) => boolean },
@@ -49,7 +47,7 @@ export async function listComments(github: GitHub, number: number, options: GitH
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
 }
 
-/** Returns the key in a comment's marker. That says nothing about who wrote the comment. */
+/** Returns the key in a comment's marker. Anyone can write a marker, so the key doesn't prove authorship. */
 export function markedKey(body: string): string | undefined {
   return /^<!-- talos-chatops ((?:[\w.-]|%20)+) \d+ -->/.exec(body)?.[1]?.replaceAll("%20", " ");
 }
@@ -59,7 +57,7 @@ function markerStart(key: string): string {
   return `<!-- talos-chatops ${encodeURIComponent(key)} `;
 }
 
-/** Returns which part of the comment with this key a text is, if any. */
+/** Returns the part number in a comment's marker, or undefined if the comment has no marker with this key. */
 export function markedPart(body: string, key: string): number | undefined {
   const start = markerStart(key);
   if (!body.startsWith(start)) return undefined;
@@ -77,7 +75,7 @@ export const actionsLogin = "github-actions[bot]";
 
 const known = new WeakMap<GitHub, Promise<CommentIdentity>>();
 
-/** Reads the account that the token belongs to, and caches any answer. Falls back to `github-actions[bot]`. */
+/** Reads and caches the account that the token belongs to. Falls back to `github-actions[bot]`. */
 export function readIdentity(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
   // All callers share the request, so one caller's timeout must not abort it.
   const read = () => once(known, github, () => queryViewer(github));
@@ -85,8 +83,8 @@ export function readIdentity(github: GitHub, { signal }: GitHubCallOptions): Pro
 }
 
 /**
- * Asks GitHub for the token's account.
- * Only GraphQL tells an installation token who it is. At worst, the fallback causes a second comment.
+ * Asks GraphQL for the token's account, because REST can't identify an installation token.
+ * At worst, a wrong fallback causes a duplicate comment.
  */
 async function queryViewer(github: GitHub): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
@@ -117,8 +115,8 @@ function parseViewer(answer: unknown): CommentIdentity | undefined {
 }
 
 export interface CommentTarget {
-  /** The issue or pull request. */
+  /** The number of the issue or pull request. */
   readonly number: number;
-  /** Distinguishes our comments there, such as `plan main`. */
+  /** Identifies one of our comments in that conversation, such as `plan main`. */
   readonly key: string;
 }

@@ -2,13 +2,13 @@ import { blobId } from "../../shared/blob-id.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { isUnavailable } from "./github-error.ts";
 
-/** A file in a GraphQL answer. It is null if there is none. */
+/** A file in a GraphQL response, or null if the file is missing. */
 export type QueriedBlob = { readonly oid?: string; readonly text?: string | null } | null;
 
 /**
- * Asks GraphQL for fields of the repository, to save REST calls.
+ * Queries fields of the repository with GraphQL, to save REST calls.
  *
- * @returns undefined if any part of the query fails. The REST calls then say what is wrong.
+ * @returns undefined if any part of the query fails. The caller then falls back to REST, which reports the error.
  */
 export async function queryRepository<Fields>(
   github: GitHub,
@@ -58,9 +58,9 @@ export async function queryFile(github: GitHub, file: string, options: GitHubCal
 }
 
 /**
- * Returns a blob's text if it is the exact content for this id, without a byte order mark.
+ * Returns a blob's text without a byte order mark, or undefined if the text doesn't hash to the blob's ID.
  *
- * GitHub cuts a text at 512,000 bytes, converts other encodings, and has no text for what it takes to be binary.
+ * GitHub truncates text at 512,000 bytes, converts other encodings, and returns no text for files that look binary.
  */
 export function exactText(blob: QueriedBlob | undefined, id = blob?.oid): string | undefined {
   const text = blob?.text;

@@ -2,9 +2,9 @@ import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.t
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 /**
- * Checks that more than half of the token's hourly limits is left. The other half is never spent on strangers.
+ * Checks that more than half of the hourly rate limits remain. Untrusted users must never use up the other half.
  *
- * This call itself doesn't count. An Enterprise Server without limits answers it with 404.
+ * This call doesn't count against the limits. An Enterprise Server without rate limits returns 404.
  * @see https://docs.github.com/rest/rate-limit/rate-limit
  */
 export async function hasCallsToSpare(github: GitHub, options: GitHubCallOptions): Promise<boolean> {

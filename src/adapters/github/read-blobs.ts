@@ -11,14 +11,14 @@ import { awaitApi } from "./github-error.ts";
 import type { Tree, TreeEntry } from "./list-tree.ts";
 import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
 
-/** What one connection has read, by blob id. Two commits of a repository share most of it. */
+/** One connection's cache of files, by blob ID. Two commits of a repository share most blobs. */
 interface Blobs {
   readonly texts: Map<string, Promise<string>>;
-  /** What the bulk calls returned. Undefined if that wasn't the file's exact content. */
+  /** The results of the bulk calls. A value is undefined if GitHub didn't return the file's exact content. */
   readonly fetched: Map<string, string | undefined>;
   /** The files that callers are waiting for. */
   readonly waiting: Set<TreeEntry>;
-  /** Bulk calls take turns, so that each can skip what the one before it has read. */
+  /** Serializes the bulk calls, so that each call can skip the files that earlier calls fetched. */
   turn: Promise<unknown>;
   fetchedBytes: number;
   failures: number;
@@ -26,16 +26,16 @@ interface Blobs {
 
 const connections = new WeakMap<GitHub, Blobs>();
 
-/** Files per call, after no failure and after one. GitHub ends a query after 10 seconds. */
+/** The files per call, indexed by the number of failed calls. GitHub aborts a query after 10 seconds. */
 const batchSizes = [500, 100];
 
-/** Once this much has been fetched, nothing is read ahead. */
+/** Prefetching stops after this many bytes. */
 const maxAheadBytes = 32 * 1024 * 1024;
 
 /**
- * Reads a file's text, and with it the files of the tree that may be needed next.
+ * Reads a file's text, and prefetches other files of the tree that may be needed next.
  *
- * @throws UserError `github_failed`, or `config_invalid` if it isn't UTF-8
+ * @throws UserError `github_failed`, or `config_invalid` if the file isn't UTF-8
  */
 export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<string> {
   const blobs = blobsOf(github);
@@ -43,7 +43,7 @@ export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: G
 
   const text = blobs.texts.get(file.sha) ?? read();
   blobs.texts.set(file.sha, text);
-  // Only a refusal of the content would be the same next time.
+  // Only cache errors about the content. Other failures may be temporary.
   text.catch((error) => isAboutContent(error) || blobs.texts.delete(file.sha));
   return text;
 }
@@ -76,7 +76,7 @@ async function readInBulk(github: GitHub, file: TreeEntry, tree: Tree, options: 
   return blobs.fetched.get(file.sha);
 }
 
-/** Fetches a batch that has this file, unless an earlier one had it or GitHub keeps refusing. */
+/** Fetches a batch that includes `file`. Does nothing if the file is cached or bulk calls have failed twice. */
 async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<void> {
   const blobs = blobsOf(github);
   const size = batchSizes[blobs.failures];

@@ -2,7 +2,7 @@ import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import { sendRepositoryQuery } from "./query-repository.ts";
 
-/** Returns a text for each commit that is the same whenever the paths have the same content. */
+/** Returns a fingerprint of `paths` for each commit. Equal fingerprints mean that the paths have the same content. */
 export async function readContents(
   github: GitHub,
   commits: readonly string[],

@@ -1,9 +1,9 @@
-/** Reads in one call what it takes to tell whether a push or pull request needs a diff. */
+/** Reads, in one call, everything needed to decide whether a push or pull request needs a diff. */
 import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
 import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
 
 export interface OverviewRequest {
-  /** The pull request. */
+  /** The pull request's number, if any. */
   readonly number?: number;
   readonly settingsPath: string;
   /** Files to read, as `<commit>:<path>`. */
@@ -11,15 +11,15 @@ export interface OverviewRequest {
 }
 
 export interface Overview {
-  /** In the GraphQL API. */
+  /** The repository's ID in the GraphQL API. */
   readonly repositoryId: string;
   /** The head of the default branch. */
   readonly defaultSha: string;
-  /** The text of the settings in that commit, if it has any. */
+  /** The text of the settings file on the default branch, if the file exists. */
   readonly settings: string | undefined;
   /** The texts of all comments on the pull request, whoever wrote them. */
   readonly comments: readonly string[];
-  /** The files that were asked for, unless GitHub didn't return their exact content. */
+  /** The requested files' texts. A file is left out if GitHub didn't return its exact content. */
   readonly texts: ReadonlyMap<string, string>;
 }
 
@@ -31,7 +31,7 @@ interface Answer {
   readonly pullRequest?: { readonly comments: { readonly totalCount: number; readonly nodes: { body: string }[] } };
 }
 
-/** Reads the default branch, the comments and some files. Returns undefined if one call can't tell all of it. */
+/** Reads the default branch, the comments and some files. Returns undefined if the query fails or is incomplete. */
 export async function readOverview(
   github: GitHub,
   { number, settingsPath, files }: OverviewRequest,

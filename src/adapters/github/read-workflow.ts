@@ -11,9 +11,9 @@ export interface Workflow {
   readonly text: string;
   /** GitHub names a workflow without a name after its path. */
   readonly name: string;
-  /** Undefined if the owner maintains the file, not `setup`. */
+  /** The version of the template that `setup` wrote. Undefined if the user maintains the file manually. */
   readonly version: number | undefined;
-  /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
+  /** The workflow only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
   /** The `paths` of each trigger that has some. Empty unless the workflow uses talos-chatops. */
@@ -23,7 +23,7 @@ export interface Workflow {
   readonly runName: string;
   /** Actions and reusable workflows. */
   readonly uses: readonly string[];
-  /** The names of the jobs that use talos-chatops, each with its inputs `phase` and `mode`. */
+  /** Maps each job that uses talos-chatops to its inputs `phase` and `mode`, such as "plan auto". */
   readonly tasks: ReadonlyMap<string, string>;
   /** The runner labels of each job that uses talos-chatops. */
   readonly labels: readonly (readonly string[])[];
@@ -31,16 +31,16 @@ export interface Workflow {
   readonly nodeRunner: string | undefined;
   /** The environments with the secrets for jobs that need no review. */
   readonly environments: readonly string[];
-  /** The names of the secrets that it uses. */
+  /** The names of the secrets that the workflow uses. */
   readonly secrets: readonly string[];
   readonly setsPermissions: boolean;
-  /** All that its jobs may do. */
+  /** The combined permissions of the workflow and all its jobs. */
   readonly permissions: Permissions;
-  /** What the job `sync` calls. Undefined unless the workflow uses talos-chatops. */
+  /** The reusable workflow that the job `sync` calls. Undefined unless the workflow uses talos-chatops. */
   readonly call: WorkflowCall | undefined;
-  /** It has the step that `setup` writes for Tailscale. */
+  /** The workflow has the step that `setup` writes for Tailscale. */
   readonly usesTailscale: boolean;
-  /** The jobs that GitHub ends sooner than the action expects. */
+  /** The jobs whose `timeout-minutes` is shorter than the action's input of that name. */
   readonly shortJobs: readonly string[];
 }
 
@@ -96,7 +96,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
 /** The job of the scheduled sync that calls the workflow for commands. */
 export const callingJob = "sync";
 
-/** The id of the step that joins the Tailscale network. A step with another id is the owner's. */
+/** The ID of our step that joins the Tailscale network. A step with another ID belongs to the user. */
 export const tunnelStep = "talos-tailscale";
 
 function callOf(job: Fields): WorkflowCall | undefined {
@@ -159,7 +159,7 @@ function labelsOf({ "runs-on": runner }: Fields): readonly string[] {
   return readNames(toMap(runner)["labels"] ?? runner);
 }
 
-/** Reads a name or a list of names. Of an expression, only the default in `… || 'name'` is known. */
+/** Reads a name or a list of names. For an expression, uses the default in `… || 'name'`, or else returns no names. */
 function readNames(value: unknown): readonly string[] {
   const texts = [value].flat().filter((name) => typeof name === "string");
   const names = texts.map((text) => /\|\| '([^']+)' \}\}$/.exec(text)?.[1] ?? text);

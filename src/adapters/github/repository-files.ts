@@ -6,15 +6,15 @@ import { openTree, type TreeEntry } from "./list-tree.ts";
 import { readBlob } from "./read-blobs.ts";
 
 export interface FileLimits {
-  /** Per file. */
+  /** The size limit for one file. */
   readonly maxBytes: number;
-  /** Per commit. */
+  /** The most files to read from one commit. */
   readonly maxFiles: number;
 }
 
 const defaultLimits: FileLimits = { maxBytes: 1024 * 1024, maxFiles: 10_000 };
 
-/** All files of a commit together may be as large as this many of the largest. */
+/** The size limit for all files read from one commit, as a multiple of `maxBytes`. */
 const maxLargeFiles = 256;
 
 /**
@@ -56,7 +56,7 @@ export function openRepositoryFiles(
   };
 }
 
-/** Maps each file in these files or folders to the id of its content. `.` is the whole repository. */
+/** Maps each file under `paths` (files or folders) to its blob ID. `.` is the whole repository. */
 export async function listFileIds(
   github: GitHub,
   revision: string,

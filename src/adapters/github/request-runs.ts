@@ -38,7 +38,7 @@ export function isStartedByApp({ event, actor }: WorkflowRun): boolean {
 /**
  * Checks whether a run may have handled the request.
  *
- * A run that a comment triggered doesn't name that comment, so any later one by the same author counts. Such runs
+ * A run triggered by a comment doesn't identify the comment, so any later run by the same author counts. Such runs
  * exist if the repository has just switched to the bot.
  */
 export function handlesRequest(run: WorkflowRun, { id, author, createdAt, source }: UserRequest): boolean {

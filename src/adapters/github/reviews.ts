@@ -7,7 +7,7 @@ export interface ApprovingReview {
   readonly at: string;
 }
 
-/** A review that only comments leaves the person's earlier decision in place. */
+/** The review states that replace a reviewer's earlier decision. A review that only comments doesn't. */
 const decisiveStates = ["APPROVED", "CHANGES_REQUESTED", "DISMISSED"];
 
 /**

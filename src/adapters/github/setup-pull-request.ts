@@ -2,14 +2,14 @@
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
-/** A command's open pull request. Every writer can push to it, so it has no commit to read. */
+/** A command's open pull request. Its commit is deliberately left out, because anyone with write access can push to it. */
 export interface OpenProposal {
   readonly number: number;
   readonly branch: string;
   readonly url: string;
 }
 
-/** A pull request, and the commit that we have just put there. */
+/** A pull request, and the commit that we have just pushed to it. */
 export interface Proposal {
   readonly url: string;
   readonly sha: string;
@@ -18,7 +18,7 @@ export interface Proposal {
 export interface ProposedFiles {
   /** Part of the branch name. */
   readonly command: "setup" | "migrate" | "uninstall";
-  /** Its commits and its text are replaced. Default: a new pull request. */
+  /** An open pull request whose commits and description are overwritten. By default, a new pull request is opened. */
   readonly replaces?: OpenProposal;
   readonly title: string;
   readonly body: string;
@@ -28,7 +28,7 @@ export interface ProposedFiles {
 
 const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
 
-/** The name of each branch with the files of `setup` starts like this, also if you have committed them yourself. */
+/** The name prefix of all branches with the files of `setup`, including branches that the user committed manually. */
 export const setupBranch = "talos-chatops/setup";
 
 /** Finds the pull request into the branch `into` that this user has opened with the command. */
@@ -45,7 +45,7 @@ export async function findOpenProposal(
   return pull && { number: pull.number, branch: pull.head.ref, url: pull.html_url };
 }
 
-/** Proposes the files as one commit on top of `base`. */
+/** Commits the files on top of `base`, and opens or updates the pull request. */
 export async function proposeFiles(
   github: GitHub,
   base: { readonly name: string; readonly sha: string },
@@ -70,7 +70,7 @@ export async function proposeFiles(
     return { url: replaces.url, sha };
   }
 
-  // The branch of an earlier pull request may still exist.
+  // Add the SHA to the name, because the branch of an earlier pull request may still exist.
   const head = `${branchPrefix(proposal.command)}${sha.slice(0, 7)}`;
   await awaitApi(
     onceFound(() => rest.git.createRef({ ...repo, ref: `refs/heads/${head}`, sha })),
@@ -106,13 +106,13 @@ async function commitFiles(
 
 export interface ProposedBranch {
   readonly name: string;
-  /** Its latest pull request. */
+  /** The branch's latest pull request. */
   readonly pull: { readonly url: string; readonly isOpen: boolean } | undefined;
-  /** Deleting it loses no commit: its pull request keeps them, or it has only the commit that it is named after. */
+  /** Deleting the branch loses no work: the pull request keeps the commits, or the head is still our own commit. */
   readonly isDisposable: boolean;
 }
 
-/** Lists the branches that are named like those of the command. */
+/** Lists the branches whose names match the command's pattern, such as `talos-chatops/setup-1a2b3c4`. */
 export async function listProposedBranches(
   github: GitHub,
   command: ProposedFiles["command"],

@@ -1,4 +1,4 @@
-/** Keeps one comment on a pull request up to date. A long comment has several parts. */
+/** Maintains sticky comments, which are found by a hidden key and edited in place. Long texts have several parts. */
 
 import { once } from "../../shared/memoize.ts";
 import { awaitVisible } from "./await-visible.ts";
@@ -71,9 +71,9 @@ export async function removeStickyComment(
 }
 
 /**
- * Takes the key off our comment, so that the next one with that key is a new comment.
+ * Edits our comment and removes its key, so that the key's next use posts a new comment.
  *
- * @returns false if there is none
+ * @returns false if no comment has the key
  */
 export async function retireStickyComment(
   github: GitHub,
@@ -104,7 +104,7 @@ export async function editComment(
   await awaitApi(update(github, comment, `${marker}\n${edit(lines.join("\n"))}`, options), "update the comment");
 }
 
-/** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */
+/** Posts a comment. If the response is lost, checks whether the comment exists before retrying. */
 async function createOnce(
   github: GitHub,
   target: CommentTarget,
@@ -128,9 +128,9 @@ async function createOnce(
 }
 
 /**
- * Lists our comments, with those that were just created.
+ * Lists our comments, including the newly `created` ones.
  *
- * It waits until GitHub lists the new comments, because only then does the list have every older duplicate.
+ * Waits until GitHub lists the new comments, because only then does the list include every older duplicate.
  */
 async function listWith(
   github: GitHub,
@@ -145,7 +145,7 @@ async function listWith(
   return [...listed, ...unlisted(listed)];
 }
 
-/** By connection: the IDs of the comments with an edit that failed during an outage. GitHub may still apply that edit later. */
+/** The IDs of comments whose edit failed during an outage, by connection. GitHub may still apply such an edit later. */
 const unconfirmedEdits = new WeakMap<GitHub, Set<number>>();
 
 async function update(
@@ -191,6 +191,7 @@ async function repost(
   return created;
 }
 
+/** A sticky comment that is updated frequently, such as a progress report. */
 export interface LiveComment {
   /** Undefined before the first write. */
   readonly url: string | undefined;
@@ -207,9 +208,9 @@ export interface LiveComment {
 }
 
 /**
- * Opens a comment for frequent updates. It is looked up once, then edited by id.
+ * Opens a comment for frequent updates. The comment is looked up once, and then edited by ID.
  *
- * @param formerKey A comment with this key is taken over: it gets the target's key.
+ * @param formerKey an existing comment with this key is reused, and gets the target's key
  */
 export function openLiveComment(github: GitHub, target: CommentTarget, formerKey?: string): LiveComment {
   let known: OwnComment | undefined;
@@ -240,7 +241,7 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
       }
       if (known !== undefined && (await replace(known, body, options))) return;
 
-      // The first list may have been too old to have the comment.
+      // The first lookup may have been stale, so check for an older comment after posting, and keep only the older one.
       const created = await createOnce(github, target, body, options);
       known = (await listWith(github, target, [created], options)).find(({ part }) => part === 1) ?? created;
       if (known.id === created.id) return;

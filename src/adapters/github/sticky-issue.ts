@@ -1,4 +1,6 @@
-/** Keeps one issue for each lasting problem, if it has no dashboard. It is open while the problem lasts. */
+/**
+ * Maintains one issue for each ongoing problem that has no dashboard. The issue is closed when the problem is resolved.
+ */
 
 import { UserError } from "../../shared/errors.ts";
 import { issueLabel, issueMarker } from "../../shared/own-issue.ts";
@@ -8,18 +10,18 @@ import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { isAuthor, readIdentity } from "./own-comments.ts";
 
 export interface StickyIssue {
-  /** Names the problem, such as by the cluster that has drifted. */
+  /** Identifies the problem, for example by the name of the cluster that has drifted. */
   readonly key: string;
   readonly title: string;
-  /** Markdown; undefined means that the problem is gone. */
+  /** The description in Markdown, or undefined if the problem is resolved. */
   readonly body: string | undefined;
-  /** Says that the problem is gone. */
+  /** The message to post when the problem is resolved. */
   readonly farewell?: string;
-  /** Names what has happened. An open issue that is about it stays as it is, and any other gets it as a comment too. */
+  /** Identifies one occurrence. An issue about the same incident is left alone, and a new incident adds a comment. */
   readonly incident?: string;
   /**
-   * The nodes that have the problem. A further one gets a new comment. Without a `body`, these are the nodes that may
-   * still have it: the problem ends only if it was about none of them.
+   * The affected nodes. An additional node triggers a new comment.
+   * Without a `body`, these nodes may still be affected, and the issue stays open if it lists any of them.
    */
   readonly nodes?: readonly string[];
 }
@@ -58,7 +60,7 @@ async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallO
   const isKnown = wanted.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
   if (isSame || isKnown) return { action: "untouched", number, url };
 
-  // GitHub tells nobody about an edit.
+  // Post a comment too, because GitHub sends no notification for an edit.
   if (wanted.incident || hasSpread(wanted, issue.body)) await comment(github, number, wanted.body, options);
   await rest.issues.update({ ...repo, issue_number: number, ...text });
   return { action: "updated", number, url };
@@ -86,9 +88,9 @@ export async function createIssue(
 }
 
 /**
- * Lists our open issues with this key, oldest first. They are known by their author and their marker.
+ * Lists our open issues with this key, oldest first. Our issues are recognized by their author and marker.
  *
- * A closed issue is replaced and never reopened, so that its owner can get rid of it.
+ * A closed issue is replaced instead of reopened, so that the user can get rid of it.
  */
 export async function listOwnIssues(github: GitHub, key: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
@@ -128,7 +130,7 @@ async function comment(github: GitHub, number: number, body: string, options: Gi
   await despiteLock(github, number, create, options);
 }
 
-/** The list must leave room for the text, also in a fleet. */
+/** Returns the node names for the marker: at most 50, to leave room for the text in a large cluster. */
 const listedNodes = ({ nodes = [] }: StickyIssue) => nodes.slice(0, 50).map(encodeURIComponent);
 
 const nodesIn = (text?: string | null) => /^<!-- nodes (.*) -->/m.exec(text ?? "")?.[1]?.split(" ") ?? [];
@@ -138,7 +140,7 @@ export function nodesMarker(problem: StickyIssue): string {
   return problem.nodes ? `<!-- nodes ${listedNodes(problem).join(" ")} -->\n` : "";
 }
 
-/** Checks whether the problem has a node that its earlier text doesn't list. */
+/** Checks whether the problem affects a node that the earlier text doesn't list. */
 export function hasSpread(problem: StickyIssue, earlier?: string | null): boolean {
   return listedNodes(problem).some((node) => !nodesIn(earlier).includes(node));
 }

@@ -1,4 +1,4 @@
-/** A command is a comment on a pull request, or on one of our issues. */
+/** Reads a thread: the pull request or issue on which a command was posted. */
 
 import { UserError } from "../../shared/errors.ts";
 import { readDefaultBranch } from "./commits.ts";
@@ -6,10 +6,10 @@ import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.t
 import { awaitApi, failureStatus, ignoreStatus } from "./github-error.ts";
 import { describePullRequest, type PullRequest, readPullRequest } from "./pull-request.ts";
 
-/** An issue is like a merged pull request, except that its head is that of the default branch, and so moves on. */
+/** A pull request or issue. An issue acts like a merged pull request whose head follows the default branch. */
 export interface Thread extends Omit<PullRequest, "merged"> {
   readonly isIssue?: true;
-  /** From this time on, its commands use the default branch. ISO 8601. */
+  /** The time (ISO 8601) since which the thread's commands use the default branch. */
   readonly defaultSince?: string;
 }
 
@@ -30,7 +30,7 @@ function fromPullRequest({ merged, ...pull }: PullRequest): Thread {
 
 async function readIssue(github: GitHub, number: number, options: GitHubCallOptions): Promise<Thread | undefined> {
   const { rest, repo } = await openApi(github, options);
-  // 410: it was deleted. An operation that began there must still be able to resume.
+  // 410 means that the issue was deleted. An operation that started there must still be able to resume.
   const call = rest.issues.get({ ...repo, issue_number: number }).then(
     ({ data }) => !data.pull_request,
     (error: unknown) => {
@@ -45,7 +45,7 @@ async function readIssue(github: GitHub, number: number, options: GitHubCallOpti
   return { number, ...head, open: false, fork: false, isIssue: true, defaultSince: new Date(0).toISOString() };
 }
 
-/** Builds the answer to a command on a pull request that takes none any more. */
+/** Creates the error for a command on a closed pull request. */
 export function threadClosed(number: number): UserError {
   return new UserError(`Command not run: #${number} is closed`, {
     code: "input_invalid",

@@ -8,7 +8,7 @@ export interface WaitingJob {
   readonly runUrl: string;
 }
 
-/** Each run costs two more calls. */
+/** The number of runs to inspect. Each run costs up to two more calls. */
 const maxRuns = 10;
 
 /**

@@ -11,7 +11,7 @@ import { spawnHelmfile } from "./spawn-helmfile.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What helm needs to download charts. Variables such as HELM_KUBEAPISERVER could select another cluster. */
+/** The variables that helm needs to download charts. Others, such as HELM_KUBEAPISERVER, could select another cluster. */
 const inherited =
   /^(PATH|HOME|SYSTEMROOT|(HTTPS?|NO)_PROXY|SSL_CERT_(FILE|DIR)|(HELM|XDG)_(CACHE|CONFIG|DATA)_HOME|HELM_(PLUGINS|REGISTRY_CONFIG))$/i;
 

@@ -8,9 +8,9 @@ import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { reportsOutage } from "../../shared/reports-outage.ts";
 
 interface SpawnOptions {
-  /** Completes "Cannot …". */
+  /** Completes "Cannot …" in error messages. */
   readonly action: string;
-  /** Holds the kubeconfig. It is removed even if this process is killed. */
+  /** The temporary folder with the kubeconfig. The folder is removed even if this process is killed. */
   readonly folder: string;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -19,8 +19,8 @@ interface SpawnOptions {
 }
 
 /**
- * Runs in its own process and waits for its stdin to close, which also happens after `kill -9`.
- * Without it, helm and hooks would keep changing the cluster after the lock has expired.
+ * A separate process that kills helmfile and deletes the folder once its stdin closes, even after `kill -9`.
+ * Without this watchdog, helm and hooks would keep changing the cluster after the lock has expired.
  */
 const watchdogScript = `
 const [, pid, folder] = process.argv;
@@ -30,13 +30,13 @@ process.stdin.resume().on("close", () => {
 });`;
 
 /**
- * Runs helmfile and returns its stdout. It writes its log, and the output of helm and hooks, to stderr.
+ * Runs helmfile and returns its stdout. Its stderr, which includes the output of helm and hooks, goes to `onLine`.
  *
  * @throws UserError `helmfile_failed`, or the signal's reason
  */
 export async function spawnHelmfile(args: readonly string[], options: SpawnOptions): Promise<string> {
   const { cwd, env, folder, signal } = options;
-  // In its own process group, the first Ctrl-C doesn't reach helm.
+  // Use a separate process group, so that the first Ctrl-C doesn't reach helm.
   const group = { detached: true, windowsHide: true };
 
   signal.throwIfAborted();
@@ -73,14 +73,14 @@ export async function spawnHelmfile(args: readonly string[], options: SpawnOptio
 
 const maxLineLength = 4000;
 
-/** Passes each line on. Returns the one that best explains a failure. */
+/** Forwards each log line to `onLine`, and returns the line that best explains a failure. */
 async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promise<string> {
   const causes = { helm: "", helmfile: "", last: "" };
   let isInKey = false;
   let release: string | undefined;
 
   for await (const raw of createInterface({ input })) {
-    // Redaction recognizes neither a single line of a key nor a secret that is cut in half.
+    // Hide keys and long lines entirely. The redactor recognizes neither one line of a key nor a truncated secret.
     if (/BEGIN [A-Z0-9 ]*PRIVATE KEY/.test(raw)) isInKey = true;
     const shown = showLine(raw, isInKey);
     if (/END [A-Z0-9 ]*PRIVATE KEY/.test(raw)) isInKey = false;
@@ -100,9 +100,9 @@ async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promis
 }
 
 /**
- * Reads which of several releases has failed. Helm's own error doesn't always say.
+ * Extracts the failed release's name from a log line, because Helm's own error doesn't always include the name.
  *
- * helmfile names it if a download fails. If rendering fails, it only lists the arguments of `helm template`.
+ * helmfile prints the name if a download fails. If rendering fails, it only lists the arguments of `helm template`.
  */
 function failedRelease(line: string, previous: string): string | undefined {
   if (previous.startsWith("1: template (")) return /^2: (\S+) \(/.exec(line)?.[1];

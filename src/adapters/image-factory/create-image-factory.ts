@@ -17,10 +17,10 @@ import { parseJson, textField } from "../../shared/untrusted-json.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 
 export interface ImageFactoryOptions {
-  /** `https://factory.talos.dev` */
+  /** The factory's base URL, such as `https://factory.talos.dev`. */
   readonly url: string;
   readonly fetch?: Fetch;
-  /** Per attempt (default: 2 minutes). The factory builds an image when its manifest is first requested. */
+  /** The timeout per attempt (default: 2 minutes). The factory builds an image when its manifest is first requested. */
   readonly timeoutMs?: number;
   readonly retryDelayMs?: number;
 }
@@ -32,7 +32,7 @@ interface Failure {
 }
 
 const maxBytes = 64 * 1024;
-/** The factory builds nothing to answer with a schematic, and a plan can do without the answer. */
+/** The timeout for reading a schematic. It is short because the factory builds nothing, and the result is optional. */
 const schematicMs = 10_000;
 
 /**
@@ -128,6 +128,7 @@ async function get(base: URL, id: string, request: RetryOptions) {
   return { status: response.status, text: await readText(response, maxBytes) };
 }
 
+/** Splits an image reference of the form `host/name:tag@digest`. The tag and the digest are optional. */
 const pattern =
   /^(?<host>[^/\s]+)\/(?<name>[a-z0-9][a-z0-9._/-]*?)(?::(?<tag>\w[\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$/;
 
@@ -155,7 +156,7 @@ async function hasManifest(query: ImageQuery): Promise<boolean> {
   throw checkFailed(query.reference, `its registry responded with ${response.status}`);
 }
 
-/** Strict, because plans show the value. */
+/** Validates the architecture strictly, because plans display the value. */
 const platformSchema = z.object({ architecture: z.string().check(z.regex(/^[a-z0-9]{1,16}$/)) });
 
 const manifestSchema = z.object({
@@ -165,7 +166,8 @@ const manifestSchema = z.object({
 
 /**
  * Lists the architectures of an image.
- * An index lists its platforms, with `unknown` for attestations. A single image names its own in its config.
+ * An index lists its platforms, with `unknown` for attestations. A single-platform image has its platform in its
+ * config.
  */
 async function readArchitectures(query: ImageQuery): Promise<readonly string[]> {
   const { manifests = [], config } = manifestSchema.safeParse(await readJson(query)).data ?? {};

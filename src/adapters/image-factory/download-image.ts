@@ -1,4 +1,4 @@
-/** Downloads a boot image. The file gets its name only when it is complete. */
+/** Downloads a boot image to a `.part` file, which is renamed when it is complete. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rename, rm, writeFile } from "node:fs/promises";
@@ -9,7 +9,7 @@ import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../
 export interface Download {
   readonly url: string;
   readonly path: string;
-  /** Default: the factory's checksum, if it publishes one. */
+  /** The expected checksum (default: the factory's checksum, if it publishes one). */
   readonly sha256?: string;
   readonly onProgress?: (bytes: number, total: number) => void;
   readonly signal: AbortSignal;
@@ -46,8 +46,8 @@ export async function downloadImage(download: Download): Promise<DownloadedImage
 }
 
 /**
- * Fetches the image's published SHA-256.
- * Only the enterprise edition has checksums. Others respond with 402, and older ones with 400 or 404.
+ * Fetches the image's published SHA-256, or returns undefined if the factory has none.
+ * Only the enterprise edition has checksums. Other editions return 402, and older versions 400 or 404.
  */
 async function readChecksum(download: Download): Promise<string | undefined> {
   const response = await get(`${download.url}.sha256`, {}, download);

@@ -14,13 +14,13 @@ const programs = [
 
 const limits = { timeout: 120_000, maxBuffer: 32 * 1024 * 1024 };
 
-/** Creates the call that builds a kustomization. */
+/** Creates the function that builds a kustomization. That function returns undefined if neither program is installed. */
 export function createKustomize(environment: Readonly<Record<string, string | undefined>>): Kustomize {
   const { PATH, HOME, SYSTEMROOT, RUNNER_TEMP } = environment;
   return async (folder, inputs, { signal }) => {
     const cwd = await mkdtemp(join(RUNNER_TEMP || tmpdir(), "talos-chatops-kustomize-"));
     try {
-      // One level down, so that a version manager's shim doesn't read the repository's settings.
+      // Use a subfolder, so that a version manager's shim doesn't read the repository's settings.
       await writeInputs(join(cwd, "repository"), inputs);
       return await build(folder, { cwd, env: { PATH, HOME, SYSTEMROOT }, signal });
     } finally {
@@ -47,7 +47,7 @@ async function build(folder: string, options: { cwd: string; env: NodeJS.Process
       options.signal.throwIfAborted();
       if (systemErrorCode(error) === "ENOENT") continue;
 
-      // Its errors quote whole objects, including Secrets.
+      // Omit the program's error, which can quote whole objects, including Secrets.
       throw new UserError(`Cannot build the kustomization ${folder}: ${program} failed`, {
         code: "config_invalid",
         hint: `Run \`${program} ${command} ${folder}\` to see why. If that works, add the files that it reads to bootstrap.include.`,

@@ -1,4 +1,4 @@
-/** Alerts and silences, with version 2 of Alertmanager's API. */
+/** Manages alerts and silences through version 2 of Alertmanager's API. */
 
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/mini";
@@ -23,16 +23,16 @@ const operationAlerts: readonly AlertRule[] = [
 const taskAlerts: readonly AlertRule[] = [{ alertname: "TalosTaskFailed", severity: "warning", firesOn: "failed" }];
 const testAlerts: readonly AlertRule[] = [{ alertname: "TalosChatopsTest", severity: "warning", firesOn: "test" }];
 
-/** Nothing repeats our alerts every minute, as Prometheus does. One that is never resolved ends after this time. */
+/** How long an unresolved alert fires. Unlike Prometheus, we can't resend our alerts every minute. */
 const firingMs = 30 * 24 * 3_600_000;
-/** If our clock is ahead, an alert that ends "now" still fires for Alertmanager, and keeps its later end. */
+/** How far to backdate times. If our clock is ahead, an alert that ends "now" would keep firing until its old end. */
 const clockSkewMs = 5 * 60_000;
 
 /** Fires the alert for the notice's event, if it has one, and resolves the other alerts of its topic. */
 export async function postAlerts(call: CallService, notice: Notice, abortable: Abortable): Promise<void> {
   const { event, topic, cluster, title } = notice;
   const now = Date.now();
-  // Without a start, Alertmanager would take the end for it.
+  // Without `startsAt`, Alertmanager would use `endsAt` as the start.
   const firing = { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? clockSkewMs : firingMs)) };
   const resolved = { endsAt: new Date(now - clockSkewMs) };
 
@@ -60,9 +60,9 @@ const createdBy = "talos-chatops";
 const commentFor = (cluster: string) => `An operation takes down nodes of the cluster ${cluster}.`;
 
 /**
- * Creates each silence, or moves its end. It keeps no ids, because Alertmanager may lose its data with its node.
+ * Creates or extends each silence. IDs aren't stored, because Alertmanager may lose its data when its node goes down.
  *
- * The replicas share their silences, so it uses the first that responds. Another may be on a node that is down.
+ * Uses the first replica that responds, because replicas share silences and some may be on a node that is down.
  */
 export async function holdSilences(replicas: readonly CallService[], silences: Silences, abortable: Abortable) {
   const { cluster, matchers, seconds } = silences;

@@ -11,11 +11,11 @@ import { callUrl, deliveryFailed, readSecretUrl, requireSuccess } from "./secret
 
 export interface NotifierOptions {
   readonly environment: NodeJS.ProcessEnv;
-  /** Undefined if the cluster can't be opened. */
+  /** Calls a Service inside the cluster. Undefined if there is no connection to the cluster. */
   readonly reachService?: ReachService;
 }
 
-/** For one target, with its retries. */
+/** The timeout for one delivery to one target, including HTTP retries. */
 const deliveryMs = 15_000;
 
 /** Creates the notifier for a cluster. Without targets, it does nothing. */
@@ -42,7 +42,11 @@ export function createNotifier(
   };
 }
 
-/** Alertmanager keeps a state, so it gets what begins or ends a problem. The others get what a person should read. */
+/**
+ * Tells whether a target should receive a notice.
+ * Alertmanager is stateful, so it gets the events that start or end a problem. Other targets get what a user should
+ * read.
+ */
 function wants({ type, also }: NotificationTarget, { event, isRepeat }: Notice): boolean {
   if (type === "alertmanager") return event !== "started" && event !== "blocked";
   if (event === "started" || event === "succeeded") return also.includes(event);
@@ -57,7 +61,10 @@ async function send(notice: Notice, target: NotificationTarget, options: Notifie
   });
 }
 
-/** The replicas of Alertmanager don't share their alerts, and share the end of a silence only after a delay. */
+/**
+ * Runs `work` on every replica, and then throws the first error, if any.
+ * Alertmanager's replicas don't share alerts, and share the end of a silence only after a delay.
+ */
 async function callEach(replicas: readonly CallService[], work: (call: CallService) => Promise<void>): Promise<void> {
   const results = await Promise.allSettled(replicas.map(work));
   for (const result of results) if (result.status === "rejected") throw result.reason;
@@ -85,7 +92,7 @@ function deliver(
       await retry(() => attempt(target));
       return { target };
     } catch (error) {
-      // The message of an internal error can have the URL.
+      // Hide an internal error's message, which can contain the secret URL.
       return { target, problem: error instanceof UserError ? error.message : "internal error" };
     }
   };

@@ -1,4 +1,4 @@
-/** Puts a notice into the format of each service. Text from a cluster can't become a mention or a disguised link there. */
+/** Formats a notice for each service, so that text from a cluster can't become a mention or a disguised link. */
 
 import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
@@ -19,7 +19,7 @@ const icons: Readonly<Record<Notice["event"], string>> = {
   test: "🔔",
 };
 
-/** ntfy's default is 3. A phone vibrates longer for 4, and stays silent for 2. */
+/** The ntfy priority of each event (default: 3). A phone vibrates longer for 4, and stays silent for 2. */
 const priorities: Partial<Record<Notice["event"], string>> = { started: "2", succeeded: "2", failed: "4" };
 
 /**
@@ -36,7 +36,7 @@ const maxDiscordLength = 2_000;
 
 /** https://discord.com/developers/docs/resources/webhook#execute-webhook */
 const discord: Format = (notice) => {
-  // A push notification shows only the content.
+  // Use `content`, which is the only field that a push notification shows.
   const url = linkOf(notice);
   const title = `**${escapeDiscord(titleOf(notice))}**`;
   const ending = [escapeDiscord(notice.hint ?? ""), url && `<${url}>`];
@@ -77,7 +77,7 @@ export function bodyOf({ text, hint }: Notice): string {
   return [text, hint].filter(Boolean).join("\n\n");
 }
 
-/** Returns what a tap on the notice opens. */
+/** Returns the URL that the notification links to. */
 export function linkOf({ threadUrl, url }: Notice): string | undefined {
   return threadUrl ?? url;
 }
@@ -87,12 +87,12 @@ function linkFor(name: string, notice: Notice): Readonly<Record<string, string>>
   return url === undefined ? {} : { [name]: url };
 }
 
-/** A space without a width breaks `[label](url)`, also within backticks, where a backslash would show. */
+/** Breaks `[label](url)` links with a zero-width space. A backslash would be visible inside backticks. */
 function escapeDiscord(text: string): string {
   return text.replaceAll("](", "]\u200b(");
 }
 
-/** Mentions and links are in angle brackets. */
+/** Escapes angle brackets, which Slack uses for mentions and links. */
 function escapeSlack(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }

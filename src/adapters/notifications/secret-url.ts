@@ -1,11 +1,11 @@
-/** Calls a URL that is a secret. No error has any part of it. */
+/** Calls a secret URL, such as a webhook. Errors never include any part of the URL. */
 
 import { unescape as decodeLeniently } from "node:querystring";
 import type { CallService, ServiceRequest } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";
 import { describeFailure, fetchRetrying, isNetworkFailure, isOutageStatus, readText } from "../../shared/network.ts";
 
-/** A request for a URL. A text is sent as it is, and anything else as JSON. */
+/** A request to a secret URL. `text` is sent unchanged. Without `text`, `body` is sent as JSON. */
 export interface UrlRequest extends ServiceRequest {
   readonly text?: string;
   readonly query?: Readonly<Record<string, string>>;
@@ -48,16 +48,16 @@ function toUrl(base: URL, { path, query = {} }: UrlRequest): URL {
 
 function toRequestInit({ username, password }: URL, { method, body, text }: UrlRequest): RequestInit {
   const headers = new Headers({ "content-type": text === undefined ? "application/json" : "text/plain" });
-  // People paste a password with a % as it is.
+  // Decode leniently, because users paste passwords with an unescaped %.
   const login = Buffer.from(decodeLeniently(`${username}:${password}`)).toString("base64");
   if (username || password) headers.set("authorization", `Basic ${login}`);
 
-  // A redirect would turn the message into a GET, which seems to succeed.
+  // Don't follow redirects, which would turn the POST into a GET that seems to succeed.
   return { method, headers, body: text ?? JSON.stringify(body), redirect: "manual" };
 }
 
 /**
- * Returns the text of a successful response. That of another one can quote the URL.
+ * Returns the body of a successful response. An error's body is dropped, because it can quote the URL.
  *
  * @throws UserError `notification_failed`
  */
@@ -66,7 +66,7 @@ export function requireSuccess({ status, text }: Awaited<ReturnType<CallService>
   return text;
 }
 
-/** Creates the error for a target that didn't get a request. */
+/** Creates the error for a failed delivery. */
 export function deliveryFailed(reason: string, isOutage = false): UserError {
   return new UserError(reason, { code: "notification_failed", isOutage });
 }

@@ -11,7 +11,7 @@ export type AkeylessLogin =
 
 export interface AkeylessOptions extends HttpOptions {
   readonly gateway: string;
-  /** Called for each read. Throws a UserError if a credential is missing. */
+  /** Returns the credentials for each read. Throws a UserError if a credential is missing. */
   readonly login: () => AkeylessLogin;
 }
 
@@ -63,7 +63,7 @@ function refused(service: JsonServiceOptions, login: AkeylessLogin, status: numb
   return new UserError(message, { code: "secret_store_failed", hint });
 }
 
-/** Reads in batches. One unknown name fails its whole batch, which is then read name by name. */
+/** Reads secrets in batches. One unknown name fails its whole batch, which is then read name by name. */
 async function readNames(
   service: JsonServiceOptions,
   token: string,

@@ -15,7 +15,7 @@ export interface CommandStoreOptions {
   readonly command: readonly string[];
   /** The repository root. The program runs there, but must not be located there. */
   readonly root: string;
-  /** If set, the program runs outside the repository, with copies of those of these files that it names. */
+  /** If set, the program runs outside the repository, and only gets copies of the trusted files in its arguments. */
   readonly trustedFiles?: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Extra environment variables to pass on. */
@@ -69,7 +69,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
   };
 }
 
-/** If the first references all fail, the program itself is broken. */
+/** If this many references fail before any succeeds, the program itself is considered broken. */
 const maxFailures = 5;
 
 type Run = (input: string, signal: AbortSignal) => Promise<Exclude<ProgramResult, { kind: "missing" | "outage" }>>;
@@ -104,7 +104,7 @@ function programMissing(scheme: string, program: string): UserError {
   });
 }
 
-/** Keeps the job's tokens from the program, and repository folders out of its PATH. */
+/** Builds the program's environment, without the job's tokens and without repository folders in PATH. */
 function environmentOf({ scheme, root, environment, variables }: CommandStoreOptions): Record<string, string> {
   const storeName = scheme.replace(/^ref\+/, "").toUpperCase();
   const prefix = `${storeName.replace(/[^A-Z0-9]/g, "_")}_`;
@@ -112,7 +112,7 @@ function environmentOf({ scheme, root, environment, variables }: CommandStoreOpt
   const passed = Object.entries(environment).filter(([name]) => allowed.has(name) || name.startsWith(prefix));
 
   return {
-    // A workflow passes a secret that isn't set as an empty variable. A program could take that for a credential.
+    // Drop empty variables, which a workflow passes for unset secrets. A program could mistake them for credentials.
     ...Object.fromEntries(passed.flatMap(([name, value]) => (value ? [[name, value]] : []))),
     PATH: pathOutside(root, environment["PATH"]),
   };
@@ -157,7 +157,7 @@ function programFailed(options: CommandStoreOptions, reason: string): UserError 
   });
 }
 
-/** This command reads no file, and needs only its own variables. */
+/** Recognizes `op inject`, which reads no files and only needs its own environment variables. */
 function isOpInject(command: readonly string[]): boolean {
   return command.join(" ") === "op inject";
 }

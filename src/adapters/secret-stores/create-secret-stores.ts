@@ -15,7 +15,7 @@ export interface SecretStoresOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** The base for relative paths in the settings, and the working directory of programs. */
   readonly root: string;
-  /** Set if `root` has files that nobody vouches for. Programs then run elsewhere, and see only these. */
+  /** Set if `root` contains untrusted files. Programs then run in another folder, and only see the listed files. */
   readonly trustedFiles?: readonly string[];
   /** Fetches the job's OIDC token. Only available in GitHub Actions. */
   readonly getIdToken?: (audience?: string) => Promise<string>;

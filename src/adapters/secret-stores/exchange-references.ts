@@ -8,7 +8,7 @@ import { missing, plainValue } from "./find-values.ts";
 
 export interface Exchange {
   readonly request: string;
-  /** Returns undefined if the output doesn't match the request. */
+  /** Extracts one result for each reference. Returns undefined if the output doesn't match the request. */
   read(output: string): readonly SecretLookup[] | undefined;
 }
 
@@ -32,7 +32,7 @@ function exchangeWithVals(references: readonly SecretReference[]): Exchange {
   };
 }
 
-/** Writes one reference per line, between boundaries. They are random, so that no value can imitate one. */
+/** Writes one reference per line, between boundary lines. The boundaries are random, so no value can imitate them. */
 function exchangeLines(references: readonly SecretReference[]): Exchange {
   const boundary = `talos-chatops-${randomBytes(16).toString("hex")}`;
   const lines = references.flatMap(({ text }, index) => [`${boundary}-${index}`, formatReference(text)]);
@@ -43,11 +43,12 @@ function exchangeLines(references: readonly SecretReference[]): Exchange {
   };
 }
 
-/** Puts a reference with spaces in braces. Without them, `op inject` may end it at a space. */
+/** Wraps a reference in braces if it has spaces, because `op inject` may otherwise stop at the first space. */
 function formatReference(text: string): string {
   return text.includes(" ") ? `{{ ${text} }}` : text;
 }
 
+/** Extracts the values between the boundary lines. Returns undefined if a boundary is missing. */
 function cutOut(
   output: string,
   references: readonly SecretReference[],
@@ -76,6 +77,7 @@ function cutAt(text: string, line: string): { before: string; after: string } | 
   return { before: text.slice(0, match.index), after: text.slice(match.index + match[0].length) };
 }
 
+/** Looks up each reference as a path in JSON output, for programs such as `sops decrypt` that ignore their input. */
 function readDocument(output: string, references: readonly SecretReference[]): readonly SecretLookup[] | undefined {
   const document = parseJson(output);
   if (typeof document !== "object" || document === null || Array.isArray(document)) return undefined;

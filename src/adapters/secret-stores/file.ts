@@ -6,9 +6,9 @@ import { findValues, missing } from "./find-values.ts";
 
 export interface FileStoreOptions {
   readonly directory: string;
-  /** The directory's real path must be in this folder. A pull request could replace it with a link. */
+  /** A folder that must contain the real path of `directory`, which a pull request could replace with a symlink. */
   readonly within?: string;
-  /** Lets a folder replace another store (default: `file`). */
+  /** The scheme of the references (default: `file`). Another scheme lets a folder replace that scheme's store. */
   readonly scheme?: string;
 }
 
@@ -59,7 +59,7 @@ async function readName(root: string, name: string): Promise<SecretLookup> {
   return (await readInside(root, name)) ?? (await readInside(root, `${name}.json`)) ?? missing("there is no such file");
 }
 
-/** Returns undefined for a missing file, and for a folder: `talos/` can exist next to `talos.json`. */
+/** Reads a file below `root`. Returns undefined if it is missing or a folder: `talos/` can exist next to `talos.json`. */
 async function readInside(root: string, name: string): Promise<SecretLookup | undefined> {
   try {
     const file = await realpath(resolve(root, name));

@@ -2,7 +2,7 @@ import type { SecretLookup } from "../../desired/secrets/secret-store.ts";
 import { field, parseJson } from "../../shared/untrusted-json.ts";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 
-/** The result has an entry for every name. */
+/** Reads secrets by name. The result must have an entry for every name. */
 export type ReadNames = (names: readonly string[]) => Promise<ReadonlyMap<string, SecretLookup>>;
 
 /**

@@ -8,7 +8,7 @@ import { type HttpOptions, type JsonServiceOptions, requestServiceJson } from ".
 export interface OnePasswordOptions extends HttpOptions {
   /** Address of the Connect server. */
   readonly host: string;
-  /** Called for each read. Throws a UserError if the token is missing. */
+  /** Returns the token for each read. Throws a UserError if the token is missing. */
   readonly token: () => string;
 }
 
@@ -82,7 +82,7 @@ class Session {
   }
 
   private async readItem(vault: string, name: string): Promise<Item> {
-    // A title can look like an ID.
+    // Try the name as an ID first, but fall back to a search, because a title can look like an ID.
     const byId = /^[a-z0-9]{26}$/.test(name) ? await this.get(`/v1/vaults/${vault}/items/${name}`) : undefined;
     if (byId !== undefined) return { kind: "item", body: byId };
 
@@ -99,7 +99,7 @@ class Session {
     return found.length === 1 ? id : missing(`several items are called ${name}; use the item's ID`);
   }
 
-  /** Fetches a list. Any other answer is an error, because an empty list would mean that a secret doesn't exist. */
+  /** Fetches a list. Throws for any other response, because an empty list would mean that a secret doesn't exist. */
   private async getList(path: string): Promise<readonly unknown[]> {
     const body = await this.get(path);
     if (Array.isArray(body)) return body;

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
-/** Where sops looks on Linux, and on macOS. */
+/** The folders below $HOME in which SOPS looks for keys, on Linux and on macOS. */
 const configFolders = [".config", "Library/Application Support"];
 
 /** Reads the keys that SOPS would use, as the text of one key file. */

@@ -11,13 +11,13 @@ import { parseJson } from "../../shared/untrusted-json.ts";
 
 export interface HttpOptions {
   readonly fetch?: Fetch;
-  /** Per attempt (default: 10 seconds). */
+  /** The timeout per attempt (default: 10 seconds). */
   readonly timeoutMs?: number;
   readonly retryDelayMs?: number;
 }
 
 export interface JsonServiceOptions extends HttpOptions {
-  /** For messages, such as `Akeyless`. */
+  /** The service's name for messages, such as `Akeyless`. */
   readonly name: string;
   readonly baseUrl: string;
 }

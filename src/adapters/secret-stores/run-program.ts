@@ -7,7 +7,7 @@ export interface ProgramOptions {
   readonly environment: Readonly<Record<string, string>>;
   readonly directory: string;
   readonly signal: AbortSignal;
-  /** The program is killed if it writes more. */
+  /** The size limit for stdout. The program is killed if it writes more. */
   readonly maxBytes: number;
 }
 

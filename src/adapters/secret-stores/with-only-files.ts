@@ -2,13 +2,14 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, parse } from "node:path";
 
-/** Calls `work` with a folder that has copies of these files from `root`, and nothing else of it. */
+/** Calls `work` with a temporary folder that only contains copies of `files`, which are relative to `root`. */
 export async function withOnlyFiles<Result>(
   root: string,
   files: readonly string[],
   work: (directory: string) => Promise<Result>,
 ): Promise<Result> {
-  // Programs such as just search the parent folders, and other users can write to the temporary one.
+  // Without files, use the file system's root. Programs such as `just` search parent folders, and other users can write
+  // to the system's temporary folder.
   if (files.length === 0) return work(parse(root).root);
 
   const directory = await mkdtemp(join(tmpdir(), "talos-chatops-program-"));

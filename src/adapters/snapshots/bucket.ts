@@ -1,4 +1,4 @@
-/** Snapshot files in an S3-compatible bucket. */
+/** Stores snapshot files in an S3-compatible bucket. */
 import { openAsBlob } from "node:fs";
 import { basename } from "node:path";
 import { S3mini, S3ServiceError } from "s3mini";
@@ -90,7 +90,7 @@ async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGe
   }
 }
 
-/** S3 refuses an object that has another owner or key, or is archived. It also answers 400 when it has waited too long. */
+/** Tells whether S3 refused an object, because it has another owner or key or is archived. A timeout is also a 400. */
 function isRefusal(error: unknown): boolean {
   return error instanceof S3ServiceError && [400, 403].includes(error.status) && error.code !== "RequestTimeout";
 }
@@ -138,7 +138,10 @@ function isUnavailable(error: unknown): boolean {
   return isOutageStatus(error.status) || error.code === "RequestTimeout";
 }
 
-/** S3 has no code for this. Ceph has `QuotaExceeded`, and MinIO `XMinioAdminBucketQuotaExceeded` and `XMinioStorageFull`. */
+/**
+ * Detects a full bucket, for which S3 has no standard code.
+ * Ceph returns `QuotaExceeded`, and MinIO returns `XMinioAdminBucketQuotaExceeded` or `XMinioStorageFull`.
+ */
 function isFull(error: unknown): boolean {
   return error instanceof S3ServiceError && /(QuotaExceeded|StorageFull)$/.test(systemErrorCode(error));
 }

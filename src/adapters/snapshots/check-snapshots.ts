@@ -1,4 +1,4 @@
-/** Finds out, without writing anything, why a snapshot couldn't be saved or restored. */
+/** Checks in advance, without writing anything, whether a snapshot can be saved or restored. */
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SnapshotChecks, SnapshotProblem, SnapshotSource } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -7,7 +7,7 @@ import { readIdentities } from "./decrypt-age.ts";
 
 export interface SnapshotCheckOptions {
   readonly environment: Environment;
-  /** Only in a workflow run. There, an approved job can get secrets that the job with the plan lacks. */
+  /** Set only in a workflow run, where the approved job can have secrets that the plan job lacks. */
   readonly workflow?: { isPublic(): Promise<boolean> } | undefined;
 }
 

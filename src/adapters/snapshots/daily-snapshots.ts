@@ -1,4 +1,4 @@
-/** Chooses the one snapshot of each day that outlives the day's other snapshots. */
+/** Chooses one snapshot per day to retain longer than the day's other snapshots. */
 import type { Abortable } from "../../health/probes.ts";
 import { UnreadableFileError } from "../../shared/errors.ts";
 import type { SnapshotFile } from "./list-snapshots.ts";

@@ -1,4 +1,4 @@
-/** Retention. It counts and deletes only snapshots that this cluster has signed. */
+/** Applies the retention policy. Only snapshots that this cluster has signed are counted or deleted. */
 import type { SnapshotSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Retry } from "../../operations/ports/clock.ts";
@@ -9,9 +9,9 @@ import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace }
 type Retention = NonNullable<SnapshotSettings["keep"]>;
 
 const dayMs = 86_400_000;
-/** With only `days`, the first snapshot after a long outage would delete all earlier ones. */
+/** The default for `keep.last`. With only `days`, the first snapshot after a long outage would delete all earlier ones. */
 const defaultLast = 7;
-/** All of today's snapshots may be those of an empty or broken cluster. */
+/** The minimum for `keep.last`, because all of today's snapshots may come from an empty or broken cluster. */
 const minLast = 2;
 
 /** Deletes the snapshots that have expired. A failure is only a warning, because the new snapshot is safe. */
@@ -27,7 +27,7 @@ export async function deleteOld(
       for (const stored of [file, ...signatures]) await stored.remove(abortable);
       deleted += 1;
     }
-    // The store has room again, so `freeSpace` may act the next time that it is full.
+    // The store has room again. Remove the leftover signatures, which stop `freeSpace` from deleting a second time.
     for (const signature of await listLoneSignatures(place, abortable)) await signature.remove(abortable);
   };
 

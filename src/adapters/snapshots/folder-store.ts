@@ -22,7 +22,7 @@ export interface FolderStoreOptions {
 }
 
 interface FolderStore {
-  /** `file` describes what was written. In a shared folder, reading it back could give another file. */
+  /** Saves a snapshot. `file` describes what was written, because in a shared folder the file could be replaced later. */
   keep(request: SnapshotRequest, abortable: Abortable): Promise<KeptSnapshot & { readonly file: FileFacts }>;
 }
 
@@ -61,7 +61,7 @@ export function writeSignature(path: string, text: string): Promise<void> {
   });
 }
 
-/** Writes a file that gets its name only when it is complete. A failed write leaves no partial file. */
+/** Writes to a `.part` file, and renames the file when it is complete. A failed write leaves no partial file. */
 async function writeAtomically<Value>(
   path: string,
   directory: string,
@@ -70,7 +70,7 @@ async function writeAtomically<Value>(
   const part = `${path}.part`;
   try {
     await mkdir(directory, { recursive: true, mode: 0o700 });
-    // A killed process may have left one.
+    // A killed process may have left a partial file.
     await unlink(part).catch(ignoreMissing);
     const file = await open(part, "wx", 0o600);
     try {
@@ -124,12 +124,12 @@ async function writeChecked(file: FileHandle, request: SnapshotRequest, writing:
   return { ...checked, written };
 }
 
-/** Frees a chunk that has its buffer to itself. V8 would let 64 MiB of them pile up. Node.js 20 has no `transfer`. */
+/** Frees a chunk's buffer unless it is shared. V8 would let 64 MiB of garbage pile up. Node.js 20 has no `transfer`. */
 function free({ buffer, byteLength }: Uint8Array): void {
   if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer?.(0);
 }
 
-/** Makes the rename survive a crash. */
+/** Flushes the folder to disk, so that a rename survives a crash. */
 async function syncFolder(directory: string): Promise<void> {
   const folder = await open(directory, "r");
   await folder.sync().finally(() => folder.close());

@@ -16,7 +16,7 @@ export function openFolder(directory: string): Destination {
   };
 }
 
-/** Anyone who can add a file can add a link that leads nowhere, to itself or into a closed folder. */
+/** Returns a folder entry's file. Skips broken, circular and inaccessible symlinks, which any writer could add. */
 function findEntry(directory: string, entry: Dirent): Promise<StoredFile | undefined> {
   const finding = findFile(join(directory, entry.name));
   return entry.isSymbolicLink() ? finding.catch(() => undefined) : finding;

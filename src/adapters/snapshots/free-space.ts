@@ -7,10 +7,11 @@ import { listLoneSignatures, listSigned, type SnapshotFile, type SnapshotPlace }
 import { isBeforeRestore } from "./parse-file-name.ts";
 
 /**
- * Deletes some of this cluster's snapshots, and returns the store's error with what was done.
+ * Deletes some of this cluster's snapshots, and returns the store's error with a summary of what was deleted.
  *
- * A store can stay full for weeks, whatever we delete: others share it, and GitHub adds up the usage of a month.
- * So this happens only once. The deleted snapshots' signatures stay as the record, until `deleteOld` follows a new snapshot.
+ * Space is only freed once until the next successful snapshot, because a store can stay full for weeks whatever we
+ * delete: others share the store, and GitHub accumulates usage over a month. The deleted snapshots' signatures are left
+ * as a marker, which `deleteOld` removes.
  *
  * @param refused the name of the snapshot that didn't fit
  */

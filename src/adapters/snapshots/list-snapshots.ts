@@ -5,6 +5,7 @@ import type { Destination, StoredFile, StoredSnapshot } from "../../operations/p
 import { parseFileName } from "./parse-file-name.ts";
 import { checkSignatures, isOwnSignature, type SignatureCheck, signatureSuffix } from "./snapshot-signature.ts";
 
+/** Where a cluster's snapshots are stored, and the signer that verifies them. */
 export interface SnapshotPlace {
   readonly cluster: string;
   readonly destination: Destination;
@@ -14,7 +15,7 @@ export interface SnapshotPlace {
 export interface SnapshotFile extends SignatureCheck {
   readonly snapshot: StoredSnapshot;
   readonly file: StoredFile;
-  /** Several artifacts can have the same name. */
+  /** The snapshot's signature files. There can be several, because artifacts can have the same name. */
   readonly signatures: readonly StoredFile[];
 }
 
@@ -29,7 +30,7 @@ export async function* listSnapshots(place: SnapshotPlace, abortable: Abortable)
 
 /**
  * Lists the snapshots that this cluster has signed, newest first.
- * It starts at the name `newest`, so that a snapshot from a wrong clock can't push out the others.
+ * Skips names after `newest`, so that a future-dated snapshot from a wrong clock can't push out the others.
  */
 export async function listSigned(newest: string, place: SnapshotPlace, abortable: Abortable) {
   // By name, so that copies of an artifact count once.
@@ -56,7 +57,7 @@ export async function listLoneSignatures({ cluster, destination, signer }: Snaps
   return lone;
 }
 
-/** Describes a file, and looks for its signature among its neighbors. */
+/** Describes a snapshot file, and verifies its signature. `neighbors` are the files to search for the signature. */
 export async function examineFile(
   file: StoredFile,
   neighbors: readonly StoredFile[],

@@ -28,7 +28,7 @@ export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFol
   readonly temporaryFolder: string;
   /** Folders that don't outlive the job. */
   readonly jobFolders?: readonly string[];
-  /** Only in a workflow run. */
+  /** Opens the artifact store, which is only available in a workflow run. */
   readonly openArtifacts?: () => Promise<Destination>;
 }
 
@@ -93,7 +93,10 @@ async function writeSigned(
   }
 }
 
-/** Returns where the snapshot is now. The signature goes last, so that only a complete file has one. */
+/**
+ * Moves a snapshot to a remote destination, if there is one, and returns the snapshot's location.
+ * The signature is uploaded last, so that only a complete file is signed.
+ */
 async function upload(path: string, destination: Destination, retry: Retry, abortable: Abortable): Promise<string> {
   const { upload: send } = destination;
   if (!send) return path;
@@ -104,7 +107,7 @@ async function upload(path: string, destination: Destination, retry: Retry, abor
     await retry(() => send(path + signatureSuffix, abortable));
     return url;
   } catch (error) {
-    // Retention never deletes a file that has no signature.
+    // Remove the uploaded snapshot now, because retention never deletes an unsigned file.
     const unsigned = url;
     if (unsigned) await retry(() => removeUploaded(unsigned, destination, abortable)).catch(ignoreUserError);
     throw error;

@@ -1,4 +1,4 @@
-/** A signature covers a snapshot's name, size and content. It has its own file, so that talosctl can read the snapshot. */
+/** Signs a snapshot's name, size and content. The signature is a separate file, so that talosctl can read the snapshot. */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
@@ -9,7 +9,7 @@ import { formatVersions } from "../../shared/stored-format.ts";
 import { parseFileName } from "./parse-file-name.ts";
 
 export const signatureSuffix = ".sig";
-/** Enough for an RSA certificate. */
+/** The size limit for a signature file, which is enough for an RSA certificate. */
 const maxSignatureBytes = 16_384;
 const currentVersion = formatVersions["snapshot signature"];
 
@@ -18,7 +18,7 @@ export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {
   readonly hash: string;
 }
 
-/** Returns the text of the signature file. It has the hash and the size, so it can be verified without the snapshot. */
+/** Returns the signature file's text, which includes the hash and size so that it can be verified without the snapshot. */
 export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
   return `${file.hash} ${signer.sign(statementOf(file, currentVersion))} ${file.bytes} ${currentVersion}\n`;
 }
@@ -28,14 +28,14 @@ export interface SignatureCheck {
   readonly signedHash?: string;
   /** Set instead of the hash if the signature is authentic, but has a newer format version. */
   readonly newerFormat?: number;
-  /** Set if there is no valid signature, and the store refused one. */
+  /** Set if there is no valid signature and a signature file couldn't be read. */
   readonly unreadable?: UnreadableFileError;
 }
 
 /**
- * Looks for a signature of this cluster. Doesn't read the snapshot.
+ * Checks whether any of the signatures is this cluster's signature for `file`. Doesn't read the snapshot.
  *
- * @throws UserError if the store doesn't answer, because that says nothing about the signature
+ * @throws UserError if the store is unavailable, because an outage says nothing about the signature
  */
 export async function checkSignatures(
   file: StoredFile,
@@ -57,7 +57,7 @@ export async function checkSignatures(
   return { unreadable };
 }
 
-/** Checks whether this cluster has made a signature, whose snapshot may be gone. */
+/** Checks whether this cluster created a signature file. Works even if the snapshot was deleted. */
 export async function isOwnSignature(stored: StoredFile, signer: ClusterSigner, abortable: Abortable) {
   try {
     const [hash = "", signature = "", bytes] = (await readSignature(stored, abortable)).split(" ");

@@ -17,7 +17,7 @@ import { createSnapshotCheck } from "./snapshot-stream.ts";
 
 export interface SnapshotSourceOptions extends SnapshotPlace {
   readonly environment: Environment;
-  /** Allows paths, relative to this folder. A comment must never choose a file on the runner. */
+  /** The base folder for local snapshot paths. Leave it unset for comments, which must never select a runner's file. */
   readonly currentFolder?: string;
 }
 
@@ -39,7 +39,7 @@ export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSo
 
 async function find(name: string, options: SnapshotSourceOptions, abortable: Abortable): Promise<SnapshotFile> {
   if (name === "latest") return findLatest(options, abortable);
-  // A local file must work while the bucket is down.
+  // Try a local file first, because it must work while the bucket is down.
   const found = (await findLocal(name, options, abortable)) ?? (await findNamed(name, options, abortable));
   requireKnownSignature(found);
   return found;
@@ -59,7 +59,7 @@ async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<S
     skipped.push(found);
   }
 
-  // A credential that may not read is the likelier cause, and the more useful message.
+  // If a signature was unreadable, a missing read permission is the likely cause, so report that error.
   const unreadable = skipped.find((found) => found.unreadable)?.unreadable;
   if (unreadable) throw unreadable;
   throw new UserError(`Cannot find a snapshot signed by this cluster in ${place.destination.location}`, {
@@ -87,7 +87,7 @@ function notAFile(path: string): UserError {
   });
 }
 
-/** Prefers the signed file, so that a foreign `x.db` can't stand in for `x.db.gz.age`. */
+/** Finds a snapshot by name. Prefers the signed file, so that a planted `x.db` can't shadow `x.db.gz.age`. */
 async function findNamed(name: string, { destination, signer }: SnapshotPlace, abortable: Abortable) {
   const files = await destination.list(abortable);
   const named = files.filter((file) => file.name === name || parseFileName(file.name)?.name === name);

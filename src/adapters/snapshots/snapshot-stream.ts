@@ -11,7 +11,7 @@ export interface SnapshotCheck {
 
 export interface CheckedSnapshot {
   readonly bytes: number;
-  /** Hexadecimal. Excludes the checksum at the end. */
+  /** The snapshot's hash in hexadecimal, computed without the trailing checksum. */
   readonly sha256: string;
   readonly state: "complete" | "truncated" | "damaged";
 }
@@ -53,7 +53,7 @@ export function createSnapshotCheck(): SnapshotCheck {
 export interface BufferedWriter {
   /** Copies the bytes, so the caller can reuse them. */
   write(bytes: Uint8Array): Promise<void>;
-  /** Writes the rest. Returns the size and the SHA-256 of all that was written. */
+  /** Flushes the buffer. Returns the size and the SHA-256 of everything that was written. */
   finish(): Promise<{ readonly bytes: number; readonly hash: string }>;
 }
 

@@ -22,18 +22,18 @@ export interface TalosOptions {
   /** Default: the file's current context. */
   readonly context?: string;
   readonly maintenanceAddresses?: Cluster["maintenanceAddresses"];
-  /** Has the proxy variables (default: none). */
+  /** The environment variables that configure a proxy (default: none). */
   readonly environment?: Environment;
   readonly now: () => Date;
   readonly limits?: Partial<CallLimits>;
 }
 
-/** Connects on first use. */
+/** The client for one cluster's Talos API. It connects on first use. */
 export interface TalosConnection {
   readonly context: string;
   /** `host:port`, in the order they are tried. */
   readonly endpoints: readonly string[];
-  /** The Kubernetes API takes this route too. */
+  /** The proxy settings, which also apply to the Kubernetes API. */
   readonly route: ClusterRoute;
   readonly certificate: ClientCertificate;
   readonly signer: ClusterSigner;
@@ -43,7 +43,7 @@ export interface TalosConnection {
   readonly control: NodeControl;
   /** Fetches the admin kubeconfig from a control plane node. */
   kubeconfig(node: Node, abortable: Abortable): Promise<string>;
-  /** The new talosconfig has the same context name and endpoints as this one. */
+  /** Asks a node to issue a talosconfig with this connection's context name and endpoints. */
   issueTalosconfig(node: Node, request: TalosconfigRequest, abortable: Abortable): Promise<IssuedTalosconfig>;
   close(): void;
 }
@@ -183,7 +183,7 @@ function callHeaders({ cluster }: TalosContext): Record<string, string> {
   return { runtime: "Talos", context: cluster };
 }
 
-/** Chooses where to dial a machine in maintenance mode: by the settings, the talosconfig, or else its address. */
+/** Chooses a machine's endpoint for maintenance mode: from the settings, the talosconfig, or else the node's address. */
 function maintenanceEndpoint(
   { name, address }: Node,
   addresses: NonNullable<Cluster["maintenanceAddresses"]>,

@@ -61,7 +61,8 @@ export async function applyFirstConfig(node: Node, { config, fingerprint }: Firs
       });
     }
 
-    // Maintenance mode lets anyone apply a config.
+    // Maintenance mode lets anyone apply a config, so claim os:admin to pass our own role check.
+    // See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
     await callOver(socket, options, (call) =>
       apply(node, { config, mode: "auto" }, { execute: createExecute(call, () => ["os:admin"]), signal }),
     );

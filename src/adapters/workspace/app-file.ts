@@ -14,7 +14,7 @@ export function appFileOf(environment: Variables, repository: string, role: "bot
   return join(configFolder(environment), repository.toLowerCase(), `${role}.env`);
 }
 
-/** Lists the bot's files of all repositories. */
+/** Lists the paths of the `bot.env` files of all repositories. */
 export async function listBotFiles(environment: Variables): Promise<readonly string[]> {
   const folder = configFolder(environment);
   const paths = (await readdir(folder, { recursive: true }).catch(ignoreMissing)) ?? [];
@@ -32,13 +32,13 @@ export async function createAppFolder(path: string): Promise<void> {
   await writeFileAtomically(join(dirname(path), ".gitignore"), "*\n", { replace: true });
 }
 
-/** Writes a file that only you can read. Returns false, and changes nothing, if it exists. */
+/** Writes a file that only its owner can read. Returns false and changes nothing if the file exists. */
 export function writeAppFile(path: string, variables: Variables): Promise<boolean> {
   const lines = Object.entries(variables).flatMap(([name, value]) => (value ? [`${name}=${value}\n`] : []));
   return writeFileAtomically(path, lines.join(""), { replace: false, mode: 0o600 });
 }
 
-/** Deletes a file, and its folder if that has no other key. */
+/** Deletes a file, and also its folder if only the `.gitignore` remains. */
 export async function removeAppFile(path: string): Promise<void> {
   await rm(path, { force: true });
 

@@ -9,7 +9,7 @@ export function findRunnerPlace(environment: NodeJS.ProcessEnv): RunnerPlace {
   const first = (...names: readonly string[]) => names.map((name) => environment[name]).find((value) => value);
   const inCluster = first("KUBERNETES_SERVICE_HOST") !== undefined;
 
-  // npm sets NODE to the path of Node.js. In a shell, it often names the node to change.
+  // Only trust NODE inside a cluster. npm sets NODE to a path, and in a shell it often holds the node to change.
   const fallback = inCluster && !first("NODE")?.includes("/") && first("NODE");
   const node = first("TALOS_CHATOPS_NODE", "NODE_NAME", "K8S_NODE_NAME", "KUBERNETES_NODE_NAME") ?? fallback;
   const place = node ? { inCluster, node } : { inCluster };

@@ -50,9 +50,9 @@ export async function openGitRevision(folder: string, revision: string): Promise
 }
 
 /**
- * Opens what a pull request to `revision` would be compared with: the commit where HEAD left it.
+ * Opens the merge base of HEAD and `revision`, which is what a pull request to `revision` would be compared with.
  *
- * If the clone lacks the branch, it takes that of `origin`. Without a common commit, it opens the revision itself.
+ * Uses `origin`'s branch if there is no local branch, and `revision` itself if there is no common commit.
  * Returns undefined for an unknown revision.
  */
 export async function openMergeBase(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
@@ -63,7 +63,7 @@ export async function openMergeBase(folder: string, revision: string): Promise<R
   return common === undefined ? tip : openGitRevision(folder, common.trim());
 }
 
-/** Limits a working tree to what a commit of all changes would have. Ignored files can hold decrypted secrets. */
+/** Hides the files that Git ignores from a working tree, because ignored files can hold decrypted secrets. */
 export async function withoutIgnored(folder: string, files: RepositoryFiles): Promise<RepositoryFiles> {
   const listed = await runGit(folder, ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
   if (listed === undefined) throw cannotList("the files of the working tree");
@@ -80,7 +80,7 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
   };
 }
 
-/** Returns the entries of `git ls-tree` below a prefix, without it. A submodule counts as a link. */
+/** Parses the `git ls-tree` entries below `prefix`, with relative paths. A submodule counts as a link. */
 function parseTree(listed: string, prefix: string) {
   return [...listed.matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g)].flatMap(([, mode = "", id = "", path = ""]) => {
     const isLink = mode === "120000" || mode === "160000";
@@ -142,7 +142,7 @@ export async function guessDefaultBranch(folder: string): Promise<string> {
   const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
   const list = (prefix: string) => git("for-each-ref", "--format=%(refname)", `${prefix}/main`, `${prefix}/master`);
 
-  // Local names come last, because checking out a fork's pull request can create one.
+  // Local branches come last, because checking out a fork's pull request can create a local `main`.
   const refs =
     (await git("symbolic-ref", `${remoteRefs}/HEAD`)) || (await list(remoteRefs)) || (await list("refs/heads"));
   return refs?.split("\n")[0]?.replace(/^refs\/(remotes\/origin|heads)\//, "") || "main";
@@ -172,7 +172,7 @@ export async function equalsCommit(folder: string, commit: string): Promise<bool
 /**
  * Opens the local and the remote default branch.
  *
- * @returns undefined on that branch, and outside a repository; nothing if the default branch isn't known
+ * @returns undefined on the default branch or outside a repository, and an empty list if the default branch is unknown
  */
 export async function openDefaultBranches(folder: string): Promise<readonly RepositoryFiles[] | undefined> {
   if (!isInRepository(folder)) return undefined;
@@ -188,9 +188,9 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
 }
 
 /**
- * Checks that `origin` names its default branch, or has no other branch than this one.
+ * Checks that `name` is certain to be the default branch: `origin/HEAD` exists, or `origin` has no other branch.
  *
- * Without `origin/HEAD`, any branch of `origin` can be the default one: a writer may have pushed the name `main`.
+ * Otherwise the name is only a guess, because anyone with write access could have pushed a branch called `main`.
  */
 async function isOnlyCandidate(folder: string, name: string): Promise<boolean> {
   const listed = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);

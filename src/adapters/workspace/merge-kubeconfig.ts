@@ -10,7 +10,7 @@ export interface KubeconfigMerge {
   readonly context: string;
   /** The file has this server already, and a certificate that is still valid. */
   readonly isCurrent: boolean;
-  /** @returns the path of the backup, if there was a file */
+  /** Saves the merged kubeconfig. Returns the path of the backup, if there was an earlier file. */
   write(): Promise<string | undefined>;
 }
 
@@ -77,8 +77,9 @@ function find(content: Kubeconfig, kind: Kind, name: string) {
 }
 
 /**
- * Chooses the cluster's name in the file.
- * Many clusters are called `main`. As in talosctl, a name that another cluster has gets a number.
+ * Chooses the cluster's name in the kubeconfig.
+ * Many clusters are called `main`, so a name that a cluster with another CA uses gets a suffix: `main-1`, as in
+ * talosctl.
  */
 function chooseName(content: Kubeconfig, base: string, issuedAuthority: unknown): string {
   for (let number = 0; ; number++) {
@@ -105,7 +106,7 @@ async function writeWithBackup(path: string, before: string, after: string): Pro
 
   try {
     if (backup !== undefined) await writeFileAtomically(backup, before, options);
-    // Renaming would replace a symbolic link.
+    // Write to the real path, because renaming would replace a symbolic link.
     await writeFileAtomically(await realpath(path).catch(() => path), after, options);
     return backup;
   } catch (error) {

@@ -3,10 +3,10 @@ import { UserError } from "../../shared/errors.ts";
 import { isInRepository, runGit } from "./git.ts";
 
 /**
- * Asks Git what became of the files that match a glob, and that the working tree lacks.
+ * Lists the files that were renamed or added since the files matching `glob` were removed.
  *
- * @returns undefined if no commit had them, or outside a repository
- * @throws UserError `layout_unknown` if their removal isn't staged, because Git then knows no new place
+ * @returns undefined if no commit had such files, or outside a repository
+ * @throws UserError `layout_unknown` if the removal isn't staged, because Git can't detect the rename then
  */
 export async function readRemoval(root: string, glob: string): Promise<Removal | undefined> {
   if (!isInRepository(root)) return undefined;

@@ -1,4 +1,4 @@
-/** A bounded queue. Deliveries in one lane run in order; lanes run in parallel. */
+/** A bounded queue with one lane per pull request or issue. Each lane runs in order, and lanes run in parallel. */
 import { LruMap } from "toad-cache";
 import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
@@ -6,7 +6,7 @@ import type { Metrics } from "../telemetry/create-metrics.ts";
 import { type Delivery, logFor } from "./delivery.ts";
 
 export interface DeliveryQueue {
-  /** @returns false when it is full */
+  /** Adds a delivery. Returns false if the queue is full. */
   offer(delivery: Delivery): boolean;
   /** The number of waiting deliveries. */
   readonly length: number;
@@ -96,7 +96,7 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
 
 /** The deliveries that this process has seen. A repeated delivery is handled again only if it failed. */
 export interface DeliveryJournal {
-  /** @returns false for a duplicate */
+  /** Marks a delivery as seen. Returns false for a duplicate that hasn't failed. */
   admit(id: string): boolean;
   forget(id: string): void;
   failed(id: string, atMs: number): void;

@@ -45,11 +45,7 @@ export function readScope(payload: unknown): DeliveryScope | undefined {
   };
 }
 
-/**
- * Names a delivery's lane in the queue.
- *
- * Deliveries for the same pull request share a lane, and are handled in order.
- */
+/** Returns a delivery's lane in the queue. Deliveries for one pull request share a lane, so they run in order. */
 export function laneOf(id: string, payload: unknown): string {
   const scope = readScope(payload);
   return scope?.pullRequest === undefined ? id : `${scope.owner}/${scope.repo} #${scope.pullRequest}`;

@@ -27,7 +27,7 @@ export interface PollOptions {
 }
 
 interface PolledEvent {
-  /** A webhook's delivery ID can't contain a colon, so a forged webhook can't mark this event as handled. */
+  /** The ID, such as `comment:123`. Webhook IDs can't have a colon, so a forged webhook can't mark it as handled. */
   readonly id: string;
   /** The name of the equivalent webhook event. */
   readonly name: string;

@@ -48,7 +48,7 @@ interface ClientOptions {
   readonly retry?: object;
 }
 
-/** Names a client's throttle. Each installation has its own rate limit. */
+/** Returns the ID of a client's throttle. Each installation has its own rate limit. */
 function throttleId({ auth }: ClientOptions): string {
   return auth?.installationId === undefined ? "app" : `installation-${auth.installationId}`;
 }

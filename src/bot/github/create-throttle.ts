@@ -3,7 +3,7 @@ import type { BotLog } from "../telemetry/create-log.ts";
 
 export interface ThrottleOptions {
   readonly log: Pick<BotLog, "warn">;
-  /** Tests use less than 1,000 to wait less. */
+  /** The length of a second in milliseconds. Tests lower it to speed up retries. */
   readonly secondMs: number;
 }
 
@@ -28,7 +28,7 @@ export function createThrottle({ log, secondMs }: ThrottleOptions) {
   };
 }
 
-/** Returns only route templates, because a full URL can contain untrusted text. */
+/** Returns a request's method and route template for the log. A full URL could contain untrusted text. */
 function routeOf(options: unknown): { readonly method?: string; readonly route?: string } {
   if (typeof options !== "object" || options === null) return {};
   const { method, url } = options as { readonly method?: unknown; readonly url?: unknown };

@@ -10,7 +10,7 @@ import type { BotLog } from "../telemetry/create-log.ts";
 /** The App's access to one repository, for one event. */
 export interface BotRepository {
   readonly github: GitHub;
-  /** Web address. It also identifies the repository in caches. */
+  /** The repository's web URL, which is also its key in caches. */
   readonly url: string;
   readonly appId: number;
   /** Adds the delivery and the repository to each line. */
@@ -24,7 +24,7 @@ export function react(repo: BotRepository, commentId: number, content: Reaction)
   return reactToComment(repo.github, { commentId, content }, repo).catch(logFailure(repo));
 }
 
-/** Returns a `catch` handler for an acknowledgement, without which the command can still run. */
+/** Returns a `catch` handler that only logs a failed acknowledgment, because the command can run anyway. */
 export function logFailure({ log }: BotRepository): (error: unknown) => false {
   return (error) => {
     if (!(error instanceof UserError)) throw error;

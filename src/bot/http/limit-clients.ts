@@ -2,14 +2,14 @@ import type { Server } from "node:http";
 import type { Socket } from "node:net";
 
 const maxConnections = 1_000;
-/** For all unfinished bodies together. */
+/** The total size limit for all request bodies that are still being received. */
 const maxTotalBytes = 16 * 2 ** 20;
 
 /**
- * Limits the connections of a server and the bodies that it is reading, which anyone can send.
+ * Limits the number of a server's connections and the memory for request bodies, which anyone can send.
  *
- * Beyond a limit, it closes the oldest connection instead of refusing a new one. GitHub and the health probes need
- * only a moment, so clients that stay can't keep them out.
+ * When a limit is exceeded, the oldest connection is closed instead of refusing the new one. Requests from GitHub and
+ * the health probes are brief, so slow clients can't lock them out.
  */
 export function limitClients(server: Server): void {
   /** The bytes of each connection's unfinished body. The connection with the latest request comes last. */

@@ -16,7 +16,7 @@ export interface WebhookOptions {
 }
 
 export interface ReceivedWebhook {
-  /** `unknown` until the signature is verified. */
+  /** The event's name, or `unknown` if the signature wasn't verified. */
   readonly event: string;
   readonly outcome: DeliveryOutcome;
   readonly answer: Answer;
@@ -120,8 +120,8 @@ function hasSignature(body: Buffer, signature: string, secrets: readonly string[
 }
 
 /**
- * The largest event that we need has two texts, a comment and its pull request's description. Each has at most 65,536
- * characters, and JSON needs up to six bytes for one.
+ * The size limit for a body. The largest relevant event has two texts, a comment and a pull request description. Each
+ * has at most 65,536 characters, and JSON needs up to six bytes per character.
  */
 const maxBodyBytes = 2 ** 20;
 

@@ -8,7 +8,7 @@ export interface BotOptions {
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
-  /** Both URLs have no trailing slash. */
+  /** The base URL of the REST API. Like `serverUrl`, it has no trailing slash. */
   readonly apiUrl: string;
   readonly serverUrl: string;
   readonly logLevel: LogLevel;
@@ -22,7 +22,7 @@ export type LogLevel = (typeof logLevels)[number];
 /** A missing or invalid environment variable. Never includes the value. */
 export interface OptionProblem {
   readonly name: string;
-  /** Follows the name: `is missing`. */
+  /** The rest of the sentence after the variable's name, such as `is missing`. */
   readonly problem: string;
   readonly hint: string;
 }

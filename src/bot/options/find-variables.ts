@@ -2,10 +2,10 @@ import { listBotFiles, readAppFile } from "../../adapters/workspace/app-file.ts"
 import { UserError } from "../../shared/errors.ts";
 
 /**
- * Adds the variables of an environment file to those of the process, which win.
+ * Merges an environment file with the process's variables, which take precedence.
  *
  * @param given the file's path (default: the file that `setup` wrote, if the process has no `APP_ID`)
- * @throws UserError `input_invalid` if the file is missing, or `setup` wrote several
+ * @throws UserError `input_invalid` if the file is missing, or `setup` wrote several files
  */
 export async function findVariables(
   environment: NodeJS.ProcessEnv,

@@ -46,7 +46,7 @@ export function createRelay(services: RelayServices): Relay {
   const limitRate = createRateLimit();
   const lookups = new Map<string, Promise<SenderAccess>>();
 
-  /** Reads a sender's access. One poll can bring a stranger's comments on many issues, which then share one lookup. */
+  /** Reads a sender's access. Concurrent requests from a user without access share one lookup. */
   async function lookUpSender(senderKey: string, read: () => Promise<SenderAccess>): Promise<SenderAccess> {
     const running = lookups.get(senderKey);
     if (running !== undefined) {
@@ -90,7 +90,7 @@ export function createRelay(services: RelayServices): Relay {
   };
 }
 
-/** Returns the request's ID. A label's webhook lacks it, and if GitHub doesn't list that event yet, polling finds it later. */
+/** Returns the request's ID. A label webhook has none, so it is looked up. If GitHub lags, polling finds it later. */
 async function findRequestId(repo: BotRepository, announcement: Announcement): Promise<string | undefined> {
   if (announcement.kind === "comment") return formatRequestId(announcement);
   if (announcement.id !== undefined) return formatRequestId({ kind: "label", id: announcement.id });

@@ -15,10 +15,10 @@ import type { Announcement } from "./read-payload.ts";
 export interface SenderAccess {
   readonly access: RequesterAccess;
   readonly defaultBranch: string;
-  /** From the default branch. An error if they are missing or invalid. */
+  /** The default branch's settings, or an error if they are missing or invalid. */
   readonly settings: Settings | UserError;
   readonly bot: BotSettings | undefined;
-  /** By cluster name. */
+  /** The sender's permissions, by cluster name. */
   readonly rights: ReadonlyMap<string, Rights>;
 }
 

@@ -20,7 +20,7 @@ interface WatchedRun {
 interface Watch extends WatchedRun {
   /** The job that was queued at the last check, and when the bot first saw it queued. */
   queued?: { readonly jobId: number; readonly since: number };
-  /** Undefined if an earlier process may have posted the notice. */
+  /** Whether the runner notice is posted. Undefined if unknown, because an earlier process may have posted it. */
   hasNotice: boolean | undefined;
 }
 

@@ -113,7 +113,7 @@ export function createMetrics(gauges: Gauges): Metrics {
   };
 }
 
-/** Keeps untrusted text out of the metrics. */
+/** Returns the word if it is a plain identifier, and `other` otherwise, to keep untrusted text out of the metrics. */
 function asLabel(word: string): string {
   return /^[\w-]{1,40}$/.test(word) ? word : "other";
 }

@@ -19,21 +19,21 @@ export type CheckEvaluation =
   | { readonly kind: "error"; readonly reason: string };
 
 export interface FieldValue {
-  /** `status.ceph.health` */
+  /** The field's path, such as `status.ceph.health`. */
   readonly path: string;
   readonly value: string;
-  /** For a list or a map that `value` only counts: its content, as JSON. Never show it. */
+  /** The content as JSON, if `value` is only a count such as "a list of 3". Never display the content. */
   readonly content?: string;
 }
 
 const maxCharacters = 2_000;
 const limits = { maxAstNodes: 500, maxDepth: 40, maxListElements: 100, maxMapEntries: 100 };
-/** Each level multiplies the work. With three, one object could stall a run for minutes. */
+/** Each level of nesting multiplies the work. With three levels, one object could stall a run for minutes. */
 const maxNestedMacros = 2;
 const maxValues = 5;
 const maxValueCharacters = 100;
 
-/** The same names as in tuppr, plus `self` from Kubernetes validation rules. */
+/** The variables of an expression: the same as in tuppr, plus `self` from Kubernetes validation rules. */
 const variables = ["object", "self", "status"] as const;
 
 const environment = new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true, limits });
@@ -79,7 +79,7 @@ type Expression = ReturnType<Environment["parse"]>;
 /** What an expression reads. */
 interface Reads {
   readonly paths: readonly (readonly string[])[];
-  /** Every word of its text. The fields that a macro reads are among them. */
+  /** Every word in the expression. These include the fields that a macro reads, which `paths` lacks. */
   readonly words: ReadonlySet<string>;
 }
 
@@ -99,7 +99,7 @@ function evaluate(expression: Expression, object: unknown, { paths, words }: Rea
   }
 }
 
-/** Other messages of the library may quote values. */
+/** The CEL error codes whose messages are safe to show. Other messages may quote values from the object. */
 const quotesNoValue = new Set([
   "index_out_of_bounds",
   "no_matching_overload",
@@ -138,7 +138,7 @@ function readField(
   return { path: path.join("."), value: described, content: isCounted ? describeContent(value, words) : undefined };
 }
 
-/** In the items of a list, it leaves out the fields that the expression doesn't name, such as the time of a probe. */
+/** Serializes a value as JSON. List items keep only the fields in `words`, which drops noise such as probe times. */
 function describeContent(value: unknown, words: ReadonlySet<string>): string {
   const keepNamed = (item: unknown) =>
     isRecord(item) ? Object.fromEntries(Object.entries(item).filter(([key]) => words.has(key))) : item;
@@ -156,7 +156,7 @@ function describeValue(value: unknown): string {
   return text.length > maxValueCharacters ? `${text.slice(0, maxValueCharacters)}…` : text;
 }
 
-/** Shows conditions as `Ready=False, Progressing=True`. */
+/** Describes a list of conditions as `Ready=False, Progressing=True`, and any other list by its length. */
 function describeList(list: readonly unknown[]): string {
   const conditions = list.flatMap((item) => {
     if (!isRecord(item) || typeof item["type"] !== "string" || typeof item["status"] !== "string") return [];

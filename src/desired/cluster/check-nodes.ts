@@ -38,7 +38,7 @@ function checkSelector(
 
   const names = candidates.flatMap(({ nodes }) => nodes);
   const start = slash + 1;
-  // The nearest name is a node that runs already, so `join` must not suggest it.
+  // The most similar name belongs to a node that is already running, so `join` must not suggest it.
   const suggestion =
     command.name === "join"
       ? { hint: newNodeHint }

@@ -55,8 +55,9 @@ function listNames(settings: Settings): string {
 }
 
 /**
- * Chooses the clusters of a read-only command: the named one, or every cluster with a matching node. If none has one,
- * it returns all, and each reports that.
+ * Chooses the clusters for a read-only command: the specified cluster, or every cluster with a matching node.
+ *
+ * If no cluster has a matching node, returns all clusters, so that each reports the unknown node.
  */
 export function chooseClusters(
   settings: Settings,

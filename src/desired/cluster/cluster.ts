@@ -14,7 +14,7 @@ export const defaultSettingsPath = ".github/talos-chatops.yaml";
 /** The cluster's name in a diff if no layout is found. */
 export const unknownLayoutName = "main";
 
-/** A missing role or address is read from the node's patches later. */
+/** A node as listed in the settings or discovered in files. `identifyNodes` fills in a missing role or address. */
 export interface NodeEntry {
   readonly name: string;
   readonly role?: Role;
@@ -22,17 +22,18 @@ export interface NodeEntry {
   readonly rebootMode?: RebootMode;
   /** What `{node}` stands for in paths (default: the name). */
   readonly fileName?: string;
-  /** The index of its entry in talconfig.yaml. */
+  /** The index of the node's entry in talconfig.yaml. */
   readonly position?: number;
   /** Replaces the cluster's schematic. */
   readonly schematic?: string;
   /** Replaces the cluster's patches. */
   readonly patches?: readonly PatchLayer[];
   readonly variables: Readonly<Record<string, string>>;
-  /** The list of nodes has a secret or a variable for the address, so `address` is the node's name. */
+  /** The address in topf.yaml or talconfig.yaml is a secret or an unknown variable. `address` is the node's name. */
   readonly hasUnreadAddress?: boolean;
 }
 
+/** A node whose role and address are known. */
 export interface Node {
   readonly name: string;
   readonly role: Role;
@@ -47,6 +48,7 @@ export interface PatchLayer {
   readonly inline?: string;
 }
 
+/** The value of a top-level template variable, as set by `minijinja-cli -D`. */
 export type Definition =
   | string
   | number
@@ -75,11 +77,11 @@ export interface VersionSource {
 
 export type VersionSources = { readonly [Name in "talos" | "kubernetes"]?: VersionSource };
 
-/** Where Git has the desired state of the nodes. */
+/** The files and values that define the desired state of the nodes. */
 export interface ConfigSources {
-  /** The file to start from: a template, topf.yaml, talconfig.yaml, the secrets bundle of `generate`, or a version's file. */
+  /** The main file: a template, topf.yaml, talconfig.yaml, the secrets bundle of `generate`, or a version file. */
   readonly base: string;
-  /** Set if Git has no configs. It is empty if the settings name no version either. */
+  /** Where to read the versions. Only set if Git has no configs, and empty if it has no versions either. */
   readonly versions?: VersionSources;
   readonly topf?: string;
   readonly talhelper?: string;
@@ -89,10 +91,10 @@ export interface ConfigSources {
   readonly patches: readonly PatchLayer[];
   readonly schematic?: string;
   readonly roleNames: Readonly<Record<Role, string>>;
-  /** What templates see as `ENV.*`; the values are templates over `node` themselves. Null: still to be filled in. */
+  /** The values of `ENV.*`. Each is a template that can use `node`, or null if the user has yet to fill it in. */
   readonly variables: Readonly<Record<string, string | null>>;
   readonly definitions: Readonly<Record<string, Definition>>;
-  /** Data files of the rendered revision. Their top-level keys are names in templates. */
+  /** Data files whose top-level keys become template variables. They are read from the rendered revision. */
   readonly definitionFiles?: readonly string[];
   /** Open questions from `init`. Until they are removed, only an offline diff works. */
   readonly todo?: readonly string[];
@@ -124,11 +126,11 @@ export interface Cluster {
   readonly defaultBranchNodes: readonly NodeEntry[];
   /** The nodes come from file names, topf.yaml or talconfig.yaml, because the settings don't list them. */
   readonly findsNodes: boolean;
-  /** Where machines listen until they have a config, by node name. Default: the node's address. */
+  /** The address of each machine in maintenance mode, by node name. Default: the node's address. */
   readonly maintenanceAddresses?: Readonly<Record<string, string>>;
   /** Where the repository's other clusters keep their configs. */
   readonly neighborPaths?: readonly string[];
-  /** Another cluster names this one under `after`. */
+  /** Another cluster lists this cluster under `after`. */
   readonly isAwaited?: boolean;
   readonly factory: string;
   readonly secrets: SecretSettings;
@@ -138,19 +140,19 @@ export interface Cluster {
   readonly approvals: Approvals;
   readonly onMerge: "plan" | "ask" | "sync";
   readonly dashboard: boolean;
-  /** The names of the clusters that get a merge first. */
+  /** The names of the clusters that a merge must be synced to before this cluster. */
   readonly after?: readonly string[];
   readonly soakSeconds?: number;
   /** The first matching rule decides. */
   readonly permissions: readonly PermissionRule[];
   readonly snapshots: SnapshotSettings;
   readonly operations: OperationSettings;
-  /** Only for `sync`, because a merge has no flags. */
+  /** Lets `sync` take down the only control plane node. This is a setting because a merge can't pass flags. */
   readonly acceptDowntime?: boolean;
-  /** Without any, `sync` may disrupt nodes at any time. */
+  /** When `sync` may disrupt nodes. An empty list means at any time. */
   readonly windows: readonly MaintenanceWindow[];
   readonly bootstrap?: BootstrapSettings;
-  /** Set if no settings describe the cluster. Nobody has reviewed it, so it is only for an offline diff. */
+  /** Set if the cluster was detected without settings. Such a cluster is unreviewed: use it only for offline diffs. */
   readonly detected?: Detection;
 }
 
@@ -160,15 +162,15 @@ export interface Detection {
   readonly doubts: readonly string[];
   /** The names that templates use, and that count as unset because the recipe doesn't pass them. */
   readonly unset?: readonly string[];
-  /** The nodes for which the cluster's `config` gives other layers than the recipe. */
+  /** The names of the nodes for which `config` produces different layers than the recipe does. */
   readonly misbuilt?: readonly string[];
-  /** Detection failed in this revision, so the nodes are those of the other one. */
+  /** Detection failed in this revision, so the nodes were copied from the other side of the diff. */
   readonly isBorrowed?: boolean;
   /** The recipe's own settings for minijinja, as the text of a `.minijinja.toml`. */
   readonly templateSettings?: string;
-  /** Says which nodes have gone to other clusters. */
+  /** Messages that list the nodes that moved to other clusters. */
   readonly moves?: readonly string[];
-  /** Nothing says which node gets which layers, or two layouts do. `init` asks, and a diff is per file. */
+  /** The layers were guessed, or two layouts claim the same folder. `init` asks the user, and diffs are per file. */
   readonly isGuess?: boolean;
 }
 
@@ -188,7 +190,7 @@ export interface SnapshotSettings {
   readonly beforeControlPlanes: boolean;
 }
 
-/** The defaults depend on the repository's files, so `bootstrap` looks them up. */
+/** The settings for `bootstrap`. That command applies the defaults, because they depend on the repository's files. */
 export interface BootstrapSettings {
   readonly directory?: string;
   readonly appsDirectory?: string;
@@ -209,12 +211,12 @@ export interface WorkerLimit {
 
 export interface OperationSettings extends WorkerLimit {
   readonly lockNamespace: string;
-  /** Default: true. */
+  /** Whether to evict pods before a node goes down. Default: true. */
   readonly drain?: boolean;
-  /** Label selectors, as is `drainDelete`. */
+  /** `drainExclude` and `drainDelete` hold label selectors for pods. */
   readonly drainExclude?: readonly string[];
   readonly drainDelete?: readonly string[];
-  /** Node selectors, as is `mayBeOff`. */
+  /** `exclude` and `mayBeOff` hold node selectors for workers. */
   readonly exclude?: readonly string[];
   readonly mayBeOff?: readonly string[];
   readonly drainSeconds: number;
@@ -224,11 +226,11 @@ export interface OperationSettings extends WorkerLimit {
   readonly installSeconds: number;
   readonly stabilizationSeconds: number;
   readonly autoRevert: boolean;
-  /** Undefined if the test pod is turned off. */
+  /** The image of the test pod. Undefined if the test pod is disabled. */
   readonly testPodImage?: string;
 }
 
-/** Credentials aren't settings. They come from the environment. */
+/** The configured secret stores. Their credentials come from the environment, never from the settings. */
 export interface SecretSettings {
   readonly akeyless?: {
     readonly gateway: string;
@@ -244,7 +246,7 @@ export interface SecretSettings {
   readonly commandEnvironment?: readonly string[];
 }
 
-/** The field names are the same as in tuppr, except for `allowEmpty`, `onFailure` and `guards`. */
+/** A custom CEL health check. The fields match tuppr's, except for `allowEmpty`, `onFailure` and `guards`. */
 export interface HealthCheck {
   readonly apiVersion: string;
   readonly kind: string;
@@ -266,7 +268,7 @@ export interface JobSetting extends Pick<HealthCheck, "guards"> {
   readonly file: string;
   readonly when: "check" | "before" | "after";
   readonly timeoutSeconds: number;
-  /** The file at the revision of the settings, so a pull request can't change it. Undefined if it is missing. */
+  /** The manifest, or undefined if missing. It comes from the settings' revision, so a pull request can't change it. */
   readonly text: string | undefined;
 }
 
@@ -284,7 +286,7 @@ export interface NotificationTarget {
   /** `secret` names the variable with the URL. `service` is `namespace/name`. */
   readonly address: { readonly secret: string } | { readonly service: string };
   readonly also: readonly ("started" | "succeeded")[];
-  /** Each entry maps labels to regular expressions, which an alert must all match. */
+  /** The alerts to silence. Each entry maps labels to regular expressions, and an alert must match all of them. */
   readonly silence: readonly Readonly<Record<string, string>>[];
 }
 
@@ -308,12 +310,12 @@ export function hasChecks(cluster: Pick<Cluster, "checks" | "jobs">): boolean {
   return cluster.checks.length > 0 || checkJobsOf(cluster).length > 0;
 }
 
-/** Lists the clusters that name this one under `after`. */
+/** Lists the clusters that have the given cluster under `after`. */
 export function clustersAfter({ name }: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
   return clusters.filter(({ after }) => after?.includes(name));
 }
 
-/** Checks whether a check judges every change. If not, it only says when a reboot or a Kubernetes upgrade may start. */
+/** Returns true if a check applies to every change, and false if it only gates reboots and Kubernetes upgrades. */
 export function guardsAll({ guards }: Pick<HealthCheck, "guards">): boolean {
   return guards !== "reboots";
 }

@@ -3,12 +3,12 @@ import { UserError } from "../../shared/errors.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 
 interface ChangeOptions {
-  /** Limits the answer to these paths. A folder on disk has no ids, so each of them is read there. */
+  /** Selects the paths to compare. In a working tree, each selected file has to be read to compute its blob ID. */
   readonly includes: (path: string) => boolean;
   readonly signal?: AbortSignal;
 }
 
-/** Lists the files that were added, removed or changed between two revisions, sorted. It reads no file of a commit. */
+/** Lists the added, removed and changed files between two revisions, sorted. Commits are compared by blob ID alone. */
 export async function findChangedFiles(
   base: RepositoryFiles,
   head: RepositoryFiles,
@@ -29,7 +29,7 @@ async function idsOf(files: RepositoryFiles, { includes, signal }: ChangeOptions
       if (text !== undefined) ids.set(path, blobId(text));
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      // Nothing shows that it is unchanged.
+      // A unique symbol makes an unreadable file count as changed.
       ids.set(path, Symbol("unreadable"));
     }
   }

@@ -1,6 +1,6 @@
 import type { Cluster } from "./cluster.ts";
 
-/** Checks whether the default branch is the approval: the nodes follow it, and no reviewer has to agree. */
+/** Checks whether a push to the default branch counts as approval: sync is automatic and requires no reviewer. */
 export function isBranchApproval({ onMerge, approvals }: Pick<Cluster, "onMerge" | "approvals">): boolean {
   return onMerge === "sync" && approvals.change === "none";
 }

@@ -1,9 +1,12 @@
-/** In a repository with several clusters, a file that no node reads belongs to the cluster whose files are nearest. */
+/**
+ * A cluster's neighbors are the other clusters in the same repository. A file that no node uses is attributed to the
+ * cluster whose config paths are nearest to the file.
+ */
 
 import { type Cluster, clustersAfter } from "./cluster.ts";
 import { listPatches } from "./node-sources.ts";
 
-/** Tells each cluster where the others keep their configs, and whether one of them comes after it. */
+/** Sets `neighborPaths` and `isAwaited` on each cluster, based on the other clusters in the list. */
 export function withNeighbors(clusters: readonly Cluster[]): readonly Cluster[] {
   return clusters.map(({ neighborPaths: _, isAwaited: __, ...cluster }, index) => {
     const others = clusters.toSpliced(index, 1);
@@ -24,7 +27,7 @@ export function belongsToNeighbor(cluster: Cluster, path: string): boolean {
   return ownerOf(cluster, path) === "neighbor";
 }
 
-/** Tells whose files are nearest to a path. It is `shared` if another cluster's are as near as this one's. */
+/** Determines whose config paths are nearest to a path. Returns `shared` for a tie with a neighbor. */
 export function ownerOf(cluster: Cluster, path: string): "own" | "shared" | "neighbor" {
   const nearest = (paths: readonly string[]) =>
     paths.reduce((most, other) => Math.max(most, nearness(path, other)), -1);
@@ -43,7 +46,11 @@ export function configPaths({ config, nodes }: Cluster): readonly string[] {
   return [...new Set([...patterns, ...paths])];
 }
 
-/** A shared start counts most. Between equals, a folder of the same name decides: `apps/prod/` is nearer to `talos/prod/`. */
+/**
+ * Scores how near two paths are: 2 points for each shared leading segment, plus 1 if a later folder name matches.
+ *
+ * For example, `apps/prod/a.yaml` scores 1 with `talos/prod/b.yaml`, and 0 with `talos/test/b.yaml`.
+ */
 function nearness(path: string, other: string): number {
   const [steps, otherSteps] = [path.split("/"), other.split("/")];
   const differs = steps.findIndex((step, index) => step !== otherSteps[index]);

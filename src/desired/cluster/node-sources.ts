@@ -1,4 +1,4 @@
-/** The files and values of one node, by the settings. */
+/** Looks up the files and values that the settings specify for one node. */
 
 import type { Role } from "../../talos/role.ts";
 import type { Cluster, ConfigSources, PatchLayer } from "./cluster.ts";
@@ -35,7 +35,7 @@ export function compareNames(a: string, b: string): number {
   return collator.compare(a, b);
 }
 
-/** Lists the patches of a cluster, and then those that single nodes have instead. */
+/** Lists the cluster's patches, followed by the patches of the nodes that override them. */
 export function listPatches({ config, nodes }: Pick<Cluster, "config" | "nodes">): readonly PatchLayer[] {
   return [...config.patches, ...nodes.flatMap((node) => node.patches ?? [])];
 }

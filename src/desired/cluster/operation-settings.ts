@@ -49,7 +49,7 @@ export function toPermissions(raw: RawCluster["permissions"]): readonly Permissi
 
 const unitSeconds = { ms: 0.001, s: 1, m: 60, h: 3600 } as const;
 
-/** Parses a Go duration such as `90s` or `1h30m`. */
+/** Converts a Go duration such as `90s` or `1h30m` to seconds. Returns undefined for any other text. */
 export function durationSeconds(text: string): number | undefined {
   if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text)) return undefined;
 

@@ -4,13 +4,13 @@ import type { Cluster, NodeEntry } from "./cluster.ts";
 
 type KnownNode = Pick<NodeEntry, "name" | "role">;
 
-/** The workers that the settings let an operation do without, by name. */
+/** The names of the workers that operations skip: always (`excluded`), or while they are offline (`mayBeOff`). */
 export interface OptionalWorkers {
   readonly excluded: readonly string[];
   readonly mayBeOff: readonly string[];
 }
 
-/** Resolves `operations.exclude` and `operations.mayBeOff`. @throws as `selectWorkers` */
+/** Resolves `operations.exclude` and `operations.mayBeOff` to node names. Throws like `selectWorkers`. */
 export function findOptionalWorkers({ name, operations }: Cluster, nodes: readonly KnownNode[]): OptionalWorkers {
   return {
     excluded: selectWorkers(name, nodes, operations.exclude, "operations.exclude"),
@@ -18,7 +18,7 @@ export function findOptionalWorkers({ name, operations }: Cluster, nodes: readon
   };
 }
 
-/** Says what is wrong with one selector of `operations.exclude` or `operations.mayBeOff`, in the words of a settings error. */
+/** Validates a selector in `operations.exclude` or `operations.mayBeOff`. Returns a settings problem, or undefined. */
 export function findWrongSelector(cluster: string, nodes: readonly KnownNode[], selector: string) {
   try {
     const controlPlane = selectNodes(cluster, nodes, [selector]).find(({ role }) => role === "controlplane");
@@ -32,9 +32,9 @@ export function findWrongSelector(cluster: string, nodes: readonly KnownNode[], 
 }
 
 /**
- * Names the workers that the selectors match.
+ * Returns the names of the workers that the selectors match.
  *
- * @param source the flag or setting that has the selectors
+ * @param source the flag or setting that the selectors come from, for error messages
  * @throws UserError `node_unknown`, or `input_invalid` for a control plane node
  */
 export function selectWorkers(

@@ -6,7 +6,7 @@ export interface RepositoryFiles {
   read(path: string, options?: { readonly signal?: AbortSignal }): Promise<string | undefined>;
   /** Every file path below `directory` (recursively), sorted; empty when the folder does not exist. */
   list(directory: string, options?: ListOptions): Promise<readonly string[]>;
-  /** Maps each path, also of links and submodules, to Git's id of its content. Only a commit has them. */
+  /** Maps each path, including links and submodules, to its Git object ID. Not available for a working tree. */
   ids?(options?: { readonly signal?: AbortSignal }): Promise<ReadonlyMap<string, string>>;
 }
 
@@ -34,10 +34,10 @@ export function recordReads(files: RepositoryFiles, used: Map<string, string | u
   };
 }
 
-/** What Git's index has gained since the last commit that had some files. */
+/** Where removed files may have gone: the changes in Git's index since the last commit that still had the files. */
 export interface Removal {
   /** New paths, by old path. */
   readonly renames: ReadonlyMap<string, string>;
-  /** All paths that the commit lacked, renamed ones too. */
+  /** All paths that were added since that commit, including the targets of renames. */
   readonly added: readonly string[];
 }

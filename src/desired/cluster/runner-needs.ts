@@ -1,14 +1,14 @@
-/** What a job needs for a cluster, besides the talosconfig. */
+/** What a workflow job needs to work on a cluster, besides the talosconfig. */
 
 import type { Cluster } from "./cluster.ts";
 import { hasConfigs } from "./require-configs.ts";
 
-/** Returns the secret stores that a cluster uses. Only configs refer to one. */
+/** Returns a cluster's secret stores. A cluster without configs has no secret references, so it needs no stores. */
 export function storesOf(cluster: Cluster): Cluster["secrets"] {
   return hasConfigs(cluster) ? cluster.secrets : { commands: {} };
 }
 
-/** Names the secrets that the settings need. SOPS has no setting, so its key is never among them. */
+/** Lists the names of the credentials that the settings require. The SOPS key isn't listed, as SOPS has no setting. */
 export function credentialsOf(cluster: Cluster): readonly string[] {
   const { snapshots, permissions, notifications = [] } = cluster;
   const { akeyless, onepassword, commands } = storesOf(cluster);
@@ -25,7 +25,7 @@ export function credentialsOf(cluster: Cluster): readonly string[] {
   return [...Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : [])), ...urls];
 }
 
-/** Names the programs that read the cluster's secrets. */
+/** Lists the programs that read the cluster's secrets, such as `op`. */
 export function programsOf(cluster: Cluster): readonly string[] {
   return Object.values(storesOf(cluster).commands).flatMap(([program]) => program ?? []);
 }

@@ -33,7 +33,7 @@ export const addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-F
 const addressRule = "must be a host name or an IP address, without a port or prefix length";
 const address = matching(addressPattern, addressRule);
 
-/** Inside the repository, with no placeholder but `{node}` and `{role}`. */
+/** Matches a relative path inside the repository, whose only placeholders are `{node}` and `{role}`. */
 const pathPattern = /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))(?!.*\\)([^{}?]|\{node\}|\{role\})+$/;
 const patchPattern = new RegExp(pathPattern.source.replace(/\$$/, "\\??$"));
 
@@ -331,7 +331,10 @@ const labelKey = matching(
 
 const podSelectors = z.array(matching(labelSelector, "must be a label selector such as app=postgres"));
 
-/** Every Talos cluster pulls from this registry already. */
+/**
+ * The default image of the test pod. By default, Talos already pulls the Kubernetes images from this registry.
+ * See Talos v1.13.9, pkg/machinery/constants/constants.go.
+ */
 export const defaultTestPodImage = "registry.k8s.io/e2e-test-images/busybox:1.36.1-1";
 const testPodRule = "must be the name of an image with BusyBox, or false";
 
@@ -442,7 +445,7 @@ const notification = z
   .strictObject({
     type: z.enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
     secret: optional(
-      // No other secret can be sent to a service by mistake.
+      // Restricting the name prevents an unrelated secret from being sent to a service by mistake.
       matching(/^TALOS_[A-Z0-9_]+_URL$/, "must be the name of a secret such as TALOS_NTFY_URL, and not the URL itself"),
       "Name of the secret or environment variable with the URL (default: TALOS_NTFY_URL for ntfy, and so on).",
     ),
@@ -480,7 +483,7 @@ const notifications = z.array(notification).check(
   }),
 );
 
-/** Names the secret with the URL of a target that doesn't name one: `TALOS_NTFY_URL`. */
+/** Returns the default name of the secret that holds a notification target's URL, such as `TALOS_NTFY_URL`. */
 export function defaultSecretOf(type: string): string {
   return `TALOS_${type.toUpperCase()}_URL`;
 }

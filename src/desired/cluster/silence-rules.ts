@@ -1,6 +1,6 @@
-/** Checks the silences in the settings. It runs no pattern, because a crafted one could block the bot. */
+/** Validates the Alertmanager silences in the settings. Patterns never run: a crafted pattern could hang the bot. */
 
-/** Checks that a regular expression compiles. Go spells flags and named groups in its own way: `(?i)`, `(?P<name>`. */
+/** Checks that a Go regular expression compiles, after removing the Go-only syntax `(?i)` and `(?P<name>`. */
 export function isGoPattern(pattern: string): boolean {
   try {
     new RegExp(pattern.replace(/\(\?[imsU-]+\)/g, "").replace(/\(\?([imsU-]+:|P<\w+>)/g, "("));
@@ -11,9 +11,10 @@ export function isGoPattern(pattern: string): boolean {
 }
 
 /**
- * Checks whether no label narrows a silence.
+ * Checks whether a silence is too broad, because every label has a catch-all pattern such as `.*`.
  *
- * Alertmanager refuses one whose patterns all match an empty value, and `alertname: .+` would mute our own alerts.
+ * Alertmanager rejects a silence whose patterns all match an empty value, and `alertname: .+` would mute our own
+ * alerts.
  */
 export function silencesEverything(labels: Readonly<Record<string, string>>): boolean {
   return Object.entries(labels).every(([name, pattern]) => {

@@ -18,13 +18,13 @@ type ScheduledCluster = Pick<Cluster, "windows" | "after" | "onMerge" | "checks"
 /** How long before a window its first run is scheduled. */
 export const leadHours = 8;
 
-/** Entries with this minute follow from the settings. The owner's entries have other minutes. */
+/** The minute of every generated cron entry. An entry with any other minute was written by the user. */
 const minute = 7;
 
-/** With the daily drift check and backup, a week has at most 49 runs. */
+/** The limit on scheduled sync runs. With the daily drift check and backup, a week has at most 49 runs. */
 const maxRunsPerDay = 5;
 
-/** The schedule of a sync that has nothing to wait for. The owner may choose another time. */
+/** The default schedule, for a sync that has nothing to wait for. The user may choose another time. */
 export const dailySync = spreadOverDay(1);
 
 /** Derives the schedule. If there are too many windows to give each its own runs, the runs are spread over the day. */
@@ -53,7 +53,7 @@ export function isDerived(cron: string): boolean {
   return Number.parseInt(cron, 10) === minute;
 }
 
-/** No run starts when a check recovers, or when another cluster has soaked. */
+/** Checks whether a sync can be waiting for a check to recover or a soak time to end. Neither event starts a run. */
 function waitsAtAnyHour(cluster: ScheduledCluster): boolean {
   return cluster.after !== undefined || (cluster.onMerge !== "plan" && hasChecks(cluster));
 }
@@ -76,7 +76,7 @@ function leadUpTo({ days = weekdays, from, timezone }: MaintenanceWindow, everyH
   });
 }
 
-/** Cron counts the days from Sunday. */
+/** Formats days as cron's day-of-week field (0 is Sunday), shifted by `daysLater`. */
 function cronDays(days: NonNullable<MaintenanceWindow["days"]>, daysLater: number): string {
   const numbers = new Set(days.map((day) => (weekdays.indexOf(day) + 1 + daysLater) % weekdays.length));
   return numbers.size === weekdays.length ? "*" : [...numbers].sort().join();

@@ -3,11 +3,11 @@
 export const weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] as const;
 
 export interface MaintenanceWindow {
-  /** The days on which it opens. Default: every day. */
+  /** The days on which the window opens. Default: every day. */
   readonly days?: readonly (typeof weekdays)[number][];
-  /** `02:00` */
+  /** The local opening time, such as `02:00`. */
   readonly from: string;
-  /** If it isn't after `from`, the window closes on the next day. */
+  /** The local closing time. If this isn't later than `from`, the window closes on the next day. */
   readonly to: string;
   readonly timezone: string;
 }
@@ -15,7 +15,7 @@ export interface MaintenanceWindow {
 export interface WindowOpening {
   /** Unix milliseconds. */
   readonly opensAt: number;
-  /** `Sat 2026-03-28 02:00 Europe/Berlin` */
+  /** The opening time for display, such as `Sat 2026-03-28 02:00 Europe/Berlin`. */
   readonly text: string;
   /** The window's time zone. */
   readonly timezone: string;
@@ -24,12 +24,12 @@ export interface WindowOpening {
 const minuteMs = 60_000;
 const dayMinutes = 24 * 60;
 
-/** Checks whether a window is open at `now` (Unix milliseconds). Without windows, it is always true. */
+/** Checks whether any window is open at `now` (Unix milliseconds). Returns true if there are no windows. */
 export function isWindowOpen(windows: readonly MaintenanceWindow[], now: number): boolean {
   return windows.length === 0 || windows.some((window) => contains(window, wallClock(now, window.timezone)));
 }
 
-/** Finds the next opening of a window. Returns undefined while one is open, or if there are none. */
+/** Finds the next time that a window opens. Returns undefined if a window is open now, or if there are no windows. */
 export function nextWindow(windows: readonly MaintenanceWindow[], now: number): WindowOpening | undefined {
   if (isWindowOpen(windows, now)) return undefined;
   return windows.map((window) => nextOpening(window, now)).sort((a, b) => a.opensAt - b.opensAt)[0];
@@ -46,9 +46,10 @@ export function isTimezone(name: string): boolean {
 }
 
 /**
- * Steps forward in time until the window is open.
+ * Finds a window's next opening by stepping forward in time.
  *
- * A window opens at its time, or when the clock jumps into it. Clocks jump only on UTC's half hours.
+ * A window opens at `from`, or when a daylight saving change moves the clock into the window. Such changes only happen
+ * on UTC half hours, so each step ends at `from` or at the next half hour.
  */
 function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
   for (let minute = Math.floor(now / minuteMs); ; ) {
@@ -88,7 +89,7 @@ function wallClock(now: number, timezone: string): WallClock {
   };
 }
 
-/** Creating a format takes much longer than using it. */
+/** Caches the formatters by time zone, because creating a formatter is much slower than using it. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 const dateParts = { weekday: "short", year: "numeric", month: "2-digit", day: "2-digit" } as const;
 const timeParts = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;

@@ -15,32 +15,32 @@ export interface ConfigLayers {
   readonly base: MachineConfig;
   readonly patches: readonly ConfigPatch[];
   readonly schematic: DesiredSchematic | undefined;
-  /** For merging and validation (default: from the install image). */
+  /** The Talos version for merging and validation (default: from the install image). */
   readonly talosVersion: string | undefined;
   readonly notes: readonly Note[];
 }
 
 /** The cluster's own keys and tokens. */
 export interface ClusterKeys {
-  /** As the configs in Git write them. */
+  /** The secret references that stand for the keys in Git. */
   readonly references: readonly string[];
-  /** As the nodes have them. */
+  /** The actual keys on the nodes. */
   readonly values: readonly Secret[];
 }
 
 export interface DesiredVersion {
-  /** `v1.13.9` */
+  /** The version with a leading `v`, such as `v1.13.9`. */
   readonly version: string;
   readonly location: SourceLocation & { readonly line: number };
 }
 
-/** The node keeps a version that Git doesn't name. */
+/** The versions that Git specifies. If a version is missing, the node keeps its current version. */
 export type DesiredVersions = { readonly [Name in "talos" | "kubernetes"]?: DesiredVersion };
 
-/** What Git says about a node: a whole config, or only versions. The node keeps all that Git doesn't name. */
+/** A node's desired state: a full config, or only versions. Anything that Git doesn't specify stays unchanged. */
 export interface DesiredState {
   readonly node: Node;
-  /** After `resolveSecrets`, references are `Secret` values. */
+  /** The merged config. `resolveSecrets` replaces its secret references with `Secret` values. */
   readonly config?: MachineConfig;
   /** Set instead of `config`. */
   readonly versions?: DesiredVersions;
@@ -49,9 +49,9 @@ export interface DesiredState {
   readonly image?: string;
   /** The version that the layout or the settings name, if any. */
   readonly talosVersion?: string;
-  /** From all configs of the plan, because a worker's own config doesn't have most keys. */
+  /** The keys from all configs in the plan, because a worker's own config lacks most of them. */
   readonly keys?: ClusterKeys;
-  /** Set for a pull request: the node's config on the default branch, unresolved. Empty if that has none. */
+  /** For a pull request, the node's unresolved config on the default branch. Empty if that branch has no such config. */
   readonly trusted?: MachineConfig;
   readonly notes: readonly Note[];
 }

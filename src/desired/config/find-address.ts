@@ -33,6 +33,7 @@ export function findAddress(nodeDocuments: readonly ConfigNode[], shared: readon
   return only === undefined || isReachedOtherwise ? { kind: "none" } : { kind: "found", address: only };
 }
 
+/** The signs that a link carries the node's main address, in order of preference. */
 const claims: readonly ((link: Link) => boolean)[] = [
   (link) => link.hasDefaultRoute,
   (link) => link.hasVip,
@@ -40,9 +41,10 @@ const claims: readonly ((link: Link) => boolean)[] = [
 ];
 
 /**
- * Checks an address against the kubelet's `validSubnets`.
+ * Checks an address against the kubelet's `validSubnets`. If no subnet is included, any address that isn't excluded
+ * matches.
  *
- * A subnet that starts with `!` is excluded. If none is included, all other addresses match.
+ * A leading `!` excludes a subnet. See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_types.go.
  */
 function isInSubnets(address: string, subnets: readonly string[]): boolean {
   const excluded = subnets.filter((subnet) => subnet.startsWith("!")).map((subnet) => subnet.slice(1));
@@ -65,7 +67,11 @@ interface Link {
   readonly usesDhcp: boolean;
 }
 
-/** Reads the links of v1alpha1 (`machine.network.interfaces`, Talos up to 1.14) and of the typed documents (from 1.12). */
+/**
+ * Reads the network links from `machine.network.interfaces` and from documents such as `LinkConfig`, merged by name.
+ *
+ * Talos has those documents since 1.12. See Talos v1.14.0-rc.1, pkg/machinery/config/contract.go.
+ */
 function readLinks(documents: readonly ConfigNode[]): readonly Link[] {
   const links = documents.flatMap((document) => [
     ...itemsAt(document, "machine.network.interfaces").flatMap(readInterface),

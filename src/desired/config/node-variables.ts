@@ -1,4 +1,4 @@
-/** The settings' variables and definitions in, the values that one node's templates see out. */
+/** Computes the values for one node's templates from the `variables` and `definitions` in the settings. */
 
 import { UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
@@ -9,7 +9,7 @@ import { type InlineNames, type InlineValue, renderInline } from "../templates/j
 import { parseDataFile, parseDefinitions } from "./parse-data-file.ts";
 import { parseEnvFile } from "./parse-env-file.ts";
 
-/** What the templates of the settings' variables see, besides `files`. */
+/** The names that a templated value in the settings can use, besides `files`. */
 export type VariableScope = {
   readonly node: { readonly name: string; readonly role: string; readonly address: string; readonly schematic: string };
   readonly cluster: { readonly name: string };
@@ -51,7 +51,7 @@ export async function nodeVariables(sources: Sources, scope: VariableScope, revi
   };
 }
 
-/** Lists the files that values name as `files['path']`. */
+/** Lists the files that variables and definitions read with `files['path']`. */
 export function valueFiles({ variables, definitions }: Sources): ReadonlySet<string> {
   const texts = [...Object.values(variables), ...Object.values(definitions)].filter(
     (value) => typeof value === "string",

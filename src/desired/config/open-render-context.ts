@@ -10,19 +10,19 @@ import {
   type TemplateSettings,
 } from "../templates/jinja/index.ts";
 
-/** Shared by all nodes of one revision. Each file is read once, and rendered once for equal values. */
+/** Reads and renders the files of one revision. All nodes share the context, which caches reads and renders. */
 export interface RenderContext {
   readonly files: RepositoryFiles;
   readonly templates: TemplateSettings;
   /** Needed only for a schematic whose id can't be computed offline. */
   readonly factory?: ImageFactory;
-  /** With topf and talhelper, the running version decides the form of the config (default: the version in Git). */
+  /** The node's running Talos version. It selects the config format for topf and talhelper (default: from Git). */
   readonly runningVersion?: string;
-  /** Decides the form of a generated config if the repository names no version (default: Talos 1.13). */
+  /** The Talos version to generate configs for if the repository specifies none (default: 1.13). */
   readonly assumedVersion?: string;
-  /** Generates topf's base in the form of this Talos version at most, as a topf from that time does. */
+  /** The newest Talos version to generate topf's base for. This reproduces the output of an older topf. */
   readonly newestForm?: string;
-  /** Placeholders stand for what the repository lacks, such as a secrets bundle. Only an offline diff sets this. */
+  /** Use placeholders for missing inputs, such as a secrets bundle, instead of failing. For offline use only. */
   readonly allowsPlaceholders?: boolean;
   readonly signal: AbortSignal;
   render(file: string, values: Pick<RenderOptions, "environment" | "definitions" | "strict">): Promise<RenderedText>;

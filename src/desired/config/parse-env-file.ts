@@ -9,10 +9,13 @@ export interface EnvLine {
   readonly line: number;
 }
 
-/** Each line can double the one before it. */
+/** The limit on the total length of the expanded values. With `A=$A$A`, each line can double a value. */
 const maxLength = 1_000_000;
 
-/** A bare value doesn't end in a space, so that a run of spaces is searched only once. */
+/**
+ * Matches `NAME=value` or `NAME: value`. Captures the name, and a single-quoted, double-quoted or bare value.
+ * A bare value can't end in a space, so that a long run of spaces is only searched once.
+ */
 const assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
 
 /** Parses an env file. talhelper reads it as dotenv, even if it looks like YAML. */
@@ -21,7 +24,8 @@ export function parseEnvFile(source: string): readonly EnvLine[] {
   const expand = (text: string) =>
     text.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name) => (name ? (earlier.get(name) ?? "") : "$"));
 
-  // `op run` also expands the shell's variables, which we don't know. Such a variable stays unset, rather than half empty.
+  // `op run` also expands shell variables, which are unknown here. A value that needs one is skipped, rather than
+  // partly expanded.
   const isForOp = source.includes("op://");
   const usesShell = (text: string) => text.match(/(?<=(?<!\\)\$\{?)[A-Z\d_]+/g)?.some((name) => !earlier.has(name));
 
@@ -43,9 +47,9 @@ export function parseEnvFile(source: string): readonly EnvLine[] {
 }
 
 /**
- * Gives a reference an end, because a template can put it into a longer text, as in `https://${HOST}/v2`.
+ * Converts `op://Home Lab/talos/host` to `ref+op://Home%20Lab/talos/host+`. Returns undefined for other values.
  *
- * `op://Home Lab/talos/host` becomes `ref+op://Home%20Lab/talos/host+`.
+ * The final `+` marks the end of the reference, because a template can embed it, as in `https://${HOST}/v2`.
  */
 function toReference(text: string): string | undefined {
   const reference = /^(?:\{\{ ?)?(op:\/\/[\w./ -]+)(?:\}\})?$/.exec(text)?.[1];

@@ -9,7 +9,7 @@ import type { JobSetting } from "../cluster/cluster.ts";
 
 export interface KubernetesJob extends Pick<JobSetting, "when" | "timeoutSeconds" | "guards"> {
   readonly namespace: string;
-  /** As in the manifest. Each copy in the cluster gets a suffix. */
+  /** The name in the manifest. Each Job that is created from the manifest gets a suffix. */
   readonly name: string;
   readonly images: readonly string[];
   readonly manifest: z.infer<typeof jobSchema>;
@@ -32,7 +32,7 @@ const podSpec = z.looseObject(
   map,
 );
 
-/** Only what talos-chatops reads or changes. Kubernetes validates the rest. */
+/** Validates only the fields that talos-chatops reads or changes. Kubernetes validates the rest. */
 const jobSchema = z.looseObject(
   {
     kind: z.literal("Job", "must be Job"),
@@ -96,7 +96,7 @@ function invalid(problem: string, location: SourceLocation): UserError {
   });
 }
 
-/** Names a Job for a message: `rook-ceph/set-noout`. */
+/** Formats a Job's name for a message, such as `rook-ceph/set-noout`. */
 export function jobTitle({ namespace, name }: Pick<KubernetesJob, "namespace" | "name">): string {
   return `${namespace}/${name}`;
 }

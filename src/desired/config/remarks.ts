@@ -8,9 +8,9 @@ export function refusal({ origin }: RemarkLocation, message: string, hint: strin
   return new UserError(message, { code: "config_invalid", hint, location: origin });
 }
 
-/** Collects problems, so that one run lists them all. Nodes share files, so each is kept once. */
+/** Collects errors and warnings, so that one run can list them all. Duplicates from shared files are dropped. */
 export class Remarks {
-  /** The first refusal, for a caller that stops at one. It has a location, if one is known. */
+  /** The first error passed to `refuse`, for callers that report only one error. */
   firstError: UserError | undefined;
   private readonly notes = new Map<string, Note>();
 
@@ -30,6 +30,7 @@ export class Remarks {
     this.add({ code, severity: "warning", message, hint, location: origin });
   }
 
+  /** Records an error without throwing it. `place` is used if the error has no location. */
   refuse({ code, message, hint, location }: UserError, place?: RemarkLocation): void {
     const problem = { code, hint, location: location ?? place?.origin };
     this.firstError ??= new UserError(message, problem);

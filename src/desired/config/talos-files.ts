@@ -1,14 +1,15 @@
-/** Tells Talos files from the other files of a repository. It parses nothing, because templates aren't valid YAML. */
+/** Recognizes the Talos files in a repository. Uses patterns instead of parsing, because templates aren't valid YAML. */
 import { posix } from "node:path";
 
 /**
+ * The kinds of files that can affect a cluster:
  * - `config`: a machine config, a strategic or JSON patch, or Talos documents
- * - `schematic`: for the Image Factory
+ * - `schematic`: an Image Factory schematic
  * - `secrets`: a secrets bundle or a talosconfig
- * - `values`: what a tool builds configs from or upgrades to, such as talconfig.yaml, or a Plan of system-upgrade-controller
- * - `tuppr`: its TalosUpgrade or KubernetesUpgrade
- * - `job`: a Kubernetes Job that the settings name
- * - `program`: an input of a program or a script that isn't evaluated. Its own text doesn't show that.
+ * - `values`: input for a config or upgrade tool, such as talconfig.yaml or a system-upgrade-controller Plan
+ * - `tuppr`: a TalosUpgrade or KubernetesUpgrade object
+ * - `job`: a Kubernetes Job that is listed in the settings
+ * - `program`: input for a program or script that isn't evaluated. The file's own text doesn't reveal this kind.
  */
 export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "tuppr" | "job" | "program";
 
@@ -20,7 +21,7 @@ const otherFolder =
 const otherName =
   /^(kustomization|ks|helm-?release|helmfile|(oci|helm|git)-?repository|external-?secret|chart|taskfile|(docker-)?compose|package(-lock)?|tsconfig|renovate|mkdocs|talos-chatops|_helpers)\.|^\./i;
 
-/** Checks by its path alone whether a file can be a Talos file. If not, nobody needs to read it. */
+/** Checks by path alone whether a file can be a Talos file, so that other files don't have to be read. */
 export function mayBeTalosFile(path: string): boolean {
   const hasEnding = dataEnding.test(path) || templateEnding.test(path);
   return hasEnding && !otherFolder.test(path) && !otherName.test(posix.basename(path));
@@ -29,7 +30,7 @@ export function mayBeTalosFile(path: string): boolean {
 const forPeople =
   /\.(md|mdx|rst|adoc|html|png|jpe?g|gif|svg|webp|pdf|drawio|excalidraw)$|(^|\/)(docs?\/|licen[sc]e|\.git\w+$)/i;
 
-/** Checks by its path whether a file is for people, an editor or CI, so that it can't affect a node. */
+/** Checks by path whether a file is documentation, test data, or editor or CI setup, which can't affect a node. */
 export function isForOthers(path: string): boolean {
   return forPeople.test(path) || otherFolder.test(path);
 }
@@ -42,7 +43,7 @@ export function isScript(path: string): boolean {
   return scriptName.test(path) && !otherFolder.test(path);
 }
 
-/** Matches a command that builds, applies or upgrades, also as a list of arguments, or the use of Talos' Go library. */
+/** Matches a command that builds or applies configs or upgrades nodes, or an import of Talos' Go config library. */
 export const buildsConfigs =
   /\bgen[ "',]+config|genconfig|gencommand|apply-config|\bupgrade(-k8s| .{0,1000}--image)|(machineconfig|mc) patch|patch (machineconfig|mc)\b|talos\/pkg\/machinery\/config/;
 
@@ -53,7 +54,7 @@ export function mayBuildConfigs(path: string, text: string): boolean {
   return buildsConfigs.test(text);
 }
 
-/** Checks whether two texts of a script differ in a pipeline that builds or applies configs, or in its variables. */
+/** Checks whether two versions of a script differ in the commands that build or apply configs, or their variables. */
 export function editsCommands(text: string, other: string): boolean {
   const commandsOf = (script: string) => {
     const lines = script.replace(/\\\n|(?<=\|)\n/g, " ").split("\n");
@@ -72,7 +73,7 @@ export function maySetVariables(path: string): boolean {
   return isScript(path) || miseName.test(path);
 }
 
-/** Checks whether two texts set one of these variables differently. */
+/** Checks whether two versions of a file assign any of the named variables differently. */
 export function changesVariable(text: string, other: string, names: readonly string[]): boolean {
   const setsOne = (line: string) => names.includes(/^\s*(?:export )?(\w+) *(?::|\??=)/.exec(line)?.[1] ?? "");
   const assignmentsOf = (script: string) => script.split("\n").filter(setsOne).join("\n");
@@ -107,7 +108,7 @@ const section = /^\{?\s{0,4}"(machine|cluster)": *\{|^(machine|cluster):/m;
 /** Keys below `machine` or `cluster` that Helm values with such a section are unlikely to have. */
 const talosKey =
   /\b(kubelet|install|sysctls|certSANs|nodeLabels|registries|nameservers|interfaces|apiServer|controllerManager|controlPlane|inlineManifests|extraManifests|allowSchedulingOn\w+|(pod|service|advertised)Subnets|cni)["']?:/;
-/** The other keys right below `cluster`. Elsewhere they are common words. */
+/** Matches other Talos keys, but only directly below a section, because they are common words elsewhere. */
 const clusterKey =
   /^ {1,4}(adminKubeconfig|clusterName|coreDNS|discovery|etcd|externalCloudProvider|network|proxy|scheduler):/m;
 const otherTopKey = /^(?!(machine|cluster|version|debug|persist):)[A-Za-z][\w-]*:/m;
@@ -117,7 +118,7 @@ function isConfig(path: string, text: string): boolean {
   if (talosDocument.test(text) || (jsonPatch.test(text) && !isManifest)) return true;
   if (!section.test(text) || isHelmValues(path)) return false;
 
-  // A misspelt key at the top must not hide a patch, so other keys alone don't decide.
+  // A misspelled top-level key must not hide a patch, so unknown keys alone don't rule a file out.
   const isOnlySections = !otherTopKey.test(text) && !path.endsWith(".json");
   const namesTalos = /talos|patch/i.test(path) || /^machine:/m.test(text);
   if (!isOnlySections) return namesTalos && talosKey.test(text);
@@ -128,7 +129,7 @@ function isHelmValues(path: string): boolean {
   return /(^|[-_.])values[-_.]/.test(posix.basename(path)) || /(^|\/)(helm|charts?|values)\//.test(path);
 }
 
-/** Recognises variables, node lists and parts of templates by their folder. */
+/** Recognizes variable files, node lists and partial templates by their location in a Talos folder. */
 function isAmongTalosFiles(path: string, text: string): boolean {
   const isInFolder = /(^|\/)talos([-_][\w-]+)?\/((nodes?|patches|vars|inventory)\/(.+\/)?)?[^/]+$/i.test(path);
   const isForOtherTool = /^(apiVersion|releases|repositories):|^- +(name|hosts):/m.test(text);

@@ -1,4 +1,7 @@
-/** Names the undefined variables behind a problem. Unless it is strict, a template takes them for nothing. */
+/**
+ * Explains problems that are caused by blanks. A blank is a template's use of an undefined variable, which silently
+ * renders as empty unless strict mode is enabled.
+ */
 
 import type { FileProblem } from "../../shared/errors.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
@@ -11,10 +14,10 @@ import type { RenderContext } from "./open-render-context.ts";
 export const blankCode = "variable_undefined";
 
 /**
- * Returns a context that remembers what its templates leave blank, and functions that add this to their problems.
+ * Wraps a render context to record blanks, and returns functions that add the blanks to errors and notes.
  *
- * `explainNotes` also warns of each blank that no error mentions: the config may be valid, but not what was meant.
- * A variable that only some nodes have, such as IS_NVIDIA, is meant to be undefined in an `if` of the others.
+ * `explainNotes` also warns about each blank that no error mentions, because the config may be valid but unintended.
+ * A variable that only some nodes define, such as IS_NVIDIA, isn't reported when an `if` tests it for other nodes.
  */
 export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nodes">) {
   const isNodeFlag = ({ name, use }: Blank) => {
@@ -29,7 +32,7 @@ export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nod
     return rendered;
   };
 
-  // Files are rendered at once, so sorting keeps the order stable.
+  // Files are rendered concurrently, so sorting keeps the order stable.
   const blanks = () =>
     [...found]
       .toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
@@ -44,7 +47,7 @@ export function watchBlanks(source: RenderContext, { nodes }: Pick<Cluster, "nod
   };
 }
 
-/** A template often asks the same question in many places. */
+/** Keeps every printed blank, but only the first test of each variable. Templates often repeat a condition. */
 function isFirstOfItsKind(blank: Blank, _: number, all: readonly Blank[]): boolean {
   return blank.use === "printed" || all.find(({ name, use }) => name === blank.name && use === blank.use) === blank;
 }
@@ -84,7 +87,11 @@ function explain({ message, hint, location }: FileProblem, blanks: readonly Blan
   return { message: `${message}. ${subject} undefined`, hint: hintFor(first) };
 }
 
-/** An `if` leaves out whole lines, so its error is on another line, or in another file. */
+/**
+ * Adds the undefined variables in conditions to a problem's hint, as a possible cause.
+ *
+ * An `if` omits whole lines, so the resulting error appears on another line or in another file.
+ */
 function explainByConditions({ message, hint }: FileProblem, blanks: readonly Blank[]): FileProblem {
   const tested = blanks.filter(({ use }) => use === "tested");
   const suspects = tested.length > 0 ? tested : blanks.filter(({ use }) => use === "optional");

@@ -13,11 +13,12 @@ import type { SecretStore } from "../secrets/secret-store.ts";
 import type { IdentifiedNode } from "./identify-nodes.ts";
 import { renderNode } from "./render-node.ts";
 
+/** The result of building one node's desired state. */
 export type Desired<State extends DesiredState = DesiredNode> =
   | { readonly kind: "built"; readonly name: string; readonly desired: State }
   | { readonly kind: "failed"; readonly name: string; readonly error: UserError };
 
-/** A result that may have only versions. */
+/** A result whose desired state may have only versions instead of a config. */
 export type DesiredResult = Desired<DesiredState>;
 
 /** Returns a node's desired state as a list for `flatMap`. It is empty if the node has failed. */
@@ -46,7 +47,7 @@ export function desireNodes(...args: Arguments): Promise<readonly Desired[]> {
   return desireEach(renderNode, ...args);
 }
 
-/** Reads what Git says about each node: its config as `desireNodes` does, or else its versions. */
+/** Builds each node's desired state: its config like `desireNodes`, or only its versions if Git has no configs. */
 export async function desireStates(...args: Arguments): Promise<readonly DesiredResult[]> {
   if (hasConfigs(args[0])) return desireNodes(...args);
   return desireEach((await import("./versions/desire-versions.ts")).desireVersions, ...args);
@@ -93,7 +94,7 @@ export async function resolveDesired<State extends DesiredState>(
   });
 }
 
-/** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
+/** Returns the notes about `.minijinja.toml`. Returns none for a detected cluster, or if no layer is a Jinja file. */
 export function templateNotes(
   { config, nodes, detected }: Cluster,
   { templates }: RenderContext,

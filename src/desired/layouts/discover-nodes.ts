@@ -3,7 +3,7 @@ import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { DiscoveredNodes } from "./layout.ts";
 import { layoutOf } from "./table.ts";
 
-/** Lists the nodes that a revision's files name. */
+/** Lists the nodes that are defined in a revision's files. */
 export function discoverNodes(
   config: ConfigSources,
   files: RepositoryFiles,
@@ -12,7 +12,7 @@ export function discoverNodes(
   return layoutOf(config).listNodes(config, files, options);
 }
 
-/** Discovers the nodes of another revision. Nodes that the settings list don't change. */
+/** Returns the cluster with the nodes of another revision. If the settings list the nodes, nothing changes. */
 export async function clusterAt(
   cluster: Cluster,
   files: RepositoryFiles,
@@ -23,7 +23,11 @@ export async function clusterAt(
   return { ...cluster, nodes };
 }
 
-/** Keeps the nodes that the files of `base` don't name. If they name none, they were in another place, and no node is new. */
+/**
+ * Returns the nodes that don't exist in the `base` revision.
+ *
+ * If `base` has no nodes at all, the files are assumed to have moved, and no node counts as new.
+ */
 export async function keepNewNodes(
   nodes: readonly NodeEntry[],
   config: ConfigSources,

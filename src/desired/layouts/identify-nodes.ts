@@ -18,16 +18,16 @@ import { discoverNodes, fileNameOf } from "./discover-nodes.ts";
 import { refuseOpenQuestions, refuseUnfinished } from "./render-node.ts";
 import { layoutOf } from "./table.ts";
 
-/** A node that can't be identified stays in the list, so that its error is reported. */
+/** A node with its role and address, or the error that prevented determining them. */
 export type IdentifiedNode = Node | { readonly name: string; readonly error: UserError };
 
-/** Files may come from the GitHub API, which has rate limits. */
+/** How many nodes are identified at once. Files may come from the GitHub API, which has rate limits. */
 const concurrency = 16;
 
 /** Determines the role and address of every node: from the settings, its patches, topf.yaml or talconfig.yaml. */
 export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
   if (layoutOf(cluster.config).hasNodeList) return identifyListedNodes(cluster, context);
-  // `init` asks for the nodes that it can't read.
+  // If `init` couldn't find the nodes, it left a question in `config.todo`. Report that question.
   if (cluster.nodes.length === 0 && !context.allowsPlaceholders) refuseOpenQuestions(cluster.config);
 
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
@@ -91,7 +91,8 @@ async function identify(
       missingRole(name, layers);
     if (entry.address !== undefined) return { name, role, address: entry.address };
 
-    // A node with DHCP is contacted by its name, as with talhelper. But a blank may be where its address should be.
+    // A node with DHCP is contacted by its name, as in talhelper. Don't assume DHCP if the template printed an
+    // undefined variable, which may have been the address.
     const finding = findAddress(documents, shared);
     const isNamed = finding.kind === "none" && !hasPrintedBlank() && !context.allowsPlaceholders;
     return { name, role, address: isNamed ? name : readAddress(name, finding, layers, context) };
@@ -188,7 +189,10 @@ async function sharedRole(cluster: Cluster, entry: NodeEntry, context: RenderCon
   return first === second ? first : undefined;
 }
 
-/** Reads the role from the last machine.type. `init` and `join` are the old names of the two roles. */
+/**
+ * Reads the role from the last `machine.type`. `init` is a control plane node, and `join` is an alias for `worker`.
+ * See Talos v1.13.9, pkg/machinery/config/machine/machine.go.
+ */
 function machineType(documents: readonly ConfigNode[]): Role | undefined {
   const type = documents.flatMap((document) => scalarAt(document, "machine.type")?.text ?? []).at(-1);
   if (type === "controlplane" || type === "init") return "controlplane";

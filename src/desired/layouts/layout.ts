@@ -8,7 +8,7 @@ import type { RenderContext } from "../config/open-render-context.ts";
 import type { Texts } from "../recipes/trace.ts";
 import type { Proposal } from "./proposal.ts";
 
-/** A definition loads the code of each method when it is called, because most runs need only one of them. */
+/** The methods of a layout. Definitions import each method lazily, because most runs need only one of them. */
 export interface Layout {
   /** The setting that selects this layout. */
   readonly setting: "topf" | "talhelper" | "generate" | "base" | "versions";
@@ -17,9 +17,12 @@ export interface Layout {
   /** The configs are generated from a secrets bundle, instead of being written in full. */
   readonly isGenerated: boolean;
 
-  /** Finds this layout's clusters in a repository that has no settings. It runs nothing. Without it, only settings select the layout. */
+  /**
+   * Finds this layout's clusters in a repository without settings. Never executes code from the repository.
+   * A layout without this method can only be selected in the settings.
+   */
   detect?(survey: Survey): Promise<readonly Proposal[]>;
-  /** Lists the nodes that the files name. */
+  /** Lists the nodes that are defined in the layout's files. */
   listNodes(config: ConfigSources, files: RepositoryFiles, options: { signal?: AbortSignal }): Promise<DiscoveredNodes>;
   /**
    * Reads one node's base, patches and schematic.
@@ -27,15 +30,15 @@ export interface Layout {
    * @throws UserError if they can't be read or rendered
    */
   readLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers>;
-  /** Lists the files and folders that can affect the configs, besides those that the settings name. It doesn't render. */
+  /** Lists the paths that can affect the configs but aren't in the settings, without rendering anything. */
   listInputs(cluster: Cluster, files: RepositoryFiles): Promise<readonly string[]>;
 }
 
-/** What detection knows of a repository. */
+/** The input for detecting layouts in a repository. */
 export interface Survey {
   readonly texts: Texts;
   readonly context: RenderContext;
-  /** Ends work that takes too long, with `template_limit`. */
+  /** Runs synchronous work under a shared time limit. Throws `template_limit` when the time is used up. */
   inTime<Result>(work: () => Result): Result;
 }
 
@@ -43,6 +46,6 @@ export interface DiscoveredNodes {
   readonly nodes: readonly NodeEntry[];
   /** Nodes with a file in the folders of both roles. */
   readonly ambiguous: readonly { readonly name: string; readonly paths: readonly string[] }[];
-  /** Why the list of nodes can't be read. It isn't thrown: a broken base revision must not block its fix. */
+  /** Why the nodes can't be read. The error isn't thrown, so that a broken base revision can't block its own fix. */
   readonly problem?: UserError;
 }

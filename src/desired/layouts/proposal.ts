@@ -7,9 +7,9 @@ import type { ProposedSecrets } from "./propose-secrets.ts";
 /** The settings that `init` proposes for one cluster. Undefined and empty entries aren't written. */
 export interface Proposal {
   readonly name: string;
-  /** The folder of its configs. It ends in `/`, or is empty for the root. */
+  /** The folder with the cluster's configs. It ends in `/`, or is empty for the root. */
   readonly folder: string;
-  /** Where the settings come from, and what else you should know. */
+  /** Notes for the comment at the top of the settings file, such as where the settings come from. */
   readonly remarks: readonly string[];
   readonly versions?: VersionSources;
   readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
@@ -18,12 +18,12 @@ export interface Proposal {
   readonly operations?: object;
   readonly bootstrap?: object;
   readonly checks?: readonly HealthCheck[];
-  /** What an offline diff assumes where `init` asks. It isn't written. */
+  /** What an offline diff assumes in place of answers to open questions. Not written to the settings file. */
   readonly offline?: OfflineAssumptions;
 }
 
 export interface OfflineAssumptions extends Detection {
-  /** Replaces entries of `config`. */
+  /** Overrides entries of the proposal's `config`. */
   readonly config: Proposal["config"];
 }
 

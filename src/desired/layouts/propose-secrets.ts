@@ -7,7 +7,9 @@ export interface ProposedSecrets {
 /** The command of 1Password's CLI. It also reads `ref+op://`, so the runner needs no vals for that. */
 export const opInject = ["op", "inject"];
 
-/** Only these backends of vals are proposed. With `exec` or `file`, a pull request could run or read anything. */
+/**
+ * Matches the vals backends that are safe to propose. With `exec` or `file`, a pull request could run or read anything.
+ */
 const valsReference =
   /\bref\+(vault|openbao|awsssm|awssecrets|gcpsecrets|azurekeyvault|doppler|bw|infisical)(?=:\/\/)/g;
 

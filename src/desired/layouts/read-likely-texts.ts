@@ -4,10 +4,14 @@ import { isRecipeFile, withoutComments } from "../recipes/read-recipes.ts";
 import type { Texts } from "../recipes/trace.ts";
 import { isCandidate, readTexts } from "./read-texts.ts";
 
-/** In a repository with more candidates, only some are read. */
+/** Up to this number of candidate files, all of them are read. */
 const fewFiles = 200;
 
-/** Reads the files that may reveal the layout. Of many, it reads the likely ones and those that Talos recipes name. */
+/**
+ * Reads the files that may reveal the layout.
+ *
+ * In a large repository, reads only the files with likely paths and the files that Talos recipes refer to.
+ */
 export async function readLikelyTexts(context: Pick<RenderContext, "files" | "signal">): Promise<Texts> {
   const all = (await context.files.list("", context)).filter(isCandidate);
   if (all.length <= fewFiles) return readTexts(context, all);
@@ -21,7 +25,7 @@ export async function readLikelyTexts(context: Pick<RenderContext, "files" | "si
   );
 }
 
-/** Lists the paths in a Talos recipe, without any variable at their start. It leaves out manifests and secrets. */
+/** Lists the paths in a Talos recipe, without leading variables. Skips Kubernetes manifests and SOPS files. */
 function findNamedPaths(file: string, text: string): readonly string[] {
   if (!isRecipeFile(file) || !/talosctl|talhelper|topf/.test(text)) return [];
 

@@ -9,7 +9,7 @@ import type { DiscoveredNodes } from "./layout.ts";
 
 const maxNodes = 1000;
 
-/** Describes a YAML file that has a list `nodes`. */
+/** Describes how to read the `nodes` list in topf.yaml or talconfig.yaml. */
 export interface NodeList<Item> {
   readonly layout: "topf" | "talhelper";
   readonly file: string;
@@ -17,7 +17,7 @@ export interface NodeList<Item> {
   toEntries(item: Item, index: number): readonly NodeEntry[];
 }
 
-/** Reads the nodes that a file lists. If it is missing or invalid, the result has that `problem` and no nodes. */
+/** Reads the nodes listed in a file. If the file is missing or invalid, returns a `problem` and no nodes. */
 export async function readNodeList<Item>(
   list: NodeList<Item>,
   files: RepositoryFiles,

@@ -1,4 +1,4 @@
-/** Renders the files that the settings list for a node, for the layouts that have no file of their own for that. */
+/** Renders a node's schematic, base and patches, for the layouts that list these files in the settings. */
 
 import { once } from "../../shared/memoize.ts";
 import { parsePatch } from "../../talos/merge/parse-patch.ts";
@@ -36,7 +36,7 @@ export function nodePath(path: string, cluster: Cluster, { name, role }: Node): 
   return layerPath(path, { name: nodeSources(cluster, name).fileName, role }, cluster.config.roleNames);
 }
 
-/** Nodes with the same role usually render the same files, and can share what is made from them. */
+/** Caches by rendered text, because nodes with the same role usually render the same files. */
 const parsedPatches = new WeakMap<RenderedText, ReturnType<typeof parsePatch>>();
 const schematicIds = new WeakMap<RenderedText, Promise<string>>();
 
@@ -57,7 +57,7 @@ async function renderer(cluster: Cluster, node: Node, context: RenderContext, sc
   };
 }
 
-/** Replaces the shell variables in images by placeholders. Unlike other values, an image is parsed to build the node. */
+/** Replaces shell variables in `image:` lines with placeholders. Unlike other values, an image has to be parsed. */
 function withUnknownImages(rendered: RenderedText): RenderedText {
   const replace = (line: string) =>
     line.replace(/\$\{(\w+)\}|\$(\w+)/g, (_, braced, bare) => placeholder(braced ?? bare));
@@ -94,7 +94,7 @@ async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, rend
   return once(parsedPatches, rendered, () => parsePatch(rendered.text, { file, origins: rendered.origins }));
 }
 
-/** Parses an inline patch. Its line numbers aren't those of the file, so it keeps none. */
+/** Parses an inline patch. Line numbers are omitted, because they wouldn't match the settings file. */
 function parseInline(text: string, file: string) {
   return parsePatch(text, { file, origins: text.split("\n").map(() => ({ file })) });
 }

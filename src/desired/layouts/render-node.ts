@@ -16,7 +16,7 @@ import { watchBlanks } from "../config/watch-blanks.ts";
 import { configuredSchemes } from "../secrets/configured-schemes.ts";
 import { layoutOf } from "./table.ts";
 
-/** `${NAME}`, `$NAME`, `$(command)`, or `<name>` as the whole value. */
+/** Matches a value that the user's tools fill in later: `${NAME}`, `$NAME`, `$(command)`, or a whole `<name>`. */
 const filledInLater = /\$[{(A-Z_]|^<[\w:/#. -]+>$/;
 
 /**
@@ -52,7 +52,8 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
     talosVersion,
     notes: [
       ...notes,
-      // The repository's own tools fill in its references and shell variables. Only settings say which ones we can.
+      // A detected cluster has no configured stores to check against. The repository's own tools fill in its references
+      // and shell variables.
       ...(cluster.detected ? [] : checkReferences(merged.config, schemes)),
       ...merged.notes,
       ...(await validateConfig(merged.config, {
@@ -92,7 +93,7 @@ export function refuseOpenQuestions({ todo = [] }: Pick<NodeSources, "todo">): v
 }
 
 /**
- * Warns if the install image names another schematic than the schematic file gives.
+ * Warns if the schematic ID in the install image differs from the ID of the schematic file.
  *
  * An upgrade to an image with a different schematic can lose extensions.
  */

@@ -6,7 +6,7 @@ import { talhelper } from "./talhelper/definition.ts";
 import { topf } from "./topf/definition.ts";
 import { versionsOnly } from "./versions/definition.ts";
 
-/** Each layout detects its clusters on its own, so the order decides nothing but that of the results. */
+/** The layouts that build configs. Each detects clusters independently, so this order only sorts the results. */
 export const layouts: readonly Layout[] = [topf, baseAndPatches, talhelper, genConfig];
 
 /** Returns the layout that the settings select. */

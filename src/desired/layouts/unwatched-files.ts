@@ -8,7 +8,7 @@ interface Workflow {
   readonly pathFilters: readonly (readonly string[])[];
 }
 
-/** Warns of the files in the settings that one of our workflows leaves out of its `paths`. */
+/** Warns about files in the settings that aren't covered by the `paths` filters of our workflows. */
 export function noteUnwatchedFiles(workflows: readonly Workflow[], clusters: readonly Cluster[]): readonly Note[] {
   const filters = workflows.flatMap(({ pathFilters }) => pathFilters);
   const files = new Set(clusters.flatMap(listNamedFiles));
@@ -20,7 +20,7 @@ export function noteUnwatchedFiles(workflows: readonly Workflow[], clusters: rea
   return [{ code: "paths_outdated", severity: "warning", message, hint }];
 }
 
-/** For a path with placeholders, the first node stands for all. */
+/** Lists the files in a cluster's settings. `{node}` and `{role}` are filled in for the first node only. */
 function listNamedFiles(cluster: Cluster): readonly string[] {
   const { base, schematic, versions, roleNames } = cluster.config;
   const { name = "", fileName = name, role = "controlplane" } = cluster.nodes[0] ?? {};
@@ -30,7 +30,10 @@ function listNamedFiles(cluster: Cluster): readonly string[] {
   return paths.flatMap((path) => (path === undefined ? [] : layerPath(path, { name: fileName, role }, roleNames)));
 }
 
-/** The last pattern that matches decides. https://docs.github.com/actions/reference/workflow-syntax-for-github-actions */
+/**
+ * Matches a file against a workflow's `paths` filter, in which the last matching pattern decides.
+ * See https://docs.github.com/actions/reference/workflow-syntax-for-github-actions
+ */
 function matchesFilter(file: string, patterns: readonly string[]): boolean {
   const last = patterns.findLast((pattern) => toRegExp(pattern.replace(/^!/, "")).test(file));
   return last !== undefined && !last.startsWith("!");
@@ -38,7 +41,7 @@ function matchesFilter(file: string, patterns: readonly string[]): boolean {
 
 const wildcards: Readonly<Record<string, string>> = { "**/": "(.*/)?", "**": ".*", "*": "[^/]*" };
 
-/** Unlike in a shell's glob, `**.yaml` crosses folders, and `?` and `+` repeat the character before them. */
+/** Compiles a filter pattern. Unlike in a shell, `**.yaml` crosses folders, and `?` and `+` are quantifiers. */
 function toRegExp(pattern: string): RegExp {
   const tokens = /\*\*\/?|\*|(?:\w|\[(?:a-z|A-Z|0-9|\w)+\])[?+]?|./g;
   const translate = (token: string) => wildcards[token] ?? token.replace(/^\W$/, "\\$&");

@@ -9,7 +9,7 @@ import { layoutOf } from "./table.ts";
 /**
  * Lists the files and folders that can affect a cluster. A merge has to change one of them to start a sync.
  *
- * It doesn't render, because most runs are idle.
+ * Nothing is rendered, because most runs have no work to do.
  */
 export async function watchedPaths(
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** What the programs in a recipe would print. The output of any other program is unknown. */
+/** Simulates the programs that recipes commonly call, without running them. trace.ts explains the marks in values. */
 import { posix } from "node:path";
 import { parseArgs, parseEnv } from "node:util";
 import { matchGlob } from "../../chatops/select-nodes.ts";
@@ -15,9 +15,10 @@ import {
 import { followYq } from "./follow-yq.ts";
 import { root } from "./trace.ts";
 
+/** Simulates one program, with `input` as stdin. Returns undefined if the result can't be predicted. */
 type Program = (args: readonly string[], input: string, shell: Shell) => ShellResult | undefined;
 
-/** Predicts a program's result: by the table below, else as a shell script of the repository, else as unknown. */
+/** Predicts a program's result from `programs`, or by simulating a repository script. Otherwise, it is unknown. */
 export function followProgram(words: readonly string[], input: string, shell: Shell): ShellResult {
   const [path = "", ...args] = words;
   const name = posix.basename(path).replace(/\.exe$/, "");
@@ -25,6 +26,7 @@ export function followProgram(words: readonly string[], input: string, shell: Sh
   return program?.(args, input, shell) ?? script(words, input, shell) ?? unknownProgram(words, input, shell);
 }
 
+/** The known programs. Patterns match the command line with a trailing space, and the first match is used. */
 const programs: readonly (readonly [RegExp, Program])[] = [
   [/^minijinja-cli /, minijinja],
   [/^talosctl .*\b(apply-config|apply|(machineconfig|mc) patch) /, patchConfig],
@@ -72,7 +74,7 @@ function script(words: readonly string[], input: string, shell: Shell): ShellRes
   return followShell(text, subshell(shell, { args: words, variables: exportedVariables(shell) }), input);
 }
 
-/** Marks a program's output as unknown. It may change any config that passes through it, also in place. */
+/** Simulates an unknown program. Its output, and every config file that it might edit, gets an `unknown` mark. */
 function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): ShellResult {
   const command = words.join(" ");
   const isAfterUnknown = trace.marks(input).some(({ kind }) => kind === "unknown");
@@ -94,7 +96,7 @@ function unknownProgram(words: readonly string[], input: string, { trace, folder
   return { output: trace.mark({ kind: "config", layers }) + unknown, ok: undefined };
 }
 
-/** Parses a program's arguments. `valued` lists the options that take a value, each with its letter after a colon. */
+/** Parses a program's arguments. `valued` lists the options that take a value, as in `"output:o timeout"`. */
 function readOptions(args: readonly string[], valued: string) {
   const entries = valued.split(" ").map((option) => {
     const [name = "", short] = option.split(":");
@@ -151,7 +153,7 @@ function minijinja(args: readonly string[], input: string, shell: Shell): ShellR
   return write(values("output")[0], config + (unclear && trace.unknown(unclear)), shell);
 }
 
-/** Joins the layers that talosctl would patch together. For an apply, it records them in the trace. */
+/** Simulates `talosctl machineconfig patch` and `apply-config` by joining layers. An apply goes to `trace.applied`. */
 function patchConfig(args: readonly string[], input: string, shell: Shell): ShellResult {
   const { trace } = shell;
   const { positionals, values } = readOptions(
@@ -182,11 +184,7 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
   return success();
 }
 
-/**
- * Passes the config on unchanged.
- *
- * Secret references stay in the config. talos-chatops resolves them after merging.
- */
+/** Simulates `op inject` and similar tools as a no-op, because talos-chatops resolves references after merging. */
 function injectSecrets(args: readonly string[], input: string, shell: Shell): ShellResult {
   const { values } = readOptions(args, args[0] === "eval" ? "in-file:f" : "in-file:i out-file:o");
   return write(values("out-file")[0], read(values("in-file")[0], input, shell), shell);
@@ -232,7 +230,7 @@ function postSchematic(args: readonly string[], input: string, shell: Shell): Sh
   return success(shell.trace.mark({ kind: "schematic", layer }));
 }
 
-/** Decides only what needs no regular expression: plain text, or a pattern whose first word is missing. */
+/** Simulates `grep -q` without running the pattern. Only decides plain text, or a pattern whose prefix is missing. */
 function grep(
   [flags = "", pattern = "", file = ""]: readonly string[],
   _: string,

@@ -1,4 +1,7 @@
-/** Follows a shell script without running anything. What depends on an unknown condition becomes unknown itself. */
+/**
+ * Simulates ("follows") a shell script without running anything. A value that depends on an unknown condition becomes
+ * unknown too. trace.ts explains how marks represent such values.
+ */
 
 import { posix } from "node:path";
 import {
@@ -15,26 +18,27 @@ import {
 import { matchGlob } from "../../chatops/select-nodes.ts";
 import { root, type Trace } from "./trace.ts";
 
+/** The mutable state of a simulated shell. `program` simulates any command that isn't a builtin or a function. */
 export interface Shell {
   readonly trace: Trace;
   readonly program: (words: readonly string[], input: string, shell: Shell) => ShellResult;
   readonly variables: Map<string, string>;
   readonly exported: Set<string>;
   readonly functions: Map<string, SyntaxNode>;
-  /** The names that the current function has declared. */
+  /** The local variables that the current function has declared. */
   readonly locals?: string[];
   /** `$0`, `$1`, … */
   args: readonly string[];
   folder: string;
   /** The current command may or may not run. */
   uncertain?: boolean;
-  /** `exit`, `return`, `break` or `continue`, until it takes effect. */
+  /** A pending `exit`, `return`, `break` or `continue`. Commands are skipped while this is set. */
   jump?: string;
 }
 
 export interface ShellResult {
   readonly output: string;
-  /** Undefined if only a real run could tell. */
+  /** Whether the command succeeds. Undefined if only a real run could tell. */
   readonly ok: boolean | undefined;
 }
 
@@ -148,7 +152,7 @@ function maybe(shell: Shell, step: () => ShellResult): ShellResult {
   shell.uncertain = true;
   const { output, ok } = step();
 
-  // An exit or a failing return guards against errors. Any other jump may skip what follows.
+  // A conditional exit or failing return is assumed to be error handling. Any other jump makes the rest uncertain.
   shell.uncertain = uncertain || (shell.jump !== undefined && shell.jump !== "exit" && ok !== false);
   shell.jump = undefined;
   return { output: output && output + shell.trace.unknown(conditional), ok: undefined };
@@ -168,7 +172,7 @@ function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, s
   return result;
 }
 
-/** Follows the first branch whose condition holds. If a condition is unknown, it follows both ways. */
+/** Follows the first branch whose condition holds. For an unknown condition, follows both paths as uncertain. */
 function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): ShellResult {
   if (first === undefined) return success();
   const [condition, body] = first;
@@ -188,7 +192,7 @@ function loop({ name, wordlist, body }: For, shell: Shell): ShellResult {
     const { jump } = shell;
     if (jump === "continue" || jump === "break") shell.jump = undefined;
     if (jump !== undefined && jump !== "continue") break;
-    // Nested loops would go on for ever, although no command is followed any more.
+    // Stop at the command limit, or nested loops could keep iterating almost forever.
     if (shell.trace.commandsLeft < 0) break;
   }
   return result;

@@ -5,7 +5,11 @@ import { type Trace, writtenRole } from "./trace.ts";
 const query =
   /^(?:select\([^()]*\) *\| *)?\(?(?<path>(?:\.[\w-]+|\.?\["[^"]+"\]|\."[^"]+")+)(?: *== *"(?<equals>[^"]*)")?\)?(?: *\/\/ *"(?<otherwise>[^"]*)")?(?: *\| *select\(\.\))?$/;
 
-/** Follows the queries that read one value of one file: `select(…) | (.a.b == "c") // "d"`, or a part of that. */
+/**
+ * Simulates a yq query that reads one value from one file. Returns undefined for any other query.
+ *
+ * The supported form is `select(…) | (.a.b == "c") // "d"`, in which everything except the path is optional.
+ */
 export function followYq(args: readonly string[], input: string, { trace, folder }: Shell): ShellResult | undefined {
   const [expression = "", name, more] = args.filter(
     (arg) => !/^(e|eval|-[erN]*|--exit-status|--raw-output)$/.test(arg),
@@ -26,6 +30,7 @@ export function followYq(args: readonly string[], input: string, { trace, folder
   return { output: otherwise ?? result, ok: otherwise !== undefined || !setsExitStatus };
 }
 
+/** Returns a mark for the value at a yq path, `"null"` if the value is missing, or undefined if it is unknown. */
 function lookUp(file: string, path: string, trace: Trace): string | undefined {
   const data = /\{%/.test(trace.texts.get(file) ?? "") ? undefined : readData(trace.texts, file);
   const keys = [...path.matchAll(/"([^"]+)"|[\w-]+/g)].map(([bare, quoted]) => quoted ?? bare);

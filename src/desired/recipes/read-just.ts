@@ -4,8 +4,10 @@ import { exportVariable, followShell, type Shell, subshell, success } from "./fo
 import { type Recipe, typedArguments } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
+/** Matches a recipe, and captures its attributes, name, parameters and body. */
 const recipePattern =
   /^((?:\[.*\]\n){0,20})@?([\w-]+)(?![\w-])((?:"[^"\n]*"|'[^'\n]*'|[^:\n"'])*):(?!=).*\n((?:[ \t].*\n|\n)*)/gm;
+/** Matches a parameter, and captures its variadic sign, its `$` for export, its name and its default. */
 const parameterPattern = /([*+]?)(\$?)([\w-]+)(?: *= *("[^"]*"|'[^']*'|\(.*\)|\S+))?/g;
 
 interface Scope {
@@ -96,7 +98,7 @@ function bindParameters(text: string, args: readonly string[] | undefined, scope
   });
 }
 
-/** Evaluates an expression of just. Knows texts, names, commands and folders, joined by `+` or `/`. */
+/** Evaluates a just expression. Supports strings, variables, commands and folder functions, joined by `+` or `/`. */
 function evaluate(expression: string, scope: Scope): string {
   const { file, shell, values } = scope;
   const tokens = expression.match(/"[^"]*"|'[^']*'|`[^`]*`|#.*|[\w-]+(?:\((?:'[^']*'|"[^"]*"|[^()'"])*\))?|\S/g) ?? [];

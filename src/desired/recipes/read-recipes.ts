@@ -1,4 +1,4 @@
-/** Finds the repository's recipes and follows one of them for a node. Nothing is executed. */
+/** Finds the repository's recipes and simulates ("follows") them for a node. Nothing is executed. */
 import { posix } from "node:path";
 import { followProgram, loadDotenv } from "./follow-program.ts";
 import { exportedVariables, exportVariable, followShell, type Shell, subshell } from "./follow-shell.ts";
@@ -38,7 +38,7 @@ export const isRecipeFile = (file: string): boolean => readers.some(([pattern]) 
 /** Empties the lines of a recipe or a YAML file that are only a comment. */
 export const withoutComments = (text: string): string => text.replace(/^[ \t]*#.*/gm, "");
 
-/** Returns what the recipe would print for the trace's node. What it would apply is in the trace. */
+/** Simulates a recipe for `trace.node`, and returns its output. Applied configs are recorded in `trace.applied`. */
 export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): string {
   const nearestFirst = recipes.toSorted((a, b) => Number(b.file === recipe.file) - Number(a.file === recipe.file));
   const program: Shell["program"] = (words, input, shell) => {
@@ -144,6 +144,7 @@ function loadMiseEnvironment(file: string, keys: readonly string[], shell: Shell
   }
 }
 
+/** Expands mise's `{{ config_root }}` and task arguments. Any other template expression becomes unknown. */
 function fillMise(text: string, trace: Trace): string {
   return text
     .replace(/\{\{ *config_root(?: *\| *canonicalize)? *\}\}/g, root)

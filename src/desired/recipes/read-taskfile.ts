@@ -9,7 +9,7 @@ import { root, type Texts } from "./trace.ts";
 
 type Values = Map<string, string>;
 
-/** A place with `vars`, `env` and `dotenv`: a file or a task. */
+/** A Taskfile or task, which can have `vars`, `env` and `dotenv`. `keys` is the path to `data` within the file. */
 interface Level {
   readonly file: string;
   readonly keys: readonly string[];
@@ -83,7 +83,7 @@ function followCommand(command: InlineValue, values: Values, shell: Shell, input
   return shell.program(["task", task, ...args], input, shell);
 }
 
-/** Fills in a template of Task. Knows `{{.NAME}}`, its default, and simple conditions. */
+/** Renders a Task template. Supports `{{.NAME}}`, `default` and simple conditions. Anything else becomes unknown. */
 function fill(text: string, values: Values, shell: Shell): string {
   const { trace, variables } = shell;
   const operand = (action: string) => {

@@ -7,15 +7,16 @@ export interface Recipe {
   readonly file: string;
   readonly name: string;
   readonly text: string;
-  /** Without `args`, the recipe is called for the trace's node. */
+  /** Simulates the recipe, with `input` as stdin. Without `args`, arguments are guessed for the trace's node. */
   follow(shell: Shell, input: string, args?: readonly string[]): ShellResult;
 }
 
 const nodeParameters = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|address|target|n)$/i];
 
 /**
- * Guesses what you would type for a recipe's parameters. Only one of them names the node. If one names the cluster,
- * this sets `trace.cluster`.
+ * Guesses the arguments that a user would type for the trace's node, by parameter name.
+ *
+ * At most one parameter gets the node's name. If there is a `cluster` parameter, also sets `trace.cluster`.
  */
 export function typedArguments(names: readonly string[], trace: Trace): Map<string, string> {
   const { node } = trace;

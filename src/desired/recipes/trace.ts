@@ -1,22 +1,35 @@
-/** What a recipe would do for one node. Values are strings; a mark in them stands for what only a real run would know. */
+/**
+ * Records what a simulated recipe would do for one node.
+ *
+ * As in a shell, all values are strings. Anything that isn't plain text is stored as a `Mark`, and the string holds a
+ * placeholder for the mark. For example, `cat a.yaml` prints the placeholder of a `config` mark with the layer a.yaml.
+ */
 import { posix } from "node:path";
 import type { Role } from "../../talos/role.ts";
 
 /** The repository's text files, by path. */
 export type Texts = ReadonlyMap<string, string>;
 
+/** One of the files that are merged into a config: the base or a patch. */
 export interface Layer {
   readonly file: string;
   /** How minijinja-cli is called. Absent if the file is used as it is. */
   readonly template?: {
     readonly variables: ReadonlyMap<string, string>;
-    /** The name ends in `:` for `-D name:=value`. */
+    /** The `-D` options by name. For `-D name:=value`, the name ends in `:`. */
     readonly definitions: ReadonlyMap<string, string>;
     readonly dataFiles: readonly string[];
     readonly options: readonly string[];
   };
 }
 
+/**
+ * What a placeholder stands for:
+ * - `unknown`: a value that only a real run could compute. `source` describes where the value comes from.
+ * - `config`: the content of one file, or of several merged files
+ * - `schematic`: the ID of a schematic file
+ * - `lookup`: a known value from a data file, with the template expression that reads it
+ */
 export type Mark =
   | { readonly kind: "unknown"; readonly source: string }
   | { readonly kind: "config"; readonly layers: readonly Layer[] }
@@ -30,7 +43,7 @@ export interface NodeFile {
   readonly role: Role | undefined;
 }
 
-/** Where the recipe believes the repository to be. */
+/** The absolute path of the repository in the simulation. */
 export const root = "/repository";
 
 const markPattern = /\uE000(\d+)\uE001/g;
@@ -39,16 +52,16 @@ const markPattern = /\uE000(\d+)\uE001/g;
 export class Trace {
   readonly texts: Texts;
   readonly node: NodeFile;
-  /** Files that the recipe writes. They exist only here. */
+  /** The content of the files that the recipe would write, by path. Nothing is written to disk. */
   readonly written = new Map<string, string>();
-  /** Paths that the recipe tests for. */
+  /** The paths whose existence the recipe tests. */
   readonly probed: string[] = [];
   readonly applied: { config: string; readonly address: string | undefined }[] = [];
   /** The environment of each call of helmfile or `kubectl apply`. */
   readonly environments: ReadonlyMap<string, string>[] = [];
   /** Set if the recipe takes the cluster as an argument. */
   cluster: string | undefined;
-  /** Ends recipes that call themselves. */
+  /** How many more commands may be simulated. This limit stops recursive recipes. */
   commandsLeft = 400;
   readonly #marks: Mark[] = [];
 
@@ -97,8 +110,9 @@ export class Trace {
   }
 
   /**
-   * Describes a value for people, without values from files. A config itself gives no text, so all that remains was
-   * added to it.
+   * Describes a value for a message, without quoting any file content.
+   *
+   * Config and schematic marks produce no text, so an empty result means that nothing unknown was added to a config.
    */
   describe(value: string): string {
     const sources = new Set<string>();

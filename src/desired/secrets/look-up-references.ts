@@ -8,16 +8,17 @@ export interface LookUpOptions {
   readonly timeoutMs: number;
 }
 
-/** A pull request can contain any number of references. */
+/** The limit for one lookup, because a pull request can contain any number of references. */
 const maxReferences = 2_000;
 
+/** The setting that configures each scheme's store, for messages. */
 export const settingFor: ReadonlyMap<string, string> = new Map([
   ["ak", "secrets.akeyless"],
   ["op", "secrets.onepassword or secrets.commands.op"],
   ["env", "secrets.environment"],
 ]);
 
-/** Calls each store once, in parallel. Returns a result for each reference. Throws as a store does. */
+/** Looks up references with one parallel call per store. Returns results by reference text. Store errors are thrown. */
 export async function lookUpReferences(
   references: readonly SecretReference[],
   stores: readonly SecretStore[],
@@ -68,7 +69,7 @@ function checkValue(lookup: SecretLookup): SecretLookup {
   return value === "" ? { kind: "missing", reason: "its value is empty" } : { ...lookup, value };
 }
 
-/** Ends at the deadline even if a store ignores the signal. The first failure cancels the other stores. */
+/** Runs `read` with a deadline that holds even if a store ignores the signal. A failure cancels the other stores. */
 async function withDeadline<T>(
   { signal, timeoutMs }: LookUpOptions,
   schemes: readonly string[],

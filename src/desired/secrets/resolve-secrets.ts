@@ -31,7 +31,7 @@ export type ResolvedConfig =
 export interface ResolveOptions {
   readonly stores: readonly SecretStore[];
   readonly signal: AbortSignal;
-  /** For all look-ups together (default: 30 seconds). */
+  /** The time limit for all lookups together (default: 30 seconds). */
   readonly timeoutMs?: number;
 }
 
@@ -68,7 +68,7 @@ export async function resolveSecrets(
 
 const marked = new SubtreeCache<ConfigNode>();
 
-/** Makes each reference a `Secret` that holds its own text. This tells redaction where secrets are, without reading any. */
+/** Wraps each reference in a `Secret` without resolving it, so that redaction knows where the secrets are. */
 export function markReferences(config: MachineConfig, stores: readonly SecretStore[]): MachineConfig {
   const schemes = [...knownSchemes, ...stores.map((store) => store.scheme)];
   return { documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value }), marked).documents };
@@ -95,7 +95,7 @@ export function checkStores(config: MachineConfig, settings: SecretSettings): re
 
 type LookUp = (reference: string) => SecretLookup | undefined;
 
-/** Lists the references of these schemes, and those of vals, each once. */
+/** Lists the distinct references in the configs that use one of `schemes` or vals' `ref+` syntax. */
 export function collectReferences(
   configs: readonly MachineConfig[],
   schemes: readonly string[],
@@ -128,7 +128,10 @@ interface MissingReference {
   readonly origin: SourceLocation | undefined;
 }
 
-/** @param replaced the results of earlier calls with the same `lookUp` */
+/**
+ * Replaces a config's references with `Secret` values, and lists the references that have no value.
+ * @param replaced a cache of subtrees. Only share it between calls with the same `lookUp`.
+ */
 function replaceReferences(
   config: MachineConfig,
   schemes: readonly string[],
@@ -188,7 +191,7 @@ function insertedText(
   { text, filter, index, end }: FoundReference,
   node: ScalarNode,
 ): string {
-  // Only marked, not resolved.
+  // `markReferences` passes the reference as its own value, which must stay unchanged.
   if (value === text) return text;
   if (filter === "quote") return JSON.stringify(exact).slice(1, -1);
   if (filter === "b64dec") return decodePem(value);
@@ -197,7 +200,7 @@ function insertedText(
   return isWholeQuotedValue ? exact : value;
 }
 
-/** Decodes base64 only if it holds PEM: the redaction might not recognize a few odd bytes of another secret. */
+/** Decodes base64-encoded PEM. Any other secret stays encoded, as redaction might not recognize the decoded bytes. */
 function decodePem(base64: string): string {
   const text = Buffer.from(base64, "base64").toString();
   return text.includes("-----BEGIN ") ? text : base64;
@@ -205,7 +208,7 @@ function decodePem(base64: string): string {
 
 const maxNamed = 5;
 
-/** Groups the references by reason, because they usually fail for the same one. */
+/** Builds the error for unresolved references. They are grouped by reason, which is usually the same for all. */
 function missingError(missing: readonly MissingReference[]): UserError {
   const described = [...Map.groupBy(missing, ({ reason }) => reason)].map(([reason, references]) => {
     const named = firstFew(references, maxNamed).map((reference) => nameReference(reference, missing.length === 1));
@@ -223,7 +226,7 @@ function missingError(missing: readonly MissingReference[]): UserError {
   });
 }
 
-/** Names a reference and its place. For a single reference, the error's location already has the line. */
+/** Formats a reference with its field and line. For a single reference, the error's location already has the line. */
 function nameReference({ text, place, origin }: MissingReference, isSingle: boolean): string {
   if (origin === undefined || isSingle) return `${text} (${place})`;
   return `${text} (${place}, ${formatLocation(origin)})`;

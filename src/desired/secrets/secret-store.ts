@@ -2,14 +2,14 @@ import type { SecretReference } from "../../talos/references/find-references.ts"
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 
 export type SecretLookup =
-  /** `exact` keeps its final newlines. It is used if the reference is a whole quoted value. */
+  /** `exact` is the value with its trailing newlines. It is used if the reference is an entire quoted value. */
   | { readonly kind: "found"; readonly value: string; readonly exact?: string }
   | { readonly kind: "missing"; readonly reason: string };
 
 /**
- * Returns results in the order of the references.
+ * Resolves the references of one scheme, such as `op`. `read` returns results in the order of the references.
  *
- * @throws UserError `secret_store_unreachable` if the store can't be asked from here, or else `secret_store_failed`
+ * @throws UserError `secret_store_unreachable` if the store is unreachable, or `secret_store_failed` for other errors
  */
 export interface SecretStore {
   readonly scheme: string;

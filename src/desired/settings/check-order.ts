@@ -9,14 +9,14 @@ import { type SettingsDocument, settingsError } from "./settings-problem.ts";
 /** How long a merge counts as an approval: two weekly maintenance windows. */
 export const approvalDays = 14;
 
-/** @throws UserError `settings_invalid` if a cluster would wait for ever, or its `soak` has no effect */
+/** Validates the order. @throws UserError `settings_invalid` if a cluster would wait forever, or `soak` has no effect */
 export function checkOrder(source: SettingsDocument, clusters: readonly Cluster[]): void {
   const refuse = ({ name }: Cluster, key: string, problem: Problem | undefined) => {
     if (problem) throw settingsError(source, { path: ["clusters", name, key], ...problem });
   };
 
   for (const cluster of clusters) refuse(cluster, "after", findWrongAfter(cluster, clusters));
-  // These follow the chains, so they need an order without cycles.
+  // Soak times are summed along `after`, so all cycles must be ruled out first.
   for (const cluster of clusters) refuse(cluster, "soak", findWrongSoak(cluster, clusters));
 }
 
@@ -48,7 +48,7 @@ function findWrongAfter(cluster: Cluster, clusters: readonly Cluster[]): Problem
   };
 }
 
-/** Extends the path until it is back at its start, and returns the names on it. */
+/** Searches along `after` for a cycle back to `path[0]`, and returns the names of the clusters in the cycle. */
 function findCycle(path: readonly Cluster[], clusters: readonly Cluster[], seen: Set<Cluster>): string[] | undefined {
   for (const earlier of clustersBefore(path.at(-1) ?? {}, clusters)) {
     if (earlier === path[0]) return [...path, earlier].map(({ name }) => name);

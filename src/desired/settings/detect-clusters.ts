@@ -1,4 +1,4 @@
-/** One revision without settings comes in. Its clusters go out, as far as its files reveal them. */
+/** Detects the clusters in a revision that has no settings file. */
 
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -8,13 +8,13 @@ import { formatSettings, type Proposal } from "../layouts/proposal.ts";
 import { readLikelyTexts } from "../layouts/read-likely-texts.ts";
 import { proposeClusters, readProposed } from "./propose-clusters.ts";
 
-/** Each cluster gets a check and a comment, and a fork can add any number. */
+/** The limit on detected clusters. Each cluster gets a check and a comment, and a fork could add any number. */
 const maxClusters = 20;
 
 /**
- * Finds a revision's clusters as `init` does, but asks nothing. A layout that can't be read gives no cluster.
+ * Finds a revision's clusters as `init` does, but without asking questions. Unreadable layouts are skipped.
  *
- * The revision may be a fork's. Its recipes are only read, and the clusters are marked as `detected`.
+ * The revision may come from a fork, so recipes are never executed, and the clusters are marked as `detected`.
  */
 export async function detectClusters(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Cluster[]> {
   // Rendering reports a broken .minijinja.toml.
@@ -35,7 +35,10 @@ async function toCluster({ offline, ...proposal }: Proposal, { files }: RenderCo
   return cluster && { ...cluster, findsNodes: false, secrets: { commands: {} }, detected };
 }
 
-/** Returns undefined if the files are at fault. A recipe can also exhaust the stack, or the length of a string. */
+/**
+ * Awaits `work`, but returns undefined if the repository's files cause an error.
+ * That includes a RangeError, because a recipe can exceed the stack size or the maximum string length.
+ */
 async function unlessUnreadable<Result>(work: Promise<Result>): Promise<Result | undefined> {
   try {
     return await work;

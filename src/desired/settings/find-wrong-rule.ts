@@ -5,7 +5,7 @@ import type { RawCluster } from "../cluster/settings-schema.ts";
 
 type RawRule = NonNullable<RawCluster["permissions"]>[number];
 
-/** Finds the first permission rule that allows everyone, or that no command reaches. */
+/** Finds the first permission rule that has no role, users or teams, or that earlier rules make unreachable. */
 export function findWrongRule(rules: readonly RawRule[]) {
   const reached = reachedRules(rules);
   for (const [index, rule] of rules.entries()) {

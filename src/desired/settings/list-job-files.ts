@@ -3,7 +3,7 @@ import { nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 
-/** Lists the files of a cluster's Jobs in settings that nobody has approved. Nothing else of them is used. */
+/** Lists the paths of a cluster's Job manifests in an unapproved settings file, ignoring all other settings. */
 export async function listJobFiles(
   files: RepositoryFiles,
   file: string,

@@ -1,4 +1,4 @@
-/** Two revisions without settings come in. What an offline diff compares goes out, for the action and the CLI. */
+/** Pairs the clusters of two revisions without settings, to determine what an offline diff compares. */
 
 import { posix } from "node:path";
 import { UserError } from "../../shared/errors.ts";
@@ -16,7 +16,7 @@ import { layoutOf } from "../layouts/table.ts";
 import { detectClusters } from "./detect-clusters.ts";
 import { readProposed } from "./propose-clusters.ts";
 
-/** A cluster as each revision has it. On a side that lacks it, it has no nodes. */
+/** A cluster in the head and base revisions. If a revision lacks the cluster, that side has no nodes. */
 export interface ClusterPair {
   readonly cluster: Cluster;
   readonly baseCluster: Cluster;
@@ -60,7 +60,7 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
 
 const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
 
-/** A diff skips the files of its neighbors, so only clusters that get their own diff count as neighbors. */
+/** Sets `neighborPaths` from the other pairs. A diff skips its neighbors' files, so each neighbor needs its own diff. */
 function withNeighbors(pair: ClusterPair, pairs: readonly ClusterPair[]): ClusterPair {
   const others = pairs.filter((other) => other !== pair);
   const neighborPaths = others.flatMap(sidesOf).flatMap(configPaths);
@@ -102,12 +102,12 @@ type Match =
   | { readonly head: Cluster; readonly base?: Cluster }
   | { readonly head?: undefined; readonly base: Cluster };
 
-/** With a guess on either side, a difference between the sides needn't be a change to the nodes. */
+/** Checks that neither side was guessed. Otherwise, a difference might not be a real change to the nodes. */
 function hasNoGuess({ head, base }: Match): boolean {
   return [head, base].every((side) => !side?.detected?.isGuess);
 }
 
-/** Pairs the most similar clusters first. If each side has only one, they are the same. */
+/** Matches head and base clusters, the most similar first. If each side has only one cluster, the two always match. */
 function matchClusters(heads: readonly Cluster[], bases: readonly Cluster[]): readonly Match[] {
   const isOnlyPair = heads.length === 1 && bases.length === 1;
   const candidates = heads
@@ -149,7 +149,7 @@ function similarity(head: Cluster, base: Cluster): number {
   return score;
 }
 
-/** Gives a match both of its sides, with only the nodes that can be compared. */
+/** Turns a match into a pair by filling in a missing side, and keeps only the nodes that can be compared. */
 async function completePair(match: Match, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
   if (match.head === undefined) {
     const [baseCluster, cluster] = await findOtherSide(match.base, revisions.base, revisions.head, signal);
@@ -184,7 +184,7 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
   const absent = { ...cluster, nodes: [], config: { ...config, todo: [] } };
   const otherPaths = new Set(await other.list("", { signal }));
 
-  // One file, such as topf.yaml, describes the whole cluster. Rendering says what is wrong with it.
+  // If the cluster's main file, such as topf.yaml, still exists, keep the nodes so that rendering reports the error.
   const borrowed = { ...cluster, detected: { doubts: [], ...cluster.detected, isBorrowed: true } };
   if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, borrowed] as const;
 
@@ -206,7 +206,7 @@ async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signa
 }
 
 /**
- * Leaves out the nodes that the other side has the files of, but doesn't list.
+ * Removes the nodes that weren't detected on the other side even though their files exist there.
  *
  * For example, a pull request overwrites `nodes/plum.yaml` with a Kubernetes manifest, so `plum` is no longer detected.
  * The file is still there, so the diff must not say that `plum` is removed.
@@ -219,7 +219,7 @@ async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: R
   return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
 }
 
-/** Lists the patches that a node must have. */
+/** Lists a node's required patches, or the base if there are none. */
 function filesOf({ config }: Cluster, node: NodeEntry): readonly string[] {
   const { name, fileName = name, role = "controlplane" } = node;
   const patterns = config.patches.filter(({ optional }) => !optional).map(({ path }) => path);

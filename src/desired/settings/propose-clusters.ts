@@ -1,4 +1,4 @@
-/** A repository without settings comes in. What each layout finds in it goes out. */
+/** Runs every layout's detection on a repository without settings, and combines the results. */
 
 import pMap from "p-map";
 import { ignoreUserError } from "../../shared/errors.ts";
@@ -17,7 +17,7 @@ import { createTimeLimit } from "../templates/jinja/index.ts";
 import { withOpFile } from "./propose-op-file.ts";
 import { readSettings } from "./read-settings.ts";
 
-/** A pull request can write recipes that take very long to follow. */
+/** The time limit for simulating recipes, because a pull request can add very slow recipes. */
 const followLimitMs = 60_000;
 
 /**
@@ -39,10 +39,10 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
 }
 
 /**
- * Turns a cluster into a guess if another layout has found the same folder.
+ * Marks a proposal as a guess and adds a question if another layout has found the same folder.
  *
- * An owner who moves to another layout often keeps the old files, and nothing in Git tells which ones are in use.
- * @returns undefined if its own list of nodes can't be read, so that old files can't block the other layout
+ * Users who switch layouts often keep the old files, and nothing in Git shows which files are in use.
+ * @returns undefined if the contested proposal's nodes can't be read, so that old files can't block the other layout
  */
 async function askIfContested(proposal: Proposal, others: readonly Proposal[], { files }: RenderContext) {
   const rivals = others.filter(({ folder }) => folder === proposal.folder);
@@ -58,7 +58,7 @@ async function askIfContested(proposal: Proposal, others: readonly Proposal[], {
   };
 }
 
-/** Names the file that a cluster's configs start from. */
+/** Returns a proposal's main file, such as topf.yaml. */
 function sourceOf({ config }: Proposal): string {
   return layouts.map(({ setting }) => config[setting] ?? "").join("");
 }
@@ -70,7 +70,7 @@ function withUniqueNames(proposals: readonly Proposal[]): readonly Proposal[] {
   });
 }
 
-/** Reads settings that aren't written yet. */
+/** Reads the clusters from proposed settings that haven't been written to a file yet. */
 export async function readProposed(text: string, files: RepositoryFiles) {
   return (await readSettings(withSettings(text, files))).clusters;
 }
@@ -82,7 +82,10 @@ export function withSettings(text: string, files: RepositoryFiles): RepositoryFi
   return { ...files, read };
 }
 
-/** Leaves out what the nodes' files already say, so that it can't get out of date. It asks for the other roles. */
+/**
+ * Removes the roles, addresses and nodes that can be read from the nodes' files, so that the settings can't become
+ * outdated. Adds a question for roles that can't be read.
+ */
 async function shortenNodes(proposal: Proposal, context: RenderContext): Promise<Proposal> {
   const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
   const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
@@ -117,13 +120,13 @@ function remarkOnNames(nodes: Proposal["nodes"], identified: readonly Identified
   return names.length === 0 ? [] : [remark];
 }
 
-/** Names the nodes whose files don't tell their role. With placeholders, no other setting can be missing. */
+/** Lists the nodes whose files have no role. With placeholders allowed, no other setting can be missing. */
 async function findWithoutRole(cluster: Cluster, context: RenderContext): Promise<readonly string[]> {
   const nodes = await identifyNodes(cluster, { ...context, allowsPlaceholders: true });
   return nodes.flatMap((node) => ("error" in node && node.error.code === "settings_invalid" ? node.name : []));
 }
 
-/** A role that the other nodes suggest stays, for an offline diff. The question keeps it from reaching the node. */
+/** Adds a question about the nodes' roles. A guessed role stays for offline diffs, but the question blocks applying it. */
 function askForRoles(proposal: Proposal, names: readonly string[]): Proposal {
   const question = `Cannot detect the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
   return { ...proposal, config: { ...proposal.config, todo: [question, ...(proposal.config.todo ?? [])] } };

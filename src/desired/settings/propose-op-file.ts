@@ -1,4 +1,4 @@
-/** `op run --env-file FILE` gives a program its secrets as variables. The file has only references, so Git can have it. */
+/** Detects the file for 1Password's `op run --env-file FILE`. It holds only references, so it can be committed. */
 
 import { posix } from "node:path";
 import { parseEnvFile } from "../config/parse-env-file.ts";
@@ -10,11 +10,11 @@ import type { Texts } from "../recipes/trace.ts";
 
 interface OpFile {
   readonly path: string;
-  /** The variables that it sets, of those that the cluster lacks. */
+  /** The cluster's missing variables that the file sets. */
   readonly names: readonly string[];
 }
 
-/** Takes the variables that a proposed cluster has no value for from a file of `op://` references, if there is one. */
+/** Adds a file of `op://` references to a proposal's `envFiles`, if such a file sets variables that have no value. */
 export function withOpFile(proposal: Proposal, texts: Texts): Proposal {
   const file = findOpFile(proposal, texts);
   if (file === undefined) return proposal;
@@ -36,7 +36,10 @@ export function withOpFile(proposal: Proposal, texts: Texts): Proposal {
   };
 }
 
-/** Takes the file that a Talos recipe passes to `op`, or else one in or above the cluster's folder. Of several, it takes none. */
+/**
+ * Finds the file that a Talos recipe passes to `op`, or else a file in or above the cluster's folder.
+ * Returns undefined if the choice is ambiguous.
+ */
 function findOpFile(proposal: Proposal, texts: Texts): OpFile | undefined {
   const lacking = listLacking(proposal);
   if (lacking.length === 0) return undefined;
@@ -71,7 +74,7 @@ function variablesOf({ variables }: Proposal["config"]): readonly [name: string,
   return Object.entries(variables ?? {});
 }
 
-/** The setting replaces talhelper's default files, so it has to name them too. */
+/** Lists the env files already in use. This includes talhelper's default files, because `envFiles` replaces them. */
 function listEnvFiles({ envFiles, talhelper }: Proposal["config"], texts: Texts): readonly string[] {
   if (Array.isArray(envFiles)) return envFiles;
   return typeof talhelper === "string" ? defaultPaths(talhelper, "talenv").filter((path) => texts.has(path)) : [];

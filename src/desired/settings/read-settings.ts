@@ -158,7 +158,7 @@ async function completeCluster(
     throw settingsError(source, { path: ["clusters", name, "nodes"], message: "must list at least one node" });
   }
   if (config.versions) checkListedNodes(source, name, nodes);
-  // Nodes that are discovered can go without a change to this file. That must not make the settings unreadable.
+  // Only check listed nodes. A discovered node can disappear at any time, which must not invalidate the settings.
   if (raw.nodes !== undefined) checkOptionalWorkers(source, name, raw.operations, nodes);
 
   const patched = nodes.find(({ patches }) => patches !== undefined);
@@ -214,7 +214,7 @@ function checkOptionalWorkers(
   }
 }
 
-/** Without configs, no file can tell a node's role or address. */
+/** Requires a role and an address for each node. A cluster without configs has no files to read them from. */
 function checkListedNodes(source: SettingsDocument, cluster: string, nodes: readonly NodeEntry[]): void {
   for (const node of nodes) {
     const missing = (["role", "address"] as const).find((key) => node[key] === undefined);
@@ -304,7 +304,7 @@ async function findNodes(
   files: RepositoryFiles,
   options: ReadSettingsOptions,
 ): Promise<readonly NodeEntry[]> {
-  // `init` asks for the nodes that it can't read.
+  // If `init` couldn't find the nodes, it left a question in `config.todo`, which is reported later.
   if (config.versions && config.todo?.length) return [];
 
   const place = ["clusters", cluster, "config", "patches"];
@@ -392,7 +392,7 @@ function requireValidJobs(source: SettingsDocument, cluster: string, jobs: reado
   throw settingsError(source, { path, message: "can only be used with when: check", atKey: true });
 }
 
-/** The manifest is validated only where it is used, so that a broken one doesn't block every command. */
+/** Reads a Job's manifest. Validation happens on use, so that a broken manifest doesn't block every command. */
 async function readJob(
   { file, when, timeout = "", guards }: RawJob,
   files: RepositoryFiles,

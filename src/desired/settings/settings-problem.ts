@@ -21,9 +21,9 @@ interface SettingsProblem extends Problem {
   readonly atKey?: boolean;
 }
 
-/** Reports the first problem, with its line and column. */
+/** Converts the schema's issues into an error about the first problem, with its line and column. */
 export function settingsProblem(source: SettingsDocument, issues: readonly Issue[]): UserError {
-  // A misspelt key explains why the right one is missing.
+  // Report unknown keys first, because a misspelled key explains why the correct key is missing.
   const rank = ({ code }: Issue) => (code === "unrecognized_keys" ? 0 : 1);
   const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue) => describe(source, issue));
   const [first, ...others] = problems;

@@ -8,12 +8,12 @@ import { parseSopsFile, scalarBelow, withReferences } from "./sops-file.ts";
 
 export interface ReferenceBase {
   readonly files: RepositoryFiles;
-  /** Paths in references start here. If no file is there, they start at the repository root. */
+  /** The folder that paths in references are relative to. If the file isn't there, the repository root is tried. */
   readonly folder: string;
 }
 
 interface Reading extends ReferenceBase {
-  /** The first document of each file that was parsed, with references as its values. */
+  /** Caches the first document of each SOPS file by path, with references in place of encrypted values. */
   readonly sopsFiles: Map<string, ConfigNode | undefined>;
 }
 
@@ -78,8 +78,9 @@ async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase)
 }
 
 /**
- * Finds the target of a `ref+sops://`, as if the value were encrypted in place. So it has its type and version, and a
- * wrong path is found without the key.
+ * Finds the value that a `ref+sops://` points to, and returns a reference with that value's type and version.
+ *
+ * Nothing is decrypted, so a wrong path is detected even without the key.
  */
 async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: Reading) {
   const [, name, pointer = ""] = /^ref\+sops:\/\/([\w./-]+)(?:\?format=\w+)?(?:#\/?(.*))?$/.exec(text) ?? [];

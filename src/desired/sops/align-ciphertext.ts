@@ -3,10 +3,10 @@ import { formatPath, mapScalars, type ScalarNode } from "../../talos/tree/config
 import { parseEncrypted, parseSopsFile } from "./sops-file.ts";
 
 /**
- * Gives the old text of a re-encrypted file the new ciphertexts, so that a diff shows only what is known to differ.
+ * Returns the old text of a re-encrypted file with the new ciphertexts, so that a diff shows only definite changes.
  *
- * An edit with SOPS keeps the ciphertext of the other values, so a file that keeps none was encrypted again.
- * SOPS doesn't hide lengths, so a value with another length has really changed, and keeps its old ciphertext.
+ * `sops edit` keeps the ciphertext of unchanged values, so a file in which every ciphertext differs was re-encrypted.
+ * SOPS doesn't hide lengths, so a value whose length differs has really changed, and keeps its old ciphertext.
  * @returns undefined if the file wasn't re-encrypted
  */
 export function alignCiphertext(file: string, old: string, now: string): string | undefined {

@@ -1,4 +1,4 @@
-/** A SOPS file and age keys come in. Its documents go out, after the MAC is verified. */
+/** Decrypts SOPS files with age keys. See sops-file.ts for the format. */
 import { createDecipheriv, createHash } from "node:crypto";
 import { armor, Decrypter } from "age-encryption";
 import { UserError } from "../../shared/errors.ts";
@@ -14,7 +14,7 @@ import {
 import { goScalar } from "../../talos/tree/go-scalar.ts";
 import { type EncryptedValue, parseEncrypted, type SopsFile } from "./sops-file.ts";
 
-/** Starts the MAC of a file with `mac_only_encrypted`. */
+/** The bytes, in hex, that the MAC's input starts with if the file has `mac_only_encrypted`. */
 const onlyEncryptedPrefix = "8a3fd2ad54ce66527b1034f3d147be0b0b975b3bf44f72c6fdadec8176f27d69";
 const restoreHint = "Restore the file from Git, and change it only with sops edit.";
 
@@ -47,6 +47,7 @@ export async function decryptSops(source: SopsFile, keys: string): Promise<reado
   throw failed(source, "its MAC doesn't match its content", restoreHint);
 }
 
+/** Decrypts the file's AES data key by trying each age key on each recipient's entry. */
 async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> {
   const entries = nodeAt(source.metadata, "age");
   const sealed = entries ? [...childrenOf(entries)].flatMap(([, entry]) => scalarAt(entry, "enc")?.text ?? []) : [];
@@ -61,7 +62,7 @@ async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> 
 
   for (const text of sealed) {
     for (const identity of identities) {
-      // The library's errors may quote the key.
+      // Discard the library's errors, because they may quote the key.
       const key = await unseal(text, identity).catch(() => undefined);
       if (key !== undefined) return key;
     }
@@ -83,7 +84,7 @@ async function unseal(text: string, identity: string): Promise<Uint8Array> {
 /**
  * Checks whether the file's `unencrypted_suffix` requires a value to be encrypted.
  *
- * Rules with a regular expression aren't evaluated: a pull request could write one that never ends.
+ * Rules with a regular expression aren't evaluated, because a pull request could supply a pattern that hangs.
  */
 function needsEncryption({ metadata }: SopsFile, { value }: ScalarNode, names: readonly string[]): boolean {
   const suffix = scalarAt(metadata, "unencrypted_suffix")?.text;
@@ -97,6 +98,7 @@ function macText(node: ScalarNode): string {
   return String(value ?? "");
 }
 
+/** Decrypts a value, with `place` as additional authenticated data. Returns undefined if authentication fails. */
 function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, place: string): Buffer | undefined {
   try {
     const cipher = createDecipheriv("aes-256-gcm", key, iv, { authTagLength: 16 });
@@ -110,7 +112,7 @@ function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, place: stri
 /**
  * Converts decrypted text to the type that SOPS recorded.
  *
- * Nothing authenticates the type. So it must not change a text that doesn't have that type.
+ * The type isn't authenticated, so a forged type must not be able to change the text.
  */
 function typed(text: string, type: string): Pick<ScalarNode, "value" | "text" | "quoted"> {
   if (type === "bool" && /^(True|False)$/.test(text))

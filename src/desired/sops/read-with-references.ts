@@ -18,7 +18,7 @@ export function readWithReferences(file: string, base: ReferenceBase, hint?: str
   return once(results, JSON.stringify([file, base.folder, hint]), () => readAnew(file, base, hint));
 }
 
-/** The nodes share a file's trees, or its error. */
+/** Caches each file's documents or error, so that all nodes share them. */
 const resultsByRevision = new WeakMap<RepositoryFiles, Map<string, Promise<readonly ConfigNode[]>>>();
 
 async function readAnew(file: string, base: ReferenceBase, hint?: string): Promise<readonly ConfigNode[]> {
@@ -38,9 +38,9 @@ export async function readRequired(
 }
 
 /**
- * Recovers an encrypted `apiVersion`, `version`, `kind` or `$patch` without the key.
+ * Recovers an encrypted `apiVersion`, `version`, `kind` or `$patch` without the key, because merging needs them.
  *
- * Merging needs these values. Each can be only one word of its length, which SOPS doesn't hide.
+ * SOPS doesn't hide lengths, so the value is known if only one valid word has that length. Otherwise, throws.
  */
 function recoverStructure(root: ConfigNode): ConfigNode {
   if (root.kind !== "map") return root;
@@ -61,6 +61,7 @@ function recoverStructure(root: ConfigNode): ConfigNode {
   });
 }
 
+/** Lists the possible values of a top-level key. For `kind`, these are the kinds that have all the document's keys. */
 function wordsFor(key: string, root: MapNode): readonly string[] | undefined {
   if (key === "apiVersion" || key === "version") return ["v1alpha1"];
   if (key !== "kind") return undefined;

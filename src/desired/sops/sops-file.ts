@@ -1,4 +1,4 @@
-/** What a SOPS file tells without a key. The format: https://getsops.io/docs/#encryption-protocol */
+/** Reads a SOPS file without decrypting it. The format: https://getsops.io/docs/#encryption-protocol */
 import { createHash } from "node:crypto";
 import {
   type ConfigNode,
@@ -12,9 +12,9 @@ import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 
 export interface SopsFile {
   readonly file: string;
-  /** Without the metadata and encrypted comments. */
+  /** The file's documents, without the SOPS metadata and encrypted comments. */
   readonly documents: readonly ConfigNode[];
-  /** Undefined for a plain file. */
+  /** The `sops` section. Undefined for an unencrypted file. */
   readonly metadata: ConfigNode | undefined;
 }
 
@@ -31,7 +31,7 @@ export function parseSopsFile(text: string, file: string): SopsFile {
 }
 
 export interface EncryptedValue {
-  /** As long as the value itself. */
+  /** The ciphertext, which has the same length as the plaintext. */
   readonly data: Buffer;
   readonly iv: Buffer;
   readonly tag: Buffer;

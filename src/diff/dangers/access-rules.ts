@@ -1,4 +1,4 @@
-/** The changes that let someone else into a node or the cluster. `secret-rules.ts` has those that give away a secret. */
+/** Rules for changes that grant access to a node or the cluster. For exposed secrets, see secret-rules.ts. */
 import { posix } from "node:path";
 import { effectiveSettings } from "../../talos/forms/effective-config.ts";
 import { opensToAnonymous } from "../../talos/forms/kubernetes-forms.ts";
@@ -20,7 +20,7 @@ import { type ImageRule, installerPlace } from "./image-rules.ts";
 import { type HostOf, hostOfImage, hostOfUrl, maskedText, officialHosts } from "./read-host.ts";
 import { textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
-/** The second place is that of a schematic's file, which is compared as it is written. */
+/** The places of kernel arguments in a machine config and in a schematic file, which is compared as written. */
 const kernelArguments = ["machine.install.extraKernelArgs.*", "customization.extraKernelArgs.*"];
 const remoteArgument =
   /(?:^|[\s"'])(?!talos\.config=none(?!\S))((?:siderolink\.|talos\.config)[\w.-]*|ds=nocloud\S*;s)=?(\S*)/;
@@ -52,7 +52,7 @@ export const installerHostRule: ConfigRule & ImageRule = {
   },
 };
 
-/** Both a config and an upgrade can make these changes. For an upgrade, they return what to show. */
+/** The access rules that apply to both config changes and upgrades. `findInUpgrade` returns the subject to show. */
 export const imageAccessRules: readonly (ConfigRule & ImageRule)[] = [
   installerHostRule,
   {
@@ -99,7 +99,7 @@ export const accessRules: readonly ConfigRule[] = [
     find: newHosts(hostOfUrl, at("machine.registries.mirrors.*.endpoints.*", "RegistryMirrorConfig:endpoints.*.url")),
   },
   {
-    // A known host proves nothing: GitHub serves the commit of any fork under the parent's name.
+    // Report known hosts too, because GitHub serves the commits of any fork under the parent repository's name.
     change: "A new or changed manifest URL",
     reason: "Talos applies the manifest with admin privileges.",
     find: showing(
@@ -176,6 +176,7 @@ export const accessRules: readonly ConfigRule[] = [
   },
 ];
 
+/** Wraps `find` so that each value gets a `subject` to display, computed by `show`. */
 function showing(find: ConfigRule["find"], show: (node: ConfigNode | undefined) => string): ConfigRule["find"] {
   return (pair) => find(pair).map((value) => ({ ...value, subject: show(value.node) }));
 }
@@ -192,7 +193,7 @@ function showing(find: ConfigRule["find"], show: (node: ConfigNode | undefined) 
 function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   const writtenHost = ({ node }: WatchedValue) => hostOf(maskedText(node));
   const toHost = (value: WatchedValue) => {
-    // Parsing a secret before an `@` would tell whether it has a slash.
+    // Don't parse a secret that precedes an `@`, because the result would reveal whether it contains a slash.
     const isResolved = value.node?.kind === "scalar" && value.node.value instanceof Secret;
     const host = writtenHost(value);
     return { ...value, text: isResolved && !host.includes("@") ? hostOf(value.text) : host };
@@ -212,7 +213,7 @@ function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
 }
 
 function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
-  // One item can hold several arguments. The rest of a value can hold a token, or a whole config.
+  // One item can hold several arguments. Show only their hosts, because a value can contain a token or a config.
   const show = (text: string) =>
     [...text.matchAll(new RegExp(pattern, "g"))]
       .map(([, name = "", value = ""]) => (/inline|early|auth/.test(name) ? name : `${name}=${hostOfUrl(value)}`))
@@ -227,7 +228,10 @@ function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | 
   };
 }
 
-/** A worker's newer document accepts the cluster's own CA, which the root document has in another field. */
+/**
+ * Reads all trusted Kubernetes CAs. Issuing CAs are included, because the cluster's own CA moves from `cluster.ca.crt`
+ * to `acceptedCAs` when a worker switches to the newer document.
+ */
 function kubernetesRoots(config: MachineConfig): readonly WatchedValue[] {
   const issuers = ["KubeAPIServerCAConfig", "KubeAggregatorCAConfig"].flatMap((kind) => [
     `${kind}:acceptedCAs.*`,
@@ -258,7 +262,10 @@ function uncheckedRegistries(config: MachineConfig): readonly WatchedValue[] {
   ];
 }
 
-/** The flag counts as it is written, because a single file doesn't show which form the API server has. */
+/**
+ * Reads the settings that allow anonymous requests to the API server.
+ * The flag is taken as written, because a single file doesn't show which form configures the API server.
+ */
 function anonymousLogins(config: MachineConfig): readonly WatchedValue[] {
   const flags = valuesAt(config, apiServerFlag("anonymous-auth")).filter(({ text }) => text !== "false");
   const documents = valuesAt(config, "KubeAuthenticationConfig:").filter(({ node }) => opensToAnonymous(node));
@@ -271,7 +278,10 @@ function talosApiAccess(list: string): Read {
     effectiveSettings(config, "KubeTalosAPIAccessConfig") ? valuesAt(config, `${section}.${list}.*`) : [];
 }
 
-/** Up to Talos 1.11, a whole config without the field has no RBAC either. */
+/**
+ * Returns a value if RBAC is disabled. Up to Talos 1.11, that includes a complete config that omits the field.
+ * See Talos v1.11.5, pkg/machinery/config/types/v1alpha1/v1alpha1_features.go.
+ */
 function rbacTurnedOff(config: MachineConfig): readonly WatchedValue[] {
   const place = "machine.features.rbac";
   const values = valuesAt(config, place);

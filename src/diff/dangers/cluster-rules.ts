@@ -225,7 +225,10 @@ function issuers(config: MachineConfig): readonly WatchedValue[] {
   return firstOrEndpoint(config, listItems(config, apiServerFlag("service-account-issuer")), inFields);
 }
 
-/** The default is the document's issuer, but not the flag's. Source: `APIAudiences` in Talos' `service_account.go`. */
+/**
+ * Reads the token audiences that the API server accepts. The default is the document's issuer, never the flag's.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/k8s/service_account.go.
+ */
 function audiences(config: MachineConfig): readonly WatchedValue[] {
   const inField = valuesAt(config, "KubeServiceAccountConfig:accepted.audiences.*");
   return firstOrEndpoint(
@@ -248,7 +251,7 @@ function findLostAudiences(pair: ConfigPair): readonly WatchedValue[] {
   return gone.length === audiences(pair.live).length ? gone : gone.filter(({ text }) => text === theEndpoint);
 }
 
-/** The endpoint has its own rule. So it is read as these words, which stay when its URL changes. */
+/** A placeholder for the endpoint's URL, so that changing the URL only triggers the endpoint's own rule. */
 const theEndpoint = "the endpoint";
 
 /** Returns the first of these lists that has values, or else Talos' default. */
@@ -260,7 +263,7 @@ function firstOrEndpoint(config: MachineConfig, ...lists: readonly (readonly Fou
   return values.map((value) => (isEndpoint(value) ? { ...value, text: theEndpoint } : value));
 }
 
-/** Compares two values of one config. If a pull request wrote either, it may be a guess, so no secret is read. */
+/** Checks whether two values are equal. Always false if a pull request could use the result to guess a secret. */
 function isKnownEqual(a: FoundValue, b: FoundValue): boolean {
   const scalars = [a, b].flatMap(({ node }) => scalarsOf(node));
   const mayTestGuess =
@@ -268,7 +271,7 @@ function isKnownEqual(a: FoundValue, b: FoundValue): boolean {
   return !mayTestGuess && a.text === b.text;
 }
 
-/** Reads the node's role, in one spelling. */
+/** Reads the node's role, normalized to `controlplane` or `worker`. */
 export function role(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, "machine.type").map((type) => {
     return { ...type, text: ["controlplane", "init"].includes(type.text) ? "controlplane" : "worker" };
@@ -278,9 +281,9 @@ export function role(config: MachineConfig): readonly WatchedValue[] {
 const generatedHostname = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/;
 
 /**
- * Finds a hostname that may depend on DHCP. A single file can't show that, because another file may set the name.
+ * Returns a value if the node may lose a hostname from DHCP. Skips single files, as another file may set the name.
  *
- * A name that looks generated counts too, because a DHCP server can assign one such as `talos-wrk-001`.
+ * A name that looks generated counts too, because a DHCP server can assign names such as `talos-wrk-001`.
  */
 function findLostDhcpName(pair: ConfigPair): readonly WatchedValue[] {
   const isConfigured = [pair.live, pair.desired].flatMap(at("machine.network.hostname")).length > 0;
@@ -289,7 +292,7 @@ function findLostDhcpName(pair: ConfigPair): readonly WatchedValue[] {
   return losesDhcpHostname(pair) ? [{ text: "", place: "the config sets no hostname" }] : [];
 }
 
-/** Finds a change of the hostname. Writing down the name that a node got from DHCP changes nothing. */
+/** Finds a hostname change. Explicitly setting the name that a node already has from DHCP isn't a change. */
 function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedValue[] {
   const read = at("machine.network.hostname");
   const [before] = read(live);
@@ -318,7 +321,13 @@ function flannel(config: MachineConfig): readonly WatchedValue[] {
   return withDefault("flannel", "cluster.network.cni.name")(config).filter(({ text }) => text === "flannel");
 }
 
-/** Talos adds both by itself, unless the API server has its own document. Without any authorizer, that doesn't start. */
+/**
+ * Lists which of the Node and RBAC authorizers are in effect.
+ *
+ * Talos adds both automatically, unless the API server has its own document. A config with that document and no
+ * authorizer counts as having both, because its API server doesn't start at all.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane.go.
+ */
 function builtInAuthorizers(config: MachineConfig): readonly WatchedValue[] {
   const listed = valuesAt(config, "KubeAuthorizerConfig:type");
   const isExplicit = listed.length > 0 && valuesAt(config, "KubeAPIServerConfig:").length > 0;
@@ -326,7 +335,7 @@ function builtInAuthorizers(config: MachineConfig): readonly WatchedValue[] {
   return kept.map((text) => ({ text, place: `the ${text} authorizer` }));
 }
 
-/** Returns a value if the scheduler takes the pods that name no scheduler. A profile without a name does. */
+/** Returns a value if the scheduler has the default profile. An unnamed profile counts as the default. */
 function defaultProfile(config: MachineConfig): readonly WatchedValue[] {
   const profiles = valuesAt(config, "cluster.scheduler.config.profiles.*");
   const text = "default-scheduler";
@@ -335,7 +344,7 @@ function defaultProfile(config: MachineConfig): readonly WatchedValue[] {
   return hasDefault ? [{ text, place: `the profile ${text}` }] : [];
 }
 
-/** A cloud controller manager or the network plugin often takes these over. */
+/** Controllers that are commonly disabled because a cloud controller manager or network plugin replaces them. */
 const replaceableControllers = /^-(cloud-node-lifecycle|node-?ipam|(node-)?route|service|service-lb)(-controller)?$/;
 
 function disabledControllers(config: MachineConfig): readonly WatchedValue[] {
@@ -343,7 +352,7 @@ function disabledControllers(config: MachineConfig): readonly WatchedValue[] {
   return names.filter(({ text }) => text.startsWith("-") && !replaceableControllers.test(text));
 }
 
-/** Reads the items of a flag, which has them in a list or with commas. */
+/** Reads the items of a flag, whose value is either a list or comma-separated text. */
 function listItems(config: MachineConfig, place: string): readonly FoundValue[] {
   const values = valuesAt(config, place);
   return values.flatMap((value) => value.text.split(",").map((text) => ({ ...value, text: text.trim() })));
@@ -382,7 +391,10 @@ function etcdVersion(config: MachineConfig): string | undefined {
   return version === "unknown" ? undefined : version;
 }
 
-/** A document's text omits an empty list. But an empty list drops all packets, unlike a missing one. */
+/**
+ * Reads the ingress filters of links, and whether each filter has an address list.
+ * A document's `text` omits empty lists, but an empty list drops all packets and a missing list doesn't.
+ */
 function ingressFilters(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, "NetworkLinkIngressConfig:").map((filter) => {
     const hasList = nodeAt(filter.node, "destinationAddresses")?.kind === "list";

@@ -1,4 +1,4 @@
-/** The functions that the rules for configs are written in. */
+/** Building blocks for config rules. For example, `lost(at("cluster.id"))` finds a removed or replaced cluster ID. */
 
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Role } from "../../talos/role.ts";
@@ -9,31 +9,32 @@ import type { DangerRule } from "./danger.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
 export interface ConfigPair extends Pick<DesiredNode, "keys" | "trusted">, Pick<LiveNode, "etcdAddresses"> {
-  /** Undefined for a single file. */
+  /** The node's role. Undefined when a single file is compared instead of a complete config. */
   readonly role?: Role;
   readonly live: MachineConfig;
   readonly desired: MachineConfig;
-  /** What the node calls itself. Offline, its name in the repository. */
+  /** The node's live hostname. In an offline diff, the node's name in the repository. */
   readonly hostname: string;
   /** The address at which we reach the node, if it is known. */
   readonly address?: string;
 }
 
 export interface ConfigRule extends DangerRule {
-  /** Workers ignore these fields. */
+  /** Skips the rule for workers, which ignore the rule's fields. */
   readonly isControlPlaneOnly?: true;
   /** Returns the values that make the change dangerous. */
   readonly find: (pair: ConfigPair) => readonly WatchedValue[];
 }
 
+/** Extracts the values that a rule watches from one config. */
 export type Read = (config: MachineConfig) => readonly WatchedValue[];
 
-/** Reads the values at these places, which are written as for `valuesAt`. */
+/** Returns a reader for the values at the given places. See `valuesAt` for the syntax. */
 export function at(...places: readonly string[]): Read {
   return (config) => valuesAt(config, ...places);
 }
 
-/** Reads Talos' default if none of the places has a value. */
+/** Like `at`, but falls back to `text` (Talos' default) if none of the places has a value. */
 export function withDefault(text: string, place: string, ...others: readonly string[]): Read {
   return (config) => {
     const values = valuesAt(config, place, ...others);
@@ -51,7 +52,7 @@ export function added(...reads: readonly Read[]): ConfigRule["find"] {
   return ({ live, desired }) => reads.flatMap((read) => compareValues(read(live), read(desired)).onlyDesired);
 }
 
-/** Finds live values that are removed or replaced. They get the line of their replacement. */
+/** Finds live values that are removed or replaced. Each result has the origin of its replacement, if any. */
 export function lost(...reads: readonly Read[]): ConfigRule["find"] {
   return ({ live, desired }) =>
     reads.flatMap((read) => {
@@ -67,7 +68,7 @@ export function changed(...reads: readonly Read[]): ConfigRule["find"] {
   return (pair) => [...added(...reads)(pair), ...lost(...reads)(pair)];
 }
 
-/** Lists the values that only one side has. A value from a pull request is compared only with one that it replaces. */
+/** Lists the values that only one side has. See limit-guesses.ts for how a pull request's values are matched. */
 export function compareValues(live: readonly WatchedValue[], desired: readonly WatchedValue[]) {
   const keyOf = ({ scope, text }: WatchedValue) => `${scope}\n${text}`;
   const matches = matchItems(desired, live, {
@@ -88,14 +89,14 @@ function inScopesOf(others: readonly WatchedValue[], values: readonly WatchedVal
   return values.filter(({ scope }) => scopes.has(scope));
 }
 
-/** Names the place of a flag of the API server. */
+/** Returns the place of an API server flag. */
 export const apiServerFlag = (name: string) => `cluster.apiServer.extraArgs.${name}`;
 
-/** Names the place of a flag of the controller manager. */
+/** Returns the place of a controller manager flag. */
 export const controllerFlag = (name: string) => `cluster.controllerManager.extraArgs.${name}`;
 
-/** Names the place of a flag of the kubelet. */
+/** Returns the place of a kubelet flag. */
 export const kubeletFlag = (name: string) => `machine.kubelet.extraArgs.${name}`;
 
-/** Names the place of a field in the kubelet's own config file. */
+/** Returns the place of a field in the kubelet's own config file. */
 export const kubeletSetting = (name: string) => `machine.kubelet.extraConfig.${name}`;

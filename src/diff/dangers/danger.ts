@@ -1,4 +1,4 @@
-/** A danger is a change that Talos accepts, but whose harm a health check sees too late, or a revert can't undo. */
+/** A danger is a valid change whose damage health checks would detect too late, or a rollback couldn't undo. */
 
 import type { ConsentName } from "../../shared/consents.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -6,20 +6,23 @@ import type { Origin } from "../../talos/tree/config-node.ts";
 
 /** A row of the table in docs/reference/consents.md. */
 export interface DangerRule {
-  /** Only a rule for access can have none. Its change is shown first, and a merge can approve it. */
+  /**
+   * The required `--allow` value. Only access rules may omit it: their changes are shown first, and a merge can approve
+   * them.
+   */
   readonly consent?: ConsentName;
-  /** What happens, as a sentence without a full stop. */
+  /** Describes the change, as a sentence without a final period. */
   readonly change: string;
   readonly reason: string;
-  /** A worker that keeps the old value can lose its way into the cluster. */
+  /** A worker that keeps the old value can lose its connection to the cluster. */
   readonly strandsWorkers?: true;
-  /** What the change waits for, if `reason` says that. An offline diff then has no second note about the wait. */
+  /** The event that activates the change. Set if `reason` mentions the delay, so an offline diff doesn't repeat it. */
   readonly waitsFor?: "first-install" | "new-volume";
 }
 
 export interface Danger {
   readonly rule: DangerRule;
-  /** Such as `cluster.ca.crt`. Never a value from a config, which may be a secret. */
+  /** The affected field, such as `cluster.ca.crt`. Never a config value, which could be a secret. */
   readonly place: string;
   readonly origin?: Origin;
 }
@@ -31,13 +34,13 @@ export function describeDanger(danger: Danger): Note {
   return { ...explainDanger(danger), hint };
 }
 
-/** Turns a danger into a warning that names no command. */
+/** Turns a danger into a warning that doesn't mention `--allow`. */
 export function explainDanger({ rule, place, origin }: Danger): Note {
   const message = `${rule.change} (${place})`;
   return { code: "dangerous_change", severity: "warning", message, hint: rule.reason, location: origin };
 }
 
-/** Turns dangers into warnings that name no command. Many keys share one. */
+/** Applies `explainDanger` to each danger. More than `maxKeyWarnings` key changes are merged into one warning. */
 export function explainDangers(dangers: readonly Danger[]): readonly Note[] {
   const keys = dangers.filter(({ rule }) => rule.consent === "keys");
   if (keys.length <= maxKeyWarnings) return dangers.map(explainDanger);
@@ -46,7 +49,7 @@ export function explainDangers(dangers: readonly Danger[]): readonly Note[] {
 
 const maxKeyWarnings = 2;
 
-/** Many keys change at once if they move to another store, or are replaced. */
+/** Returns a single warning for many changed keys, as when all keys are replaced or move to another store. */
 function noteKeys([first]: readonly Danger[]): Note {
   return {
     code: "dangerous_change",

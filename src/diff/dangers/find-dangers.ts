@@ -1,4 +1,4 @@
-/** What a node has and what it will get come in. The changes that need consent or grant access go out. */
+/** Runs all rules on a node's current and desired state, to find the changes that need consent or grant access. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { DesiredNode, DesiredState } from "../../desired/config/desired-node.ts";
@@ -25,7 +25,7 @@ const configRules = [...keyRules, ...clusterRules, ...formRules, ...machineRules
 
 export const dangerRules: readonly DangerRule[] = [...configRules, ...imageRules, unreadableConfigRule];
 
-/** Offline, the base revision stands in for the node. */
+/** A node's current state. In an offline diff, the state comes from the base revision. */
 export interface CurrentNode extends Omit<ImagePair["live"], "schematic">, Pick<ConfigPair, "etcdAddresses"> {
   readonly hostname: string;
   readonly schematic?: string;
@@ -35,9 +35,9 @@ export interface NodeConfigChange
   extends Pick<ImagePair, "architectures" | "factory">,
     Pick<SchematicFacts, "schematicProblem">,
     Pick<DesiredNode, "keys" | "trusted"> {
-  /** Undefined if the config stays. */
+  /** The new config, or undefined if the config doesn't change. */
   readonly config: MachineConfig | undefined;
-  /** Undefined if no Talos is installed. */
+  /** The new installer image, or undefined if the change doesn't install Talos. */
   readonly image: string | undefined;
   /** The YAML of the image's schematic, if it is known. */
   readonly schematic: string | undefined;
@@ -100,13 +100,13 @@ export function findDesiredDangers(
   });
 }
 
-/** Finds the access that a new node grants, and that `peer`, one of the cluster's nodes, doesn't. */
+/** Finds the access that a new node grants in addition to what `peer`, an existing node, already grants. */
 export function findGrantsOfNew(desired: DesiredNode, peer: Pick<CurrentNode, "config" | "schematic">) {
   const current = { ...peer, hostname: "", version: "", platform: undefined };
   return findDesiredDangers(desired, current, { config: true, image: true }).grants;
 }
 
-/** Warns of what can break a machine's boot, where there is no earlier config to compare with. */
+/** Returns warnings about settings that can break the boot of a machine that has no previous config. */
 export function warnOfBootDangers({ node, config }: Pick<DesiredState, "node" | "config">): readonly Note[] {
   if (config === undefined) return [];
   return findConfigDangers(node.role, { live: { ...config, documents: [] }, desired: config, hostname: node.name })
@@ -126,7 +126,10 @@ export function findConfigDangers(role: Node["role"], configs: ConfigPair): read
     });
 }
 
-/** Gives each live document the id of its desired one, or no name. A danger shows the id, and a name may be a secret. */
+/**
+ * Returns the live config with each document's name taken from Git, or removed if Git doesn't have the document.
+ * Dangers display document ids, and a live name could be a secret.
+ */
 function withNamesFromGit({ live, desired }: ConfigPair): MachineConfig {
   const desiredIds = new Map([...pairDocuments(desired, live)].map(([{ id }, document]) => [document, id]));
   const documents = live.documents.map((document) => {

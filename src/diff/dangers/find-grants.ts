@@ -1,4 +1,4 @@
-/** What a node has and what it will get come in. The changes that grant access go out. */
+/** Finds grants: changes that give someone access to a node, the cluster or a secret. */
 
 import type { Note } from "../../shared/errors.ts";
 import { formatField } from "../../talos/references/check-references.ts";
@@ -9,7 +9,7 @@ import type { DangerRule } from "./danger.ts";
 import type { ImagePair } from "./image-rules.ts";
 import { secretRules } from "./secret-rules.ts";
 
-/** Those that need consent come first. */
+/** All rules for grants, starting with the rules that need consent. */
 export const grantRules = [...secretRules, ...accessRules].toSorted(
   (a, b) => Number(a.consent === undefined) - Number(b.consent === undefined),
 );
@@ -21,7 +21,7 @@ export interface Grant {
   readonly rule: DangerRule;
   /** The host or reference that gets the access. */
   readonly subject?: string;
-  /** Names the rule, the host or reference, and the place. It has only text from Git. */
+  /** Describes the rule, the subject and the place. Contains no text from the node. */
   readonly message: string;
   readonly origin?: Origin;
 }
@@ -52,14 +52,14 @@ function findInConfig(configs: ConfigPair): readonly Grant[] {
   );
 }
 
-/** Names a rule, and the host or reference that gets the access. */
+/** Formats a rule's description, followed by the host or reference that gets the access. */
 export function describeAccess({ change }: DangerRule, subject: string | undefined): string {
   return subject ? `${change}: ${quote(subject)}` : change;
 }
 
 const quote = (text: string) => `\`${text.replaceAll("`", "'")}\``;
 
-/** Turns a grant into a note that names no command. */
+/** Turns a grant into a note that doesn't mention `--allow`. */
 export function explainGrant({ rule, message, origin }: Grant): Note {
   const subject = rule === installerHostRule ? ({ kind: "foreign-installer" } as const) : undefined;
   return { code: grantCode, severity: "warning", message, location: origin, subject };

@@ -58,7 +58,10 @@ export function findRaisedBondMtu(live: Schematic | undefined, desired: Schemati
 const kernelArguments = "machine.install.extraKernelArgs.*";
 const isBond = (argument: string) => argument.startsWith("bond=");
 
-/** Compares two arguments of the form `bond=NAME:PORTS:OPTIONS:MTU`. Source: `network/cmdline.go` in Talos 1.14. */
+/**
+ * Checks whether a kernel argument of the form `bond=NAME:PORTS:OPTIONS:MTU` raises the MTU.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/cmdline.go.
+ */
 function raisesBondMtu(before = "", after = ""): boolean {
   const portsOf = (argument: string) => argument.split(":")[1];
   const bytesOf = (argument: string) => Number(argument.split(":")[3] || ethernet.bytes);
@@ -181,7 +184,10 @@ function flannelMtu(config: MachineConfig): Mtu | undefined {
   return document && (mtuAt(document.node, "backendMTU") ?? ethernet);
 }
 
-/** Reads an explicit MTU. Talos treats 0 as unset. */
+/**
+ * Reads an explicit MTU. Talos treats 0 as unset.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/link_spec.go.
+ */
 function mtuAt(settings: ConfigNode | undefined, key = "mtu"): Mtu | undefined {
   const node = scalarAt(settings, key);
   const text = textOf(node);

@@ -1,4 +1,4 @@
-/** The dangers that often come from a default, so that no line of a diff shows them. They read what Talos makes of a config. */
+/** Rules for dangers that often come from a default and don't appear in a diff. They compare effective settings. */
 
 import { findField } from "../../talos/fields/find-field.ts";
 import { effectiveSettings } from "../../talos/forms/effective-config.ts";
@@ -58,7 +58,10 @@ export const formRules: readonly ConfigRule[] = [
   },
 ];
 
-/** A single file has no role, and says nothing about defaults. A new role has other defaults, and its own rule. */
+/**
+ * Restricts `find` to complete configs whose role is unchanged.
+ * A single file (which has no role) doesn't determine the defaults, and a role change has its own rule.
+ */
 function inWholeConfig(find: ConfigRule["find"]): ConfigRule["find"] {
   return (pair) => (pair.role === undefined || lost(role)(pair).length > 0 ? [] : find(pair));
 }
@@ -68,7 +71,10 @@ function turnedOn(kind: string): Read {
     flagOf(effectiveSettings(config, kind), "enabled") === false ? [] : [{ text: "on", place: kind }];
 }
 
-/** An older Talos has defaults for the network. Only the documents show that a config is for 1.14. */
+/**
+ * Returns a value if the cluster network settings are removed from a config for Talos 1.14 or later.
+ * Such a config is recognized by its document kinds. Older versions have defaults for the network.
+ */
 function findLostNetwork({ live, desired }: ConfigPair): readonly WatchedValue[] {
   const place = "KubeNetworkConfig";
   const isLost = effectiveSettings(live, place) !== undefined && effectiveSettings(desired, place) === undefined;
@@ -76,6 +82,7 @@ function findLostNetwork({ live, desired }: ConfigPair): readonly WatchedValue[]
   return isLost && [...live.documents, ...desired.documents].some(isNewer) ? [{ text: "", place }] : [];
 }
 
+/** Returns a reader that yields a value if the node has the given label or taint. */
 function nodeMark(section: "labels" | "taints", key: string): Read {
   return (config) => {
     const marks = nodeAt(effectiveSettings(config, "KubeNodeConfig"), section);
@@ -83,7 +90,7 @@ function nodeMark(section: "labels" | "taints", key: string): Read {
   };
 }
 
-/** Reads the default level, and the weaker one that it includes. Without a config, Kubernetes enforces none. */
+/** Reads the enforced Pod Security level and any weaker level that it implies. By default, none is enforced. */
 function enforcedLevels(config: MachineConfig): readonly WatchedValue[] {
   const levels = ["baseline", "restricted"];
   return valuesAt(config, "cluster.apiServer.admissionControl.*", "KubeAdmissionControlConfig:")

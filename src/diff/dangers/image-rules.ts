@@ -14,7 +14,7 @@ import type { DangerRule } from "./danger.ts";
 import { findRaisedBondMtu, findRaisedMtus } from "./find-raised-mtus.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
-/** An upgrade of one node. What is undefined is unknown. */
+/** A node's running system and the image that it is upgraded to. Undefined fields are unknown. */
 export interface ImagePair {
   readonly live: {
     readonly version: string;
@@ -31,21 +31,21 @@ export interface ImagePair {
   readonly isUnreadable: boolean;
   /** The host of the Image Factory in the settings. */
   readonly factory?: string;
-  /** From the image's registry. */
+  /** The architectures that the registry lists for the image. */
   readonly architectures?: readonly string[];
   /** The fields of the Kubernetes components that have no image when the new Talos starts. */
   readonly unpinned: readonly string[];
 }
 
 export interface ImageRule extends DangerRule {
-  /** Returns what makes the upgrade dangerous. */
+  /** Returns a short text such as `amd64 → arm64` if the rule matches the upgrade, and otherwise undefined. */
   readonly findInUpgrade: (pair: ImagePair) => string | undefined;
 }
 
-/** Where a config names its installer, written as for `valuesAt`. */
+/** The place of the installer image, in the syntax of `valuesAt`. */
 export const installerPlace = "machine.install.image";
 
-/** Both a config and an upgrade can make these changes. */
+/** The rules that apply to both config changes and upgrades. */
 export const installerRules: readonly (ConfigRule & ImageRule)[] = [
   {
     consent: "network",
@@ -110,7 +110,7 @@ export const imageRules: readonly ImageRule[] = [
   },
 ];
 
-/** It needs the rules of the older Talos, so only a plan checks it. */
+/** A downgrade rule that is only checked during planning, because it needs the older Talos' validation rules. */
 export const unreadableConfigRule: DangerRule = {
   consent: "downgrade",
   change: "The older Talos can't read the node's config",

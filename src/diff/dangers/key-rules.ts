@@ -66,7 +66,10 @@ export const keyRules: readonly ConfigRule[] = [
   },
 ];
 
-/** Reads one value for each key, with the resources that it encrypts. Talos names the keys of the root document. */
+/**
+ * Reads each encryption key with its name and resources. Talos gives the root document's keys fixed names.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/apiserver.go.
+ */
 function encryptionKeys(config: MachineConfig): readonly WatchedValue[] {
   const inRoot = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) =>
     valuesAt(config, `cluster.${provider}EncryptionSecret`).map((secret) => {

@@ -21,7 +21,7 @@ export function listLinks(config: MachineConfig): Links {
   return new Map([...byKey].map(([key, entries]) => [key, mergeEntries(entries)]));
 }
 
-/** Identifies a link within one config. A name from a pull request never matches a secret, which it may be guessing. */
+/** Returns a link's key within a config. Names from a pull request never match secret names, to prevent guessing. */
 export const linkKey = (name: ConfigNode | undefined) => `${hasProposal(name)} ${textOf(name)}`;
 
 /** Lists the links that a link is built on: the ports of a bond or bridge, or the parent of a VLAN. */

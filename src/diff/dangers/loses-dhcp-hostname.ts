@@ -9,9 +9,10 @@ import { valuesAt } from "./watched-value.ts";
 
 /**
  * Checks whether a node stops requesting its hostname from DHCP, in any form of the config.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/operator_config.go.
  *
  * A config doesn't say which link supplies the hostname, so we assume that the node's main link does. A static address
- * on a storage link therefore doesn't count. Source: `network/operator_config.go` in Talos 1.14.
+ * on a storage link therefore doesn't count.
  */
 export function losesDhcpHostname({ live, desired, address }: ConfigPair): boolean {
   const [before, after] = [readDhcp(live, address), readDhcp(desired, address)];

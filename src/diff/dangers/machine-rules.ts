@@ -84,7 +84,7 @@ export const machineRules: readonly ConfigRule[] = [
 /** Identifies a document by its place, which is its kind and its name in Git. */
 const identify = ({ place, origin }: FoundValue): WatchedValue => ({ text: place, place, origin });
 
-/** These exist without a document too. */
+/** The volumes that exist even without a VolumeConfig. */
 const systemVolumes = ["STATE", "EPHEMERAL", "ETCD", "CRI", "KUBELET", "LOG"];
 
 function inSystemVolume(config: MachineConfig, name: string, path: string): readonly FoundValue[] {
@@ -122,7 +122,7 @@ function describeKeys(keys: readonly FoundValue[], volume: Omit<WatchedValue, "t
   });
 }
 
-/** By path, with the default. Sizes are missing, because Talos never shrinks a volume. */
+/** The fields of a volume's layout, with their defaults. Sizes are omitted, because Talos never shrinks a volume. */
 const layout = {
   volumeType: "partition",
   "filesystem.type": "xfs",
@@ -157,6 +157,7 @@ function summarize(parent: FoundValue, defaults: Readonly<Record<string, string>
  * Reads the disk of each system volume.
  *
  * Without `provisioning`, all system volumes but STATE and EPHEMERAL are folders.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/block/internal/volumes/volumeconfig/system_volumes.go.
  */
 function systemVolumeDisks(config: MachineConfig): readonly WatchedValue[] {
   return systemVolumes.map((name) => {
@@ -194,6 +195,7 @@ function installDisk(config: MachineConfig): readonly WatchedValue[] {
  * Finds the settings that wipe the install disk.
  *
  * The root document doesn't wipe by default, but an UnattendedInstallConfig does.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/runtime/unattended_install.go.
  */
 function installWipe(config: MachineConfig): readonly WatchedValue[] {
   const written = valuesAt(config, "machine.install.wipe");
@@ -204,7 +206,7 @@ function installWipe(config: MachineConfig): readonly WatchedValue[] {
   });
 }
 
-/** From the root file system of Talos 1.13 and 1.14. */
+/** Files that exist in the root file system of Talos 1.13 and 1.14. */
 const shippedFiles = [
   "/etc/containerd/config.toml",
   "/etc/cri/conf.d/00-base.part",
@@ -218,13 +220,14 @@ const shippedFiles = [
   "/etc/ssl/certs/ca-certificates.crt",
 ];
 
+/** Finds new `machine.files` entries that overwrite or append to a file that isn't known to exist. */
 function findMissingFiles({ live, desired }: ConfigPair): readonly WatchedValue[] {
   const existing = new Set(shippedFiles);
   const livePaths = new Set(valuesAt(live, "machine.files.*.path").map(({ text }) => text));
 
   const missing: WatchedValue[] = [];
   for (const file of valuesAt(desired, "machine.files.*")) {
-    // Unresolved, or a pull request could guess a secret by comparing it with paths of its own.
+    // Use the unresolved path. Otherwise a pull request could guess a secret by comparing it with its own paths.
     const path = scalarAt(file.node, "path");
     const text = path?.text ?? "";
     // A live path may be a secret too, so a path that a pull request wrote isn't looked up.

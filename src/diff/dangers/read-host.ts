@@ -1,4 +1,4 @@
-/** Reads where an image or a URL points to. */
+/** Extracts the host from image references and URLs. */
 import { anyScheme, findReferences } from "../../talos/references/find-references.ts";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
 import { Secret, type SecretPiece } from "../../talos/tree/secret.ts";
@@ -11,7 +11,7 @@ const sharedHosts = [
   ...["gist.githubusercontent.com", "github.com", "gitlab.com", "raw.githubusercontent.com"],
 ];
 
-/** Talos itself gets its images from these. */
+/** The registries of Talos' default images. */
 export const officialHosts = ["factory.talos.dev", "gcr.io/etcd-development", "ghcr.io/siderolabs", "registry.k8s.io"];
 
 /** Returns the host of a URL or of `host:port`, such as `example.net:8443` or `github.com/cilium`. */

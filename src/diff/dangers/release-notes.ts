@@ -25,7 +25,7 @@ interface Upgrade extends ImagePair {
 
 interface ReleaseNote {
   readonly minor: number;
-  /** Follows "Talos 1.15". */
+  /** The rest of a sentence that starts with the release, such as "Talos 1.15". */
   readonly text: string;
   readonly concerns: (upgrade: Upgrade) => boolean;
 }
@@ -92,7 +92,7 @@ const releaseNotes: readonly ReleaseNote[] = [
   },
 ];
 
-/** Lists what concerns a node in each minor release that its upgrade reaches or passes. The notes quote no config. */
+/** Lists the notes that affect a node, for each minor release in its upgrade. The notes contain no config text. */
 export function findReleaseNotes(upgrade: Upgrade): readonly Note[] {
   const [from, to] = [upgrade.live.version, upgrade.image.tag ?? ""].map(parseTalosVersion);
   if (from === undefined || to === undefined) return [];
@@ -102,7 +102,7 @@ export function findReleaseNotes(upgrade: Upgrade): readonly Note[] {
     .map(({ minor, text }) => ({ code: releaseCode, severity: "warning", message: `Talos 1.${minor} ${text}` }));
 }
 
-/** If the new schematic is unknown, the node is expected to keep its extensions. */
+/** Returns a test for an extension after the upgrade. If the new schematic is unknown, it uses the live extensions. */
 function hasExtension(prefix: string): ReleaseNote["concerns"] {
   return ({ schematic, live }) => {
     const running = live.extensions?.map(({ name }) => `siderolabs/${name}`) ?? [];
@@ -111,12 +111,16 @@ function hasExtension(prefix: string): ReleaseNote["concerns"] {
   };
 }
 
-/** It reads a secret as its reference, so that no note depends on a secret's value. */
+/** Checks whether a value matches `pattern`. Secrets are read as references, so no note depends on their values. */
 function writes({ config }: Upgrade, pattern: RegExp, ...places: readonly string[]): boolean {
   return valuesAt(config, ...places).some(({ node }) => scalarsOf(node).some(({ text }) => pattern.test(text)));
 }
 
-/** Talos also tries DHCP on the links that a config doesn't name. That counts only if it names none. */
+/**
+ * Checks whether the node gets its search domains from DHCP.
+ * Talos also tries DHCP on unconfigured links, but that only counts here if no link is configured.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/operator_config.go.
+ */
 function takesSearchDomains({ config }: Upgrade): boolean {
   if (nodeAt(effectiveSettings(config, "ResolverConfig"), "searchDomains.domains") !== undefined) return false;
 

@@ -1,4 +1,4 @@
-/** The changes that give away a secret. */
+/** Rules for changes that can expose a secret. */
 import { posix } from "node:path";
 import { unescape as percentDecode } from "node:querystring";
 import type { ClusterKeys } from "../../desired/config/desired-node.ts";
@@ -14,10 +14,10 @@ import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";
 import { spellPlaces, valuesAt, type WatchedValue } from "./watched-value.ts";
 
-/** Every node has these. */
+/** The tokens that every node has. */
 const tokenPlaces = ["machine.token", "cluster.token", "cluster.secret"];
 
-/** Only control plane nodes need these. */
+/** The private keys that only control plane nodes need. */
 const keyPlaces = [
   ...["machine.ca.key", "cluster.ca.key", "cluster.etcd.ca.key", "cluster.aggregatorCA.key"],
   ...["cluster.serviceAccount.key", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret"],
@@ -27,7 +27,7 @@ const keyPlaces = [
   ),
 ];
 
-/** Where a config has the cluster's keys and tokens, written as for `valuesAt`. */
+/** The places of the cluster's keys and tokens, in the syntax of `valuesAt`. */
 export const clusterKeyPlaces = [...tokenPlaces, ...keyPlaces];
 
 const idPlaces = spellPlaces(["cluster.id"]);
@@ -105,7 +105,7 @@ function listUses(id: DocumentId, node: ConfigNode | undefined, path: ConfigPath
   );
 }
 
-/** Writes a place as `valuesAt` reads it. */
+/** Returns the place of a reference, in the syntax of `valuesAt`. */
 function placeOf({ id, path }: SecretUse): string {
   const steps = path.map((step) => (typeof step === "number" ? "*" : step)).join(".");
   return id.kind === undefined ? steps : `${id.kind}:${steps}`;
@@ -115,13 +115,16 @@ function toValue({ id, path, node, reference }: SecretUse): WatchedValue {
   return { text: "", place: "", at: { id, path }, origin: node.origin, subject: nameReference(reference) };
 }
 
-/** A pull request can choose the values of these stores, so comparing one with a key would confirm a guess. */
+/** Stores whose values a pull request controls. Comparing such a value with a key could confirm a guess. */
 const storeInGit = /^(ref\+)?(sops|echo|file):/;
 
-/** Shorter values could be in another secret by chance. */
+/** The shortest key to search for. A shorter key could occur in another secret by chance. */
 const minKeyLength = 16;
 
-/** Recognizes a key by its reference. Its value only tells that a store has two names for it, such as a title and an id. */
+/**
+ * Returns a test for whether a reference points to one of the cluster's keys or tokens.
+ * Values are compared too, because a store can have two names for one secret, such as a title and an id.
+ */
 function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => boolean {
   const references = [...collectKeys([live, desired]).references, ...(keys?.references ?? [])].map(secretPath);
   const encoded = (keys?.values ?? []).map((key) => key.reveal()).filter(({ length }) => length >= minKeyLength);
@@ -136,9 +139,9 @@ function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => 
 }
 
 /**
- * Spells a reference in one way, so that the path of a JSON secret is the start of the paths of its keys.
+ * Normalizes a reference to a path, so that the path of a JSON secret is a prefix of the paths of its keys.
  *
- * A SOPS file can be copied, but a value in it can be decrypted only under its own keys. So only those count.
+ * For SOPS, only the key path counts: a file can be copied, but a value only decrypts under its original key path.
  */
 function secretPath(reference: string): string {
   const [, scheme = "", path = ""] = /^(?:ref\+)?(.*?):\/\/(.*)/s.exec(nameReference(reference)) ?? [];
@@ -150,6 +153,7 @@ function secretPath(reference: string): string {
   return `${scheme}/${posix.join(...names.map((name) => name.replace(/\.json$/, "")))}/`;
 }
 
+/** Finds references that are used in a new place, except for cluster keys, certificates and the cluster ID. */
 function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
   const isKey = isClusterKey(pair);
   const isIdentity = (use: SecretUse) =>
@@ -162,7 +166,8 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
   const wasThere = (use: SecretUse) => {
     if (inBase.has(keyOf(use)) || kept.has(use.node.origin)) return true;
     if (use.replaces?.kind !== "scalar") return false;
-    // A node has no references. Searching its value would confirm a guess, so a pull request is judged by Git.
+    // A live config has no references, and searching its value could confirm a guess. For a pull request, check the
+    // trusted config from Git instead.
     return inTrusted
       ? inTrusted.has(keyOf(use))
       : use.node.value instanceof Secret && use.replaces.text.includes(use.text);
@@ -170,7 +175,12 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
   return uses.filter((use) => !wasThere(use)).map(toValue);
 }
 
-/** A node has no references, and searching its value would confirm a guess. So only Git tells that one is unchanged. */
+/**
+ * Finds new SOPS-encrypted values in manifests, files and pods.
+ *
+ * Only Git can show that such a value is unchanged. A live config has no references, and searching its values could
+ * confirm a guess.
+ */
 function findUnreadable(pair: ConfigPair): readonly WatchedValue[] {
   const isInRunning = ({ id, path }: SecretUse) => isInProgram(path.reduce(placeBelow, documentPlace(id)));
   const uses = listChanged(pair).filter((use) => use.reference.startsWith("ref+sops:") && isInRunning(use));
@@ -187,7 +197,7 @@ function placesIn({ documents }: MachineConfig): ReadonlySet<string> {
   return new Set(documents.flatMap(({ id, root }) => listUses(id, root, [])).map(keyOf));
 }
 
-/** An encrypted value keeps its key when it is edited, or its file is renamed. */
+/** Identifies a secret and its place. Editing an encrypted value or renaming its file doesn't change the result. */
 function keyOf(use: SecretUse): string {
   return JSON.stringify([nameReference(use.id.name ?? ""), placeOf(use), secretPath(use.reference)]);
 }

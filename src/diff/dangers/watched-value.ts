@@ -1,4 +1,4 @@
-/** Reads values from a config, so that they are equal in whichever document and spelling they are written. */
+/** Reads normalized values from a config, so that rules don't depend on a value's document or spelling. */
 
 import { once } from "../../shared/memoize.ts";
 import { canonicalSpelling, spellKey } from "../../talos/fields/canonical-spelling.ts";
@@ -16,18 +16,19 @@ import {
 import { type DocumentId, formatDocumentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 
+/** A value that a rule compares between the live and the desired config. */
 export interface WatchedValue {
-  /** May be a secret. Only compare it. */
+  /** The normalized value. It can be a secret, so compare it but never display it. */
   readonly text: string;
   readonly place: string;
-  /** Such as a volume. A value counts only if both configs have its scope. */
+  /** What the value belongs to, such as a volume. The value is ignored unless both configs have this scope. */
   readonly scope?: string;
   readonly origin?: Origin;
-  /** What the text was read from. */
+  /** The config node that `text` was read from. */
   readonly node?: ConfigNode;
-  /** The place with its keys and positions. Only that of a desired value may be shown. */
+  /** The exact location, with map keys and list indexes. Only safe to display for a desired value. */
   readonly at?: { readonly id: DocumentId; readonly path: ConfigPath };
-  /** The host, name or reference to show, as Git has it. */
+  /** The host, name or reference to display, as written in Git. */
   readonly subject?: string;
 }
 
@@ -56,14 +57,14 @@ export function valuesAt({ documents }: MachineConfig, ...places: readonly strin
   return found;
 }
 
-/** Adds the place that each field of the root document has in a document of its own. */
+/** Returns the places, plus the multi-document equivalent of each place in the root document. */
 export function spellPlaces(places: readonly string[]): readonly string[] {
   return places.flatMap((place) =>
     once(spellings, place, () => [place, placeInDocument(place)?.replace(".", ":") ?? []].flat()),
   );
 }
 
-/** The rules read their few hundred places again for each node. */
+/** Caches by place, because the rules read the same few hundred places for every node. */
 const spellings = new Map<string, readonly string[]>();
 const parsedPlaces = new Map<string, ReturnType<typeof parsePlace>>();
 
@@ -74,7 +75,7 @@ function parsePlace(place: string) {
 
 const splitPath = (path: string): readonly string[] => (path === "" ? [] : path.split("."));
 
-/** Finds the values at a path below `parent`. They keep its place. Empty text counts as absent. */
+/** Finds the non-empty values at a path below `parent`. The results inherit the parent's `place`. */
 export function valuesBelow(parent: Parent, path: string): readonly FoundValue[] {
   const found: FoundValue[] = [];
   collectValues(parent, splitPath(path), found);

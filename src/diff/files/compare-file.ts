@@ -27,7 +27,7 @@ export interface FileVersion {
   readonly kind: TalosFileKind | undefined;
 }
 
-/** At least one revision has the file. */
+/** Both revisions of a changed file. At least one of `head` and `base` is set. */
 export interface FileChange {
   readonly head?: FileVersion;
   readonly base?: FileVersion;
@@ -75,7 +75,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
   };
 }
 
-/** Checks whether only a file's path changes. Its new name can make it readable, but nothing in it is new. */
+/** Checks whether only a file's path changes. A rename can make a file parsable, but adds nothing to report. */
 export function isPureRename({ head, base }: FileChange): boolean {
   return head !== undefined && head.text === base?.text;
 }
@@ -103,7 +103,7 @@ export function versionsOf({ head, base }: FileChange): readonly VersionChange[]
   return head && base ? findVersionChanges(head.path, base.text, head.text) : [];
 }
 
-/** Reads one revision of a file. One that doesn't exist has no documents. */
+/** Parses one revision of a file. A missing file has no documents. */
 export function readWritten(version: FileVersion | undefined): WrittenFile {
   if (version === undefined) return absent;
 
@@ -115,7 +115,7 @@ export function readWritten(version: FileVersion | undefined): WrittenFile {
   return kind === "program" ? { ...absent, documents: undefined } : readTalosFile(path, text);
 }
 
-/** Rewrites lines like `NAME=value`. Returns undefined if the text has any other. */
+/** Converts `NAME=value` lines to YAML. Returns undefined if any other line isn't blank or a comment. */
 function variablesAsYaml(text: string): string | undefined {
   const lines = text.split("\n").map((line) => {
     const [, name, , value] = /^(?:export )?(\w+)=(["']?)([^"']*)\2$/.exec(line) ?? [];
@@ -143,7 +143,7 @@ function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, other
   return version.kind === "secrets" || (shouldBeEncrypted && !file.isEncrypted);
 }
 
-/** Pairs the documents by kind and name, in their order: a patch can have several with the same. */
+/** Compares documents by kind and name. Duplicates, which a patch can have, are paired in order. */
 export function compareDocuments(
   head: readonly ConfigDocument[],
   base: readonly ConfigDocument[],
@@ -199,7 +199,7 @@ function withoutComments(version: FileVersion | undefined): string {
   return lines.filter((line) => line !== "" && !/^#(?![%{])/.test(line)).join("\n");
 }
 
-/** `diffArrays` is quadratic in the number of edits. With more, all lines count as changed. */
+/** With more edits, all lines count as changed, because `diffArrays` is quadratic in the number of edits. */
 const maxEditLength = 2000;
 
 function countLines(head = "", base = ""): FileDiff["lines"] {

@@ -10,7 +10,7 @@ import { controllerCode } from "../../talos/validation/finding.ts";
 import { validateConfig } from "../../talos/validation/validate-config.ts";
 import { unconditionalYaml } from "./mask-template.ts";
 
-/** A patch is only a part of a config, so missing and conflicting values say nothing. */
+/** The errors that a patch alone proves. Missing or conflicting values can only be judged in a complete config. */
 const certainCodes = [
   "document_kind_unknown",
   "key_unknown",
@@ -20,20 +20,20 @@ const certainCodes = [
   controllerCode,
 ];
 
-/** What scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
+/** Placeholders that scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
 const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<[^<>]*>|__|[@%$]/;
 
-/** Blanks that are broken YAML until a script has filled them. */
+/** Placeholders that make the YAML invalid until a script replaces them. */
 const brokenBlank = /@\w+@|%\w+%|<%|^ *\$\w+$/m;
 
-/** Returns the mistakes that the head has and the base hasn't. Nothing is new in a file that was broken already. */
+/** Returns the errors that the head introduces. Returns none if the base already had a syntax error. */
 export async function findNewFileErrors(file: string, head: string, base = ""): Promise<readonly Note[]> {
   if (findSyntaxError(file, base) !== undefined) return [];
 
   const syntaxError = findSyntaxError(file, head);
   if (syntaxError !== undefined) return brokenBlank.test(head) ? [] : [syntaxError];
 
-  // An item that is inserted above a mistake changes its position.
+  // Ignore list indexes, which shift when an item is inserted above an existing error.
   const keyOf = ({ message }: Note) => message.replace(/\[\d+\]/g, "[]");
   const known = new Set((await validatePatch(file, base)).map(keyOf));
   return (await validatePatch(file, head)).filter((note) => !known.has(keyOf(note)));
@@ -44,7 +44,7 @@ export function isBrokenAt(line: number, file: string, template: string): boolea
   return !brokenBlank.test(template) && findSyntaxError(file, unconditionalYaml(template))?.location?.line === line;
 }
 
-/** An unknown tag, or a limit of our parser, is no mistake in the file. */
+/** Returns the file's YAML syntax error, if any. Unknown tags and our parser's own limits don't count. */
 function findSyntaxError(file: string, text: string): Note | undefined {
   try {
     parseYaml(text, { file });
@@ -68,7 +68,7 @@ async function validatePatch(file: string, text: string): Promise<readonly Note[
   return notes.filter(({ code }) => certainCodes.includes(code));
 }
 
-/** Returns what a strategic patch merges. Other tools' files, and JSON patches, have no such documents. */
+/** Returns the documents of a strategic merge patch. JSON patches and other tools' files have none. */
 function mergedDocuments(file: string, text: string): readonly ConfigDocument[] {
   try {
     const patch = parsePatch(text, { file });

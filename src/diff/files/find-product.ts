@@ -1,16 +1,16 @@
-/** Reads whether a version number in a file of any language is that of Talos or Kubernetes. It evaluates nothing. */
+/** Guesses from the surrounding text, in any language, whether a version number belongs to Talos or Kubernetes. */
 
 import type { Product } from "../../shared/errors.ts";
 
 /** The text around one version number. */
 export interface VersionContext {
-  /** Its line, up to the number. */
+  /** The text before the number on the same line. */
   readonly before: string;
   /** The end of `before`, from the previous version number on. */
   readonly label: string;
-  /** The comments that may describe it for Renovate. */
+  /** The nearby comments, which may contain a Renovate annotation. */
   readonly comments: readonly (string | undefined)[];
-  /** The lines that open the blocks around it, innermost first. */
+  /** The opening lines of the enclosing blocks, innermost first. */
   readonly parents: readonly string[];
 }
 
@@ -20,9 +20,9 @@ const componentImage = /\/kube-(controller-manager|scheduler|proxy):$/;
 const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
 
 /**
- * Reads what a version belongs to: from its own line, then from a comment for Renovate, then from the keys above it.
+ * Finds a version's product from its own line, then from a Renovate comment, then from the enclosing keys.
  *
- * The subject of a name decides. So `talos_ccm_version` and `talosctl_version` are other products.
+ * The *subject* of a name decides (see `subjectOf`), so `talos_ccm_version` and `talosctl_version` don't match.
  */
 export function findProduct(context: VersionContext): Product | undefined {
   const { label, comments, parents } = context;
@@ -38,7 +38,7 @@ export function findProduct(context: VersionContext): Product | undefined {
   return kubernetesWord.test(word) ? "Kubernetes" : undefined;
 }
 
-/** The number is a value of its own, and not the end of an image, a URL or an option. */
+/** Matches the text before a number that starts a value, rather than ending an image, a URL or an option. */
 const startsValue = /(["'`(,]|:[-=]|\becho) *$/;
 const comparison = /([<>]=?|[=!]=) *["']$/;
 
@@ -61,7 +61,7 @@ function subjectOfLine({ before, label }: VersionContext): string | undefined {
   }
   if (!/version|default|value/i.test(innermost.name)) return subjectOf(label);
 
-  // A name such as `default` tells nothing, but the expression may read a variable that does.
+  // A name such as `default` identifies no product, but a variable in the expression might.
   const variable = before
     .slice(innermost.start)
     .match(/[\w.-]+/g)
@@ -69,13 +69,16 @@ function subjectOfLine({ before, label }: VersionContext): string | undefined {
   return subjectOf(variable ?? before.slice(0, assignments.at(-1)?.start));
 }
 
-/** A block can be the arguments of a call, as after `talos_version = coalesce(`. */
+/** Returns the subject of a block's opening line, which can also be a call such as `talos_version = coalesce(`. */
 function subjectOfBlock(line: string): string | undefined {
   const name = listOpenAssignments(line).find(({ name }) => subjectOf(name))?.name ?? "";
   return subjectOf(namesVersion(name) ? name : line);
 }
 
-/** The `tag` of a container, and the `version` of a module, provider or chart, are that package's, whatever its name. */
+/**
+ * Returns `parents`, or nothing if the number is a container's `tag` or the version of a module, provider or chart.
+ * Such a version belongs to the package, even if the package is named after Talos or Kubernetes.
+ */
 function withoutPackages(label: string, parents: readonly string[]): readonly string[] {
   const isPackage = /^\s*tag:/.test(label) || /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
   return isPackage || parents.some((line) => line.includes("required_providers")) ? [] : parents;

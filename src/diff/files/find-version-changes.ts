@@ -4,7 +4,7 @@ import { buildsConfigs, isForOthers } from "../../desired/config/talos-files.ts"
 import type { Product, SourceLocation } from "../../shared/errors.ts";
 import { findProduct } from "./find-product.ts";
 
-/** Only version numbers leave this file, because the rest of a line may be secret. They have no leading `v`. */
+/** A version that the head introduces, without a leading `v`. The rest of its line is omitted, as it may be secret. */
 export interface NewVersion {
   readonly product: Product;
   /** Undefined if the base's text has no version in its place. */
@@ -17,6 +17,7 @@ export interface VersionChange extends NewVersion {
   readonly from: string;
 }
 
+/** One occurrence of a Talos or Kubernetes version in a file. */
 export interface Mention {
   readonly product: Product;
   readonly version: string;
@@ -25,7 +26,7 @@ export interface Mention {
 
 const textFile =
   /\.(ya?ml|json5?|toml|env|envrc|tf|tofu|hcl|tfvars|sh|bash|inc|conf|cfg|ini|just|mk|py|go|ts|js|nix|ps1|cue|j2|tpl|tftpl|tmpl)$|(justfile|makefile)$/i;
-/** These name the versions of a workstation's tools, or are generated. */
+/** Files to ignore: tests, generated files, and files that pin workstation tools. */
 const toolFile = /(^|\/)(aqua|devbox|flake|package|renovate|\.pre-commit)[^/]*$|[._-](test|lock)\.\w+$/;
 
 /** Checks by its path whether a file can set a version for the nodes. */
@@ -33,7 +34,7 @@ export function maySetVersion(path: string): boolean {
   return textFile.test(path) && !toolFile.test(path) && !isForOthers(path);
 }
 
-/** Lists the versions that the head's text has in place of others. */
+/** Lists the versions in the head that replace a version in the base. */
 export function findVersionChanges(file: string, base: string, head: string): readonly VersionChange[] {
   return findNewVersions(file, base, head).filter((version): version is VersionChange => version.from !== undefined);
 }
@@ -67,7 +68,7 @@ export function differsOnlyInVersions(base: string, head: string): boolean {
   return withoutVersions(base) === withoutVersions(head);
 }
 
-/** Pairs each new mention with the version that it replaces: by their places, or because only one version is gone. */
+/** Pairs each new mention with the version it replaces: by position, or else with the only version that was removed. */
 function pairMentions(old: readonly Mention[], now: readonly Mention[]) {
   const added = onlyIn(now, old);
   if (added.length > 0 && old.length === now.length) {
@@ -78,13 +79,13 @@ function pairMentions(old: readonly Mention[], now: readonly Mention[]) {
   return added.map((one) => [another === undefined ? removed : undefined, one] as const);
 }
 
-/** Lists the mentions that `others` lacks. Each of those cancels one equal mention. */
+/** Subtracts `others` from `mentions`. Each entry of `others` removes at most one mention of the same version. */
 function onlyIn(mentions: readonly Mention[], others: readonly Mention[]): readonly Mention[] {
   const left = Map.groupBy(others, ({ version }) => version);
   return mentions.filter(({ version }) => !left.get(version)?.pop());
 }
 
-/** An IP address has a fourth number. */
+/** Matches `v1.x.y` with an optional prerelease and digest, but not a part of an IP address. */
 const versionNumber =
   /(?<![\d.])v?(1\.\d{1,2}\.\d{1,2}(?:-(?:alpha|beta|rc)\.\d+)?)(?!\.?\d)(?:@sha256:[0-9a-f]{64})?/g;
 const comment = /^\s*(#|\/\/)/;
@@ -95,7 +96,7 @@ const maxLineLength = 500;
 
 /** Lists the versions of Talos and Kubernetes in a text. */
 export function listMentions(text: string): readonly Mention[] {
-  // mise has the versions of its tools in this table.
+  // Blank out the `[tools]` table, where mise pins the versions of workstation tools.
   const lines = text
     .replace(/(?<=^\[tools\]\n)(?:(?!\[).*\n?)+?(?=^\[|(?!.|\n))/m, (tools) => tools.replace(/.+/g, ""))
     .split("\n");
@@ -114,7 +115,7 @@ export function listMentions(text: string): readonly Mention[] {
         comments: [remark, lines[index - 1]],
         parents: listParents(lines, index),
       });
-      // An image such as registry.k8s.io/kube-proxy has this version, but a chart that is named kubernetes doesn't.
+      // Require Kubernetes 1.20 or later, to exclude the versions of charts that are merely named "kubernetes".
       const isPlausible = product === "Talos" || Number(version.split(".")[1]) >= 20;
       return product && isPlausible ? { product, version, line: index + 1 } : [];
     });

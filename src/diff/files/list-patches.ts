@@ -1,4 +1,4 @@
-/** A file's documents come in. The patches in them go out, in the form that the rules for configs read. */
+/** Extracts the config patches from a file, so that the config rules can run on them. */
 
 import { parseEncrypted } from "../../desired/sops/sops-file.ts";
 import {
@@ -12,7 +12,7 @@ import {
 import { documentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { WrittenFile } from "./read-talos-file.ts";
 
-/** Stands for any encrypted value. */
+/** The placeholder for every encrypted value. */
 export const encrypted = "<encrypted>";
 
 /** Lists a file's patches as the documents of one config. Several of them can have the same kind. */
@@ -21,19 +21,19 @@ export function listPatches({ documents = [] }: WrittenFile): MachineConfig {
   return { documents: roots.map((root) => ({ id: documentId(root), root })) };
 }
 
-/** A value gets a new ciphertext whenever its file is encrypted again. */
+/** Replaces ciphertext with `encrypted`, because the ciphertext changes whenever a file is re-encrypted. */
 function withoutCiphertext(node: ScalarNode): ScalarNode {
   return parseEncrypted(node) ? withText(node, encrypted) : node;
 }
 
-/** Finds the patches and schematics in a file, also those inside one such as talconfig.yaml. */
+/** Finds the patches and schematics in a tree, including nested ones as in talconfig.yaml. */
 function findPatches(node: ConfigNode): readonly MapNode[] {
   if (node.kind === "map" && ["machine", "cluster", "kind", "customization"].some((key) => node.entries.has(key))) {
     return [node];
   }
 
   return [...childrenOf(node)].flatMap(([key, child]) => {
-    // `readTalosFile` gives the operations of a JSON patch such keys.
+    // `readTalosFile` turns JSON patch operations into keys such as `add /machine/type`.
     const pointer = /^(?:add|replace) \/(\S+)/.exec(String(key))?.[1];
     return findPatches(pointer === undefined ? child : pointer.split("/").reduceRight(wrap, child));
   });

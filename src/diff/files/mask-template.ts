@@ -1,17 +1,20 @@
 /** Turns a template into YAML without evaluating it. It knows Jinja, makejinja, Go, Terraform and shell variables. */
 
 export interface MaskedTemplate {
-  /** Has the template's line numbers. A mark stands for each expression. */
+  /** The template with each expression replaced by a numbered mark. Line numbers are preserved. */
   readonly yaml: string;
-  /** The lines that have only template syntax, such as `{% if … %}`. `yaml` lacks them. */
+  /** The lines that consist only of template syntax, such as `{% if … %}`. They are blank in `yaml`. */
   readonly statements: readonly { readonly text: string; readonly line: number }[];
-  /** The template has text that goes elsewhere, so its place in the YAML says nothing about it. */
+  /** The template defines macros, so the position of a text in `yaml` may not be where the text ends up. */
   readonly hasMacros: boolean;
   /** Puts the expressions back in place of their marks. */
   unmask(text: string): string;
 }
 
-/** A bracket that isn't closed must not swallow the next field, which may hold a secret. Nor is the search quadratic. */
+/**
+ * Matches the inside of an expression. It stops at the next YAML field, so that an unclosed bracket can't swallow a
+ * secret. The length limit prevents quadratic search time.
+ */
 const inside = String.raw`(?:(?!\{[{%]|\n[ \t-]{0,80}[\w./-]{1,80}:\s)[\s\S]){0,4000}?`;
 const expression = new RegExp(
   [
@@ -30,9 +33,9 @@ const mark = /\uE000(\d+)\uE001/g;
 const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
 
 /**
- * Replaces the template syntax in a text. Plain YAML stays as it is.
+ * Replaces template expressions with marks, so that the text can be parsed as YAML. Plain YAML is unchanged.
  *
- * @param mayBePlain the text may also be used as it is, so its template comments stay, and no expression joins lines
+ * @param mayBePlain the text might not be a template, so keep template comments and multiline expressions
  */
 export function maskTemplate(template: string, { mayBePlain = false } = {}): MaskedTemplate {
   const expressions: string[] = [];

@@ -9,10 +9,10 @@ import { type FileChange, type FileVersion, isPureRename, readWritten } from "./
 import { listPatches } from "./list-patches.ts";
 
 /**
- * Warns if a SOPS file is encrypted again or no longer, if other keys can decrypt it than before, or if a file gets
- * plain keys. No config shows that.
+ * Warns if a SOPS file is re-encrypted, is decrypted or changes recipients, or if a file gains plaintext keys.
+ * A config diff shows none of these changes.
  *
- * @param all the pull request's changes. A key that moves from another file isn't new.
+ * @param all all changes of the pull request, to recognize keys that only moved from another file
  */
 export function noteEncryption(change: FileChange, all: readonly FileChange[]): readonly Note[] {
   if (isPureRename(change)) return [];
@@ -105,10 +105,10 @@ function readRecipients(version: FileVersion | undefined): readonly string[] | u
   }
 }
 
-/** What names a key of age, PGP, AWS, Google, Azure, Vault or Huawei. */
+/** The SOPS metadata fields that identify an age, PGP, AWS, Google, Azure, Vault or Huawei key. */
 const keyFields = "recipient fp arn resource_id vault_url name vault_address engine_path key_name key_id".split(" ");
 
-/** Each recipient has its own encrypted copy of the data key, in `enc`. Key groups nest them. */
+/** Lists the recipients in SOPS metadata, including key groups. A recipient is a map with an `enc` data key. */
 function listRecipients(node: ConfigNode): readonly string[] {
   if (node.kind === "scalar") return [];
   if (node.kind === "list") return node.items.flatMap(listRecipients);

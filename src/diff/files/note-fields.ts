@@ -1,7 +1,7 @@
 /**
- * Says what is known about the fields that change in a file, with the rules that judge a node's config.
+ * Applies the rules for complete configs to the changed fields of a single file.
  *
- * A file is only a part of a config. So a field that it lacks is unknown, and so is a value that a template fills in.
+ * A file is only a part of a config, so missing fields are treated as unknown. So are values that a template fills in.
  */
 
 import type { Note } from "../../shared/errors.ts";
@@ -37,9 +37,9 @@ interface Edit {
 }
 
 /**
- * Notes the dangers of a file's change, and what Talos doesn't activate at once.
+ * Returns notes about a file's dangerous changes, and about changes that don't take effect immediately.
  *
- * @param all the pull request's changes. What only moves from one file to another is no change.
+ * @param all all changes of the pull request, to ignore values that only move between files
  */
 export function noteFields(change: FileChange, all: readonly FileChange[]): readonly Note[] {
   const edit = readEdit(change);
@@ -69,7 +69,7 @@ export function noteFields(change: FileChange, all: readonly FileChange[]): read
 
 const edits = new WeakMap<FileChange, Edit | undefined>();
 
-/** Returns undefined if a side can't be read field by field. */
+/** Returns the file's changed patches, or undefined if either revision can't be read field by field. */
 function readEdit(change: FileChange): Edit | undefined {
   if (edits.has(change)) return edits.get(change);
 
@@ -85,13 +85,13 @@ function onlyIn(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
   return documents.filter(({ root }) => !known.has(meaning(root)));
 }
 
-/** Checks for a new or removed file of a whole node. No running node changes with it. */
+/** Checks whether the change adds or removes the file of a whole node, which doesn't affect any running node. */
 function addsOrRemovesNode({ head, base }: FileChange, { now, old }: Edit): boolean {
   const places = ["machine.ca", "machine.type", "machine.network.hostname"];
   return !(head && base) && valuesAt({ documents: [...now, ...old] }, ...places).length > 0;
 }
 
-/** Checks whether one file gains a value that the other loses. It may be in another field there. */
+/** Checks whether `taker` gains a value that `giver` loses, in any field. */
 function takesValue(taker: Edit, giver: Edit): boolean {
   const [now, old] = [textsOf(giver.now), textsOf(giver.old)];
   return [...textsOf(taker.now)].some((text) => !textsOf(taker.old).has(text) && old.has(text) && !now.has(text));
@@ -122,13 +122,13 @@ function listDangers(edit: Edit, partners: readonly Edit[]): readonly Danger[] {
     now: withSharedFields(now, old),
     old: [...withSharedFields(old, now), ...listRemovedDocuments(edit)],
   });
-  // A rule that also matches the way back compares two values, and the file has only one of them.
+  // A rule that also matches the reverse change depends on both values, but the file contains only one of them.
   const wayBack = judge({ now: old, old: now });
   const added = judge({ now, old }).filter((danger) => danger.origin && !hasRuleOf(danger, [...wayBack, ...replaced]));
   return [...replaced, ...added].filter((danger) => hasRuleOf(danger, together));
 }
 
-/** The file may be for any node, and all rules count for a control plane node. */
+/** Finds the dangers of an edit. The file could be for any node, so assume the role that all rules apply to. */
 function judge({ now, old }: Edit): readonly Danger[] {
   return findConfigDangers("controlplane", { desired: { documents: now }, live: { documents: old }, hostname: "" });
 }
@@ -164,7 +164,7 @@ function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["no
   });
 }
 
-/** A document with a name, such as a volume, is a thing of its own. If the file loses it, it is gone. */
+/** Lists the named documents, such as volumes, that the file loses. Unlike a lost field, they count as removed. */
 function listRemovedDocuments({ now, old }: Edit): Edit["old"] {
   const mayBeKept = ({ id }: ConfigDocument) =>
     now.some(({ id: { kind, name = "" } }) => kind === id.kind && (name === id.name || isUnknown(name)));
@@ -201,7 +201,7 @@ function fieldOf({ id }: ConfigDocument, { text }: ScalarNode, path: ConfigPath)
 }
 
 function noteReboot(documents: readonly DocumentDiff[]): readonly Note[] {
-  // What waits for a reboot in the newest Talos does so in each older one too.
+  // A change that needs a reboot in the newest Talos needs one in older versions too.
   const delays = findDelays(withoutPureMoves(documents), newestTalos);
   const unexplained = delays.filter(({ waitsFor, reason }) => waitsFor === "reboot" && reason === undefined);
   const fields = new Set(unexplained.map(({ field }) => field));

@@ -6,10 +6,10 @@ import { explainGrant, findGrants } from "../dangers/find-grants.ts";
 import { listPatches } from "./list-patches.ts";
 import type { WrittenFile } from "./read-talos-file.ts";
 
-/** Notes what the head's documents grant that the base's don't. A value that a template fills in is unknown. */
+/** Returns a note for each grant that the head adds. Values that a template fills in are skipped. */
 export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[] {
   const [desired, live] = [listPatches(head), listPatches(base)];
-  // A new file with a whole config has the keys and hosts of its cluster, and nothing tells which those are.
+  // Skip a new, complete config: without a base, the cluster's own keys and hosts can't be recognized.
   if (live.documents.length === 0 && desired.documents.some(({ root }) => nodeAt(root, "machine.ca"))) return [];
 
   const scalars = head.isTemplate ? desired.documents.flatMap(({ root }) => scalarsOf(root)) : [];

@@ -1,7 +1,7 @@
 /**
- * Says what a move to documents loses, if only its files can be compared.
+ * Finds settings that are lost in a move between forms (see compare-forms.ts), when only files can be compared.
  *
- * They are a part of the config, and another part may set what they lack. So no default counts, and no move is called pure.
+ * Other files may set what the changed files lack, so defaults are ignored and no move is reported as harmless.
  */
 
 import type { Note } from "../../shared/errors.ts";
@@ -13,7 +13,7 @@ import { nameSetting, settingCode } from "../describe-forms.ts";
 import { type FileChange, readWritten } from "./compare-file.ts";
 import { listPatches } from "./list-patches.ts";
 
-/** Names the settings that the changed files had, and now have in neither form. It needs all of them field by field. */
+/** Warns about settings that the changed files no longer have in either form. Empty if a file can't be parsed. */
 export function noteLostSettings(changes: readonly FileChange[]): readonly Note[] {
   const patches = changes.filter(({ head, base }) => (head ?? base)?.kind !== "program");
   const [now, old] = [joinFiles(patches, "head"), joinFiles(patches, "base")];
@@ -32,7 +32,7 @@ function joinFiles(changes: readonly FileChange[], side: "head" | "base"): Machi
     .flatMap((file) => listPatches(file).documents)
     .filter(({ root }) => !root.entries.has("$patch"));
   const documents = [...Map.groupBy(patches, ({ id }) => documentKey(id)).values()].flatMap(([first, ...others]) =>
-    // The files may be for both roles, and a control plane node reads the most.
+    // Drop the role: the files may be for both roles, and a control plane node reads the most settings.
     first ? { ...first, root: without(overlay(first.root, ...others.map(({ root }) => root)), "machine.type") } : [],
   );
   return { documents };

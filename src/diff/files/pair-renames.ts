@@ -1,11 +1,11 @@
 import type { FileChange } from "./compare-file.ts";
 
-/** Git has the same limit. */
+/** The share of lines that a renamed file must keep. Git has the same threshold. */
 const minSimilarity = 0.5;
-/** With more pairs to try, only files with equal texts are joined. */
+/** With more candidate pairs than this, only identical files are detected as renames. */
 const maxPairs = 10_000;
 
-/** Joins each added file with the removed file that shares most of its lines, as Git does. */
+/** Detects renames by pairing each added file with the most similar removed file, as Git does. */
 export function pairRenames(changes: readonly FileChange[]): readonly FileChange[] {
   const added = changes.filter(({ base }) => base === undefined);
   const removed = changes.filter(({ head }) => head === undefined);
@@ -23,7 +23,7 @@ function pairEqual(added: readonly FileChange[], removed: readonly FileChange[])
   return added.flatMap((now) => (byText.get(textOf(now))?.splice(0, 1) ?? []).map((old) => ({ now, old })));
 }
 
-/** Lists the pairs that are similar enough, most similar first. Between equals, the same name decides. */
+/** Lists the pairs that are similar enough, most similar first. A matching file name breaks ties. */
 function pairSimilar(added: readonly FileChange[], removed: readonly FileChange[]) {
   const [news = [], olds = []] = [added, removed].map((side) => side.map(describe));
   const pairs = news.flatMap((now) =>

@@ -29,15 +29,15 @@ export interface OtherInputs {
   readonly variables?: readonly string[];
   /** Whether a file can affect the nodes in a way that isn't evaluated. */
   readonly isInput?: (path: string) => boolean;
-  /** Names the program that reads such a file, if that is known. */
+  /** Returns the name of the program that reads an `isInput` file, if known. */
   readonly programOf?: (path: string) => string | undefined;
-  /** Whether the change of a script can be missing from the configs. `other` is its text in the other revision. */
+  /** Whether the rendered configs could fail to reflect a script's change. `other` is the other revision's text. */
   readonly mayMissScript?: (text: string, other: string) => boolean;
 }
 
 const suggestsTalos = /talos|patch|machine|control-?plane|worker/i;
 
-/** Checks by its path whether a changed file can matter to Talos. Nobody needs to read any other. */
+/** Checks by path alone whether a changed file can matter to Talos, and therefore has to be read. */
 export function mayMatter(path: string, { used, jobs, isInput }: OtherInputs): boolean {
   if (jobs?.includes(path)) return true;
   return used.has(path) || isInput?.(path) || mayBeTalosFile(path) || maySetVariables(path) || maySetVersion(path);
@@ -88,7 +88,7 @@ function kindOf(path: string, [text, other]: readonly [string, string], inputs: 
   if (kind !== undefined) return kind;
 
   const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
-  // A name such as `version` is in every other manifest.
+  // In other kinds of file, only look for uppercase names, because a name such as `version` is too common.
   const names = maySetVariables(path) ? variables : variables.filter((name) => name === name.toUpperCase());
   return isMissed || changesVariable(text, other, names) || isInput?.(path) ? "program" : undefined;
 }

@@ -1,4 +1,4 @@
-/** A file's text comes in. Its documents go out as they are written: nothing is rendered, merged or decrypted. */
+/** Parses a file into its documents as written, without rendering, merging or decrypting anything. */
 
 import { templateEnding } from "../../desired/config/talos-files.ts";
 import { parseSopsFile } from "../../desired/sops/sops-file.ts";
@@ -41,7 +41,7 @@ export function readTalosFile(file: string, text: string): WrittenFile {
   return { documents, logic: logicOf(template, file), isTemplate, isEncrypted };
 }
 
-/** Reads a file that is used as it is, whatever in it looks like a template, a patch or ciphertext. */
+/** Parses a file as plain YAML, without special handling of templates, patches or ciphertext. */
 export function readPlainFile(file: string, text: string): WrittenFile {
   const roots = attempt(() => parseYaml(text, { file }));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
@@ -62,7 +62,7 @@ function attempt<Result>(parse: () => Result): Result | undefined {
 }
 
 function parseMasked(yaml: string, file: string, isEncrypted: boolean): readonly ConfigNode[] {
-  // The branches of a condition often set the same key.
+  // Allow duplicate keys, because the branches of a template's condition often set the same key.
   return isEncrypted ? parseSopsFile(yaml, file).documents : parseYaml(yaml, { file, numbersDuplicates: true });
 }
 
@@ -70,7 +70,7 @@ function toDocument(root: MapNode): ConfigDocument {
   return { id: documentId(root), root, origin: root.origin };
 }
 
-/** Puts the expressions back, and opens the patches that a file such as talconfig.yaml holds as text. */
+/** Unmasks the template expressions in a tree, and parses patches that are embedded as text, as in talconfig.yaml. */
 function restore(node: ConfigNode, template: MaskedTemplate, key = ""): ConfigNode {
   if (node.kind === "map") {
     const entries = [...node.entries].map(
@@ -90,6 +90,7 @@ function restore(node: ConfigNode, template: MaskedTemplate, key = ""): ConfigNo
   return typeof node.value === "string" ? withText(plain, template.unmask(node.text)) : plain;
 }
 
+/** Builds a map's entries, renaming duplicate keys to `key (2)`, `key (3)` and so on. */
 function numberKeys(entries: readonly (readonly [string, ConfigNode])[]): MapNode["entries"] {
   const numbered = new Map<string, ConfigNode>();
   const counts = new Map<string, number>();

@@ -3,7 +3,10 @@ import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasPlaceholder, isStandIn } from "../../talos/tree/placeholder.ts";
 import { pairDocuments } from "../compare-configs.ts";
 
-/** Gives the base the head's value wherever one of them is unknown or guessed. Returns `base` itself if that changes nothing. */
+/**
+ * Copies the head's value into the base wherever either value is unknown or guessed, so that no change is reported.
+ * Returns `base` itself if nothing was copied.
+ */
 export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineConfig {
   const pairs = pairDocuments(base, head);
   let isChanged = false;
@@ -21,7 +24,7 @@ export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineC
   return isChanged ? { documents } : base;
 }
 
-/** A missing secrets bundle is left to `compareSecrets`. */
+/** Checks for a guessed value or a placeholder. Stand-ins for a missing secrets bundle are left to `compareSecrets`. */
 function isUnknown({ text, origin }: ScalarNode): boolean {
   return origin?.basis === "guess" || (hasPlaceholder(text) && !isStandIn(text));
 }

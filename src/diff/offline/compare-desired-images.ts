@@ -19,7 +19,7 @@ interface KnownSchematic {
   readonly text?: string;
 }
 
-/** Names the upgrade from the base's image to the head's. Returns undefined if there is none. */
+/** Describes the upgrade from the base's image to the head's. Returns undefined if there is none. */
 export function compareDesiredImages(head: DesiredNode, base: DesiredNode): ImageComparison | undefined {
   const [from, to] = [talosVersionOf(base), talosVersionOf(head)];
   const [before, after] = chooseSchematics(base, head);
@@ -45,7 +45,7 @@ export function compareDesiredImages(head: DesiredNode, base: DesiredNode): Imag
   };
 }
 
-/** Checks whether the head's schematic has other kernel arguments than the base's, as far as Git has both. */
+/** Checks whether the schematic's kernel arguments change. False unless Git has the text of both schematics. */
 export function changesKernelArguments(head: DesiredNode, base: DesiredNode): boolean {
   const [before, after] = chooseSchematics(base, head);
   if (!before?.text || !after?.text || before.id === after.id) return false;
@@ -58,9 +58,9 @@ export function talosVersionOf({ config, talosVersion }: DesiredNode): string | 
 }
 
 /**
- * Compares files with files, or images with images.
+ * Returns the base's and the head's schematic: from the schematic files if they differ, or else from the images.
  *
- * A changed schematic file counts even if the image doesn't follow it: a recipe may compute the id when it upgrades.
+ * A changed file counts even if the image is unchanged, because a recipe may compute the id at upgrade time.
  */
 function chooseSchematics(base: DesiredNode, head: DesiredNode): readonly (KnownSchematic | undefined)[] {
   const isFileChanged = base.schematic && head.schematic && base.schematic.id !== head.schematic.id;
@@ -68,7 +68,7 @@ function chooseSchematics(base: DesiredNode, head: DesiredNode): readonly (Known
 }
 
 function schematicInImage({ image: reference = "", schematic }: DesiredNode): KnownSchematic | undefined {
-  // The version may be unknown.
+  // Strip a tag that is an unresolved reference.
   const image = reference.replace(/:v?ref\+.*/, "");
   if (isCustomInstaller(image)) return undefined;
 

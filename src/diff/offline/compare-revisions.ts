@@ -59,7 +59,7 @@ function noteAdded({ node }: DesiredNode): Note {
   return { code: "node_added", severity: "info", message: "New node", hint: joinHint(node.name) };
 }
 
-/** Says how a node that is new in Git gets into the cluster. */
+/** Returns the instructions for adding a node that is new in Git to the cluster. */
 export function joinHint(name: string): string {
   return `Once the node is on the default branch, boot its machine from the Talos ISO, and run \`join ${name}\`.`;
 }

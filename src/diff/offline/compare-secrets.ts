@@ -1,4 +1,4 @@
-/** Sorts out the secrets that two revisions write differently, although their values may be the same. */
+/** Handles secrets that are written differently in two revisions, although their values may be the same. */
 
 import type { Note } from "../../shared/errors.ts";
 import { formatPath, type MapNode, mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
@@ -7,26 +7,27 @@ import { isStandIn } from "../../talos/tree/placeholder.ts";
 import { compareConfigs } from "../compare-configs.ts";
 
 export interface ComparedSecrets {
-  /** The base, with the head's text for each secret that a note stands for. */
+  /** The base config, with the head's text for each secret that shouldn't appear as changed in the diff. */
   readonly base: MachineConfig;
   readonly notes: readonly Note[];
 }
 
-/** A value that both revisions have at the same place. */
+/** A scalar that exists in both revisions, with different text. */
 interface Rewrite {
   readonly field: string;
   readonly before: ScalarNode;
   readonly after: ScalarNode;
 }
 
-/** A bundle gives each node more values. Fewer come from a patch that overrides them. */
+/** The minimum number of changed secrets that indicates a bundle. Fewer come from a patch that overrides it. */
 const minInBundle = 4;
 
 const ciphertextHash = /\?version=\w+/g;
 const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
 
 /**
- * Replaces the many lines of a secrets bundle that only one revision has by one note, and drops those of a moved file.
+ * Hides the secret changes caused by moving a SOPS file, or by adding or removing a secrets bundle.
+ * The bundle's many changes are replaced with a single note.
  */
 export function compareSecrets(head: MachineConfig, base: MachineConfig): ComparedSecrets {
   const rewrites = listRewrites(head, withIdsOf(head, base));
@@ -41,7 +42,7 @@ export function compareSecrets(head: MachineConfig, base: MachineConfig): Compar
   };
 }
 
-/** Pairs the documents whose name is the same encrypted value, whatever its ciphertext. */
+/** Gives base documents the head's id if their encrypted names differ only in the ciphertext. */
 function withIdsOf(head: MachineConfig, { documents }: MachineConfig): MachineConfig {
   const keyOf = ({ id }: ConfigDocument) => documentKey(id).replace(ciphertextHash, "");
   const ids = new Map(head.documents.map((document) => [keyOf(document), document.id]));
@@ -68,14 +69,14 @@ function referencesIn({ text }: ScalarNode): readonly string[] {
 function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[]): MachineConfig {
   const byText = new Map(rewrites.map(({ before, after }) => [before.text, after]));
   const rewrite = (document: ConfigDocument) => {
-    // A map stays a map.
+    // The cast is safe, because mapping scalars doesn't change the kind of the root.
     const root = mapScalars(document.root, (node) => byText.get(node.text) ?? node) as MapNode;
     return { ...document, root, id: byText.has(document.id.name ?? "") ? documentId(root) : document.id };
   };
   return { documents: documents.map(rewrite) };
 }
 
-/** The diff shows the fields of several values well enough. */
+/** Returns a note if exactly one encrypted value changed. If several changed, the diff already lists them. */
 function describeEdited([only, another]: readonly Rewrite[]): readonly Note[] {
   if (only === undefined || another !== undefined) return [];
 

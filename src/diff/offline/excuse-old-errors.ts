@@ -2,7 +2,7 @@ import type { Note } from "../../shared/errors.ts";
 
 const maxShown = 3;
 
-/** Turns the errors that the base has too into a few remarks. One more error of the same kind stays an error. */
+/** Replaces errors that the base also has with at most `maxShown` info notes. Additional occurrences remain errors. */
 export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note[]): readonly Note[] {
   const isError = ({ severity }: Note) => severity === "error";
   const unmatched = Map.groupBy(baseNotes.filter(isError), keyOf);
@@ -16,7 +16,7 @@ export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note
   return [...others, ...remarks];
 }
 
-/** Leaves out what moves with an unrelated change: positions in lists, source lines and patch versions. */
+/** Identifies an error, ignoring what unrelated edits can change: list indexes, line numbers and patch versions. */
 function keyOf({ code, message }: Note): string {
   return `${code} ${message.replace(/\[\d+\]| \([^()\s]+:\d+\)|(?<=\bv?1\.\d+)\.\d+/g, "")}`;
 }

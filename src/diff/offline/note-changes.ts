@@ -1,4 +1,4 @@
-/** The notes of an offline diff. They name none of our commands, because its reader may have only the diff. */
+/** Creates the notes of an offline diff. They don't mention our commands, because the reader may only use the diff. */
 
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -21,20 +21,20 @@ import { asOfflineWarning, checkKubernetesStep } from "../note-version-change.ts
 import { changesKernelArguments, talosVersionOf } from "./compare-desired-images.ts";
 
 /**
- * Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays.
+ * Drops the warnings that the base also has, and the note about secret addresses, as no node is contacted offline.
  *
- * So a warning names its file in `location` and not in its message, or a rename would make it new.
+ * Warnings are compared by message. Keep file names in `location`, or renaming a file makes its warnings look new.
  */
 export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {
   return notes.filter((note) => note.code !== "address_secret" && !isOldWarning(note, old));
 }
 
-/** Checks whether a warning repeats one of `old`. A check that can't be made is missing for each change, so it never does. */
+/** Checks whether `old` has the same warning. `talos_newer` is never old: each new change goes unchecked too. */
 export function isOldWarning({ code, severity, message }: Note, old: readonly Note[]): boolean {
   return severity === "warning" && code !== "talos_newer" && old.some((note) => note.message === message);
 }
 
-/** Says what the step from the base to the head means for a node, and warns of its dangers. */
+/** Returns the notes about a node's change from base to head, including its dangers, grants and version changes. */
 export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
   const version = talosVersionOf(base) ?? "";
   const { dangers, grants, releaseNotes } = listDangers(head, base, version);
@@ -60,7 +60,7 @@ function listDangers(head: DesiredNode, base: DesiredNode, version: string): Ris
   const current = { version, platform, schematicId, schematic: schematic?.text, config, hostname: node.name };
   const { dangers, ...others } = findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
 
-  // Each role has other keys, and the new role is a danger of its own.
+  // A role change always changes the keys, and is already reported as a separate danger.
   const keepsRole = head.node.role === node.role;
   return { dangers: dangers.filter(({ rule }) => keepsRole || rule.consent !== "keys"), ...others };
 }
@@ -74,7 +74,7 @@ function noteSchematicFile({ schematic, image = "" }: DesiredNode, base: Desired
   return noteGrants(read(schematic.text), read(base.schematic?.text));
 }
 
-/** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */
+/** Lists the triggers that need no "not yet active" note, because a danger or the upgrade already covers them. */
 function listExplained(head: DesiredNode, base: DesiredNode, dangers: readonly Danger[]): readonly Trigger[] {
   const explained: Trigger[] = [];
   if (head.image !== base.image) explained.push("upgrade");
@@ -83,7 +83,7 @@ function listExplained(head: DesiredNode, base: DesiredNode, dangers: readonly D
   return explained;
 }
 
-/** Checks whether a danger is about this data volume. It already says that Talos doesn't change one that exists. */
+/** Checks whether a danger already explains that Talos won't change this existing data volume. */
 function isEndangeredVolume({ id }: DocumentDiff, dangers: readonly Danger[]): boolean {
   return dangers.some(({ rule, place }) => rule.waitsFor === "new-volume" && place === formatDocumentId(id));
 }

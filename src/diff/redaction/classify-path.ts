@@ -6,7 +6,7 @@ import type { PlaceholderKind } from "./placeholders.ts";
 
 /** A place in a document, and how the field table says to show it. */
 export interface Place {
-  /** Undefined: a plain setting. */
+  /** How values at this place are shown. Undefined for an ordinary setting. */
   readonly class: Visibility | undefined;
   /** The nearest map key at or above the place. */
   readonly key: string;
@@ -59,7 +59,7 @@ export function placeholderKind(place: Place): PlaceholderKind {
   return place.class === "certificate" ? "certificate" : "secret";
 }
 
-/** In an opaque structure, these keys still say what it is. */
+/** The keys that identify an opaque structure. Their values aren't treated as secret. */
 export const namingKeys: ReadonlySet<string> = new Set(["apiVersion", "kind", "name", "namespace", "type"]);
 
 /** Keys whose values look random but identify hardware, an image or a public key. They also occur in labels. */

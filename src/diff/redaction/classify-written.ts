@@ -31,7 +31,7 @@ export function placeOfMap(map: MapNode, place: Place): Place {
   return kind === "Secret" ? secretPlace : unknownPlace;
 }
 
-/** Keys of schematics, talconfig.yaml and topf.yaml whose values end up in these fields, or in ones that are shown like them. */
+/** Maps keys of schematics, talconfig.yaml and topf.yaml to the Talos field whose redaction rules they follow. */
 const aliases: ReadonlyMap<string, string> = new Map([
   ["machine", "/machine"],
   ["cluster", "/cluster"],
@@ -67,6 +67,6 @@ export function placeInFile(place: Place, step: string | number): Place {
 }
 
 function placeOfKey(place: Place, key: string): Place {
-  // A list that is written as a map would pass its items' fields on to any key.
+  // If a list field is written as a map, forget the field. Otherwise any key would be treated as a list item.
   return placeBelow(place.field?.kind === "list" ? { ...place, field: undefined } : place, key);
 }

@@ -12,14 +12,14 @@ import { normaliseDocument } from "../compare-configs.ts";
 import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
 import { writtenText } from "./placeholders.ts";
 
-/** `proposed`: by a pull request. Its text may be a guess, so it never decides what is shown of a node's config. */
+/** A `proposed` config comes from a pull request. It may contain guesses, so it never decides what live text is shown. */
 export type ConfigSource = "trusted" | "proposed";
 
-/** What is written in Git, and where. It holds no resolved secret. */
+/** An index of the texts in Git and their places. It holds no resolved secrets. */
 export class ConfigSourceIndex {
   /** Text that readers of a report can see anyway. */
   readonly visibleTexts = new Set<string>();
-  /** The part of it that no pull request chose. */
+  /** The subset of `visibleTexts` that doesn't come from a pull request. */
   readonly trustedTexts = new Set<string>();
   readonly kinds = new Set<ConfigSource>();
   private readonly trustedValues = new Set<string>();
@@ -66,7 +66,7 @@ export class ConfigSourceIndex {
     if (source === "trusted") this.trustedTexts.add(text);
   }
 
-  /** Messages join keys into paths, which can spell a guess that no single key has. */
+  /** Marks every full path as visible. Messages join keys into paths, which can spell a guess that no single key has. */
   private addPaths(node: ConfigNode, path: ConfigPath, source: ConfigSource): void {
     const text = formatPath(path);
     this.addedPaths.get(node, `${source} ${text}`, () => {

@@ -19,13 +19,13 @@ export interface Redactor {
   addSource(config: MachineConfig, source: ConfigSource): void;
   /** Hides every live value that Git lacks. Call it if a revision that may have references wasn't read. */
   hideUnknown(): void;
-  /** Call this if the files aren't from Git, but from a folder that earlier steps of a workflow have written to. */
+  /** Declares that the files may contain rendered secrets. Call it if earlier workflow steps wrote to their folder. */
   expectRendered(): void;
-  /** Records text that was made without any secret, such as node names. No learned value hides it. */
+  /** Records text that wasn't derived from a secret, such as node names. Learned secrets aren't redacted from it. */
   addVisible(texts: readonly string[]): void;
   /** Learns the secrets of a live or approved config. Learn all configs before you show anything. */
   learn(config: MachineConfig): void;
-  /** Learns a desired config, after the live ones. Values that its author can choose hide no message. */
+  /** Learns an unapproved config, after the live ones. Values that its author controls aren't redacted from messages. */
   learnProposed(config: MachineConfig): void;
   learnValue(value: string): void;
   /** Marks a random-looking token, such as a digest or a pod name, as public. Learned secrets stay redacted. */
@@ -43,18 +43,21 @@ export interface Redactor {
   plan(plan: Plan): SafePlan;
   error(error: unknown): SafeError;
   /**
-   * The last check before publishing: false if a learned secret remains in any encoding.
-   * `except` lists public text, such as the repository's URL. Its owner may also be a registry's user name.
+   * Checks that no learned secret remains in the text, in any encoding. This is the last check before publishing.
+   * `except` lists public text to ignore, such as the repository's URL, whose owner may also be a registry user name.
    */
   isClean(text: string, options?: { readonly except?: readonly string[] }): boolean;
-  /** The last check for a plan. It looks only for long random values, so that a withheld plan confirms no guess. */
+  /**
+   * Checks a plan for learned secrets before publishing. Only long random values count, so that withholding a plan
+   * can't confirm a guess.
+   */
   hasKey(text: string): boolean;
 }
 
 interface RedactorOptions {
   /** Whether the reports go to GitHub. Live text that Git lacks is then hidden. */
   readonly isPosted?: boolean;
-  /** Gets each text that no learned value hides. */
+  /** Called with each text that is recorded as visible, and therefore isn't redacted as a learned secret. */
   readonly onVisible?: (text: string) => void;
 }
 

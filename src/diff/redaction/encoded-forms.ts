@@ -31,7 +31,7 @@ export function byteForms(bytes: Buffer): readonly string[] {
   ];
 }
 
-/** The base64 characters that don't depend on neighbouring bytes. */
+/** Returns the base64 characters that don't depend on neighboring bytes. `padded` starts with `before` filler bytes. */
 function embeddedBase64(padded: Buffer, before: number): string[] {
   const first = Math.ceil((before * 8) / 6);
   const last = Math.floor((padded.length * 8) / 6);

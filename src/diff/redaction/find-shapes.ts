@@ -8,14 +8,14 @@ export interface Shape {
 }
 
 export interface ShapeOptions {
-  /** In a setting, UUIDs identify hardware and stay visible. */
+  /** The kind of text. UUIDs stay visible in a `setting`, where they identify hardware. */
   readonly context: "setting" | "text";
   readonly isPublic: (token: string) => boolean;
 }
 
 const shortestShape = "a://b@";
 
-/** Finds PEM blocks, known token formats, credentials and random-looking tokens. None lies inside another. */
+/** Finds PEM blocks, known token formats, credentials and random-looking tokens. Nested matches are dropped. */
 export function findShapes(text: string, options: ShapeOptions): readonly Shape[] {
   if (text.length < shortestShape.length) return [];
 
@@ -26,7 +26,7 @@ export function findShapes(text: string, options: ShapeOptions): readonly Shape[
   ];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
 
-  // Shapes may overlap: one that ends inside a key must not uncover its rest.
+  // Keep shapes that partly overlap, or a shape that ends inside a key would leave the rest of the key visible.
   let end = 0;
   return shapes.filter((shape) => {
     if (shape.end <= end) return false;
@@ -61,7 +61,7 @@ export function findCertainShapes(text: string): readonly Shape[] {
   return [...blocks, ...tokens.filter(isWholeWordOf(text))];
 }
 
-/** Only the last line of a real block is short. PGP adds a checksum after it. */
+/** Checks for a complete PEM block, in which only the last line is short. A trailing PGP checksum is ignored. */
 function isWholePem(block: string): boolean {
   const lines = block
     .replace(/-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g, "")
@@ -71,7 +71,7 @@ function isWholePem(block: string): boolean {
   return block.includes("-----END") && full.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
 }
 
-/** A script can begin like a key. */
+/** Checks whether base64 text decodes to nothing but PEM blocks, because a script can start like a key. */
 function decodesToPem(base64: string): boolean {
   return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
 }
@@ -92,7 +92,7 @@ function findPasswords(text: string): Shape[] {
 }
 
 const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
-/** Ends where the base64 does. */
+/** Like `pem`, but the match ends at the first text that isn't base64. */
 const strictPem =
   /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?(?:=[A-Za-z0-9+/]{4}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
 
@@ -111,7 +111,7 @@ const encodedCertificate = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FUR";
 /** The base64 of `-----BEGIN `, and what follows. */
 const encodedPem = /\b(LS0tLS1CRUdJTi[A-Za-z0-9+/]{40,}={0,2})/dg;
 
-/** No name, host or path has these forms. The first group of each pattern is the secret. */
+/** Token formats that can't be mistaken for a name, host or path. The first group of each pattern is the secret. */
 const certainFormats: readonly RegExp[] = [
   // JWT and JWE. The limit on the header's length prevents quadratic search time.
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){1,3}\.[\w-]{20,})/dg,
@@ -132,7 +132,7 @@ const formats: readonly RegExp[] = [
 
 const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 
-/** As in `redact-url.ts`: a password with a plain `/`, `?` or `#`, and not a port. */
+/** Matches URL credentials with an unescaped `/`, `?` or `#`, but not `host:port`. See also redact-url.ts. */
 const unescapedLogin = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([\w.~%-]{1,100}:(?!\d+[/?#,])[^\s@"',]{1,200})@/dgi;
 
 const namedFormats: readonly RegExp[] = [
@@ -155,7 +155,7 @@ function findFormats(text: string, patterns: readonly RegExp[]): Shape[] {
 
 const token = /[A-Za-z0-9+/_-]{20,}={0,2}/g;
 const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-/** Matches the text before a token. The slashes may be part of the token. */
+/** Matches the start of a secret reference just before a token. The `//` may already be part of the token. */
 const reference = /(?:ak|op|env|file):(?:\/\/[^\s"']*)?$/;
 
 function findRandom(text: string, options: ShapeOptions): Shape[] {
@@ -169,7 +169,10 @@ function findRandom(text: string, options: ShapeOptions): Shape[] {
   });
 }
 
-/** Base64 has slashes too, so only a path with a known digest is split into segments. */
+/**
+ * Returns the random-looking parts of a token as `[offset, text]`.
+ * The token is only split at slashes if one segment is public, because base64 contains slashes too.
+ */
 function randomPieces(found: string, options: ShapeOptions): [number, string][] {
   if (options.isPublic(found)) return [];
   if (!found.split("/").some(options.isPublic)) return looksRandom(found) ? [[0, found]] : [];

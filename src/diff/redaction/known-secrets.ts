@@ -31,12 +31,12 @@ export class KnownSecrets implements Scrubber {
   readonly sources: ConfigSourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
   readonly liveValues = new Set<string>();
-  /** The subtrees whose secrets were learned, and those that were searched for image digests. */
+  /** The subtrees that were already scanned for secrets (`learnedTrees`) and for image digests (`searchedTrees`). */
   readonly learnedTrees = new SubtreeCache<void>();
   readonly searchedTrees = new SubtreeCache<void>();
   /** Live values that Git lacks are hidden even in ordinary fields. */
   hidesUnknown: boolean;
-  /** A program may have put secrets into the files, so what looks like one is hidden in every place. */
+  /** A program may have rendered secrets into the files, so anything that looks secret is hidden in every place. */
   mayBeRendered = false;
   private readonly index = new ValueIndex();
   private readonly proposed = new ValueIndex();
@@ -89,7 +89,7 @@ export class KnownSecrets implements Scrubber {
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
   }
 
-  /** Records a secret whose value a pull request can choose. It can only hide a whole value that Git doesn't have. */
+  /** Records a secret that a pull request controls. It is only used to hide whole live values that aren't in Git. */
   addProposed(value: string): void {
     if (!isDistinctive(value) || !this.isNew(value, "proposed")) return;
     for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
@@ -99,7 +99,9 @@ export class KnownSecrets implements Scrubber {
     return this.proposed.find(text).length > 0;
   }
 
-  /** Redacts text that may hold a secret everywhere, unless it is ordinary. */
+  /**
+   * Records text that may contain a secret. Its secret-looking parts are redacted, and so is all of it unless ordinary.
+   */
   addSuspect(value: string): void {
     for (const part of shapesIn(value)) this.addSecret(part, "secret");
     if (value.length >= 8 && !isOrdinary(value)) this.addForms(this.index, value, value);
@@ -127,12 +129,12 @@ export class KnownSecrets implements Scrubber {
     return this.kinds.has(value) || this.short.has(`${key}=${value}`);
   }
 
-  /** Knows no value, and finds only what looks like a secret. */
+  /** Redacts only by appearance, without using the learned values. */
   private readonly byShape: Scrubber = {
     replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
   };
 
-  /** For text that only a node has. A secret in it stays hidden, even if a pull request has guessed it. */
+  /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   readonly forLive: Scrubber = {
     replace: (text, context, more = []) =>
       this.byShape.replace(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
@@ -166,7 +168,7 @@ export class KnownSecrets implements Scrubber {
     this.redactedTexts.clear();
   }
 
-  /** `part` is what may occur in a text, `value` the secret that it belongs to. */
+  /** Indexes all encodings of `part`, which is a piece (or all) of the secret `value`. */
   private addForms(index: ValueIndex, part: string, value: string): void {
     this.clearCaches();
     for (const form of new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {

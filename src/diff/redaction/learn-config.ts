@@ -22,7 +22,10 @@ export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void 
   });
 }
 
-/** Learns the resolved secrets of a config that nobody has approved. Anyone can encrypt a value for `ref+sops`. */
+/**
+ * Learns the resolved secrets of an unapproved config.
+ * New values from the repository are only recorded as proposed, because anyone can encrypt a value for `ref+sops`.
+ */
 export function learnProposed(config: MachineConfig, secrets: KnownSecrets): void {
   visitScalars(config, (node, place) => {
     for (const { text, reference } of piecesOf(node)) {
@@ -49,7 +52,7 @@ function visitScalars({ documents }: MachineConfig, visit: (node: ScalarNode, pl
   }
 }
 
-/** Skips the subtrees that were already visited at the same place. */
+/** Like `visitScalars`, but skips subtrees that were already visited at the same place. */
 function visitNewScalars(
   { documents }: MachineConfig,
   visited: SubtreeCache<void>,
@@ -66,7 +69,7 @@ function visitNewScalars(
 }
 
 function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {
-  // A word from a store in a plain setting (`clusterName: ak://talos/NAME`) occurs in too many other places.
+  // A plain word in an ordinary setting (`clusterName: ak://talos/NAME`) is too common to redact everywhere.
   const isWord = place.class === undefined && /^[A-Za-z]{0,11}$/.test(value);
   secrets.addSecret(value, placeholderKind(place), { key: place.key, isWord });
 }
@@ -81,9 +84,10 @@ function learnScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): voi
   for (const suspect of suspects(text, place)) secrets.addSuspect(suspect);
 }
 
-/** Schematic ids and image digests also appear in notes. */
+/** Matches schematic ids and image digests, which notes have to display too. */
 const imageDigest = /\b[0-9a-f]{64}\b/g;
 
+/** Returns the parts of a value that may be secret, depending on its place. */
 function suspects(text: string, place: Place): readonly string[] {
   switch (place.class) {
     case "text":

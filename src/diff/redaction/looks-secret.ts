@@ -12,12 +12,12 @@ function isNoise(token: string): boolean {
   const symbols = token.replace(/[-_/+=.]/g, "");
   if (symbols.length < minRandomLength) return false;
   if (symbols.length >= 32 && /[0-9]/.test(symbols) && /^([0-9a-f]+|[0-9A-F]+)$/.test(symbols)) return true;
-  // `nodeCIDRMaskSizeIPv4` and `apidCheckExtKeyUsage` are words.
+  // Ignore trailing digits, so that `nodeCIDRMaskSizeIPv4` counts as words, like `apidCheckExtKeyUsage`.
   const name = symbols.replace(/(?<![0-9])[0-9]+$/, "");
   return classChanges(name) / symbols.length >= expectedChanges(token, name);
 }
 
-/** The rate of class changes above which text is random. Words in one case and long words have lower rates. */
+/** Returns the rate of `classChanges` at which a token counts as random. It is lower for single-case or long tokens. */
 function expectedChanges(token: string, name: string): number {
   const hasDigit = /[0-9]/.test(name);
   if (hasDigit && /^([0-9a-z]+|[0-9A-Z]+)$/.test(token)) return 0.15;
@@ -61,17 +61,17 @@ export function isNamedSecret(name: string, value: string): boolean {
   return namesSecret(name) && (!isHarmless(value) || (passwordName.test(name) && /^[0-9]{4}/.test(value)));
 }
 
-/** A name such as `secretName` or `token-file` only points to a secret. */
+/** Matches only the end of a name, because a name such as `secretName` or `token-file` merely points to a secret. */
 const passwordWord =
   /(?:pass(?:w(?:or)?d|phrase)?|token|secret|psk|(?<![a-z])pin|(?:api|auth|access|private|encryption)[-_]?key)$/i;
 
-/** Checks for a word or a passphrase that has no URL, path or flag. Hiding it hides nothing that a reader could judge. */
+/** Checks for a word or passphrase without a URL, path or flag, which can be hidden without hindering a review. */
 export function isOpaqueWord(text: string): boolean {
   if (/^\w[\w ]*$/.test(text)) return true;
   return /^(?![-/])[^\s"'`|;&<>(){}[\],$]+$/.test(text) && !text.includes("://");
 }
 
-/** As `isNamedSecret`, for text that an approver has to see. Its author chooses both the name and the value. */
+/** A stricter `isNamedSecret` for text that an approver has to see, whose author controls both name and value. */
 export function isPassword(name: string, value: string): boolean {
   return passwordWord.test(name) && isOpaqueWord(value) && isNamedSecret(name, value);
 }
@@ -85,7 +85,7 @@ const harmless: readonly RegExp[] = [
   /^(\/[a-z0-9._*-]+)+\/?$/,
 ];
 
-/** Recognises switches, numbers with or without unit, versions, and absolute paths. */
+/** Checks for a boolean-like word, a number with an optional unit, a version or an absolute path. */
 function isHarmless(value: string): boolean {
   return value.length <= 100 && harmless.some((pattern) => pattern.test(value)) && !looksRandom(value);
 }
@@ -98,7 +98,7 @@ const places: readonly RegExp[] = [
 ];
 const word = /^[A-Za-z]{0,11}$/;
 
-/** Recognises addresses, hostnames, plain URLs and short words. Redacting them everywhere would make reports unreadable. */
+/** Checks for addresses, hostnames, plain URLs and short words, which are too common to redact everywhere. */
 export function isOrdinary(value: string): boolean {
   return value.split(/[,;]\s*|\n/).every((item) => {
     const parts = item.split(/\s+/);
@@ -106,7 +106,7 @@ export function isOrdinary(value: string): boolean {
   });
 }
 
-/** Recognises one switch, number, path, address, hostname or plain URL. */
+/** Checks for a single boolean-like word, number, path, address, hostname or plain URL. */
 export function isOrdinaryPart(part: string): boolean {
   if (part.length > 200 || looksRandom(part)) return false;
   return isHarmless(part) || places.some((pattern) => pattern.test(part));

@@ -15,6 +15,7 @@ export function squeeze(text: string): string {
   return text.replace(dropped, "");
 }
 
+/** The number of leading characters that forms are indexed by. `hashAt` reads exactly this many. */
 const prefix = 4;
 
 interface Entry {
@@ -25,18 +26,18 @@ interface Entry {
 /** Forms with the same prefix. */
 interface Bucket {
   readonly entries: Entry[];
-  /** By length, longest first, then by hash. Built on first use: most prefixes never occur in a text. */
+  /** The entries by length (longest first), then by hash. Built lazily, because most prefixes never occur in a text. */
   byLength: readonly (readonly [number, ReadonlyMap<number, readonly Entry[]>])[] | undefined;
 }
 
-/** Finds forms by prefix, longest first. A rolling hash keeps crafted values from slowing the search. */
+/** A search index of *forms*, the encoded spellings of secrets. A rolling hash keeps crafted values from slowing it. */
 export class ValueIndex {
   private readonly byPrefix = new Map<string, Bucket>();
-  /** One bit for the hash of each prefix, so that most positions cost no look-up. */
+  /** A flag for the hash of each known prefix, so that most text positions need no map lookup. */
   private readonly hashes = new Uint8Array(1 << 16);
   private readonly forms = new Set<string>();
 
-  /** `form` must be squeezed. If two values share a form, the first keeps it. */
+  /** Adds a form of the secret `value`. Pass `form` through `squeeze` first. A duplicate form is ignored. */
   add(form: string, value: string): void {
     if (form.length < prefix || this.forms.has(form)) return;
     this.forms.add(form);
@@ -48,9 +49,9 @@ export class ValueIndex {
   }
 
   /**
-   * Finds the forms in a text. Matches may overlap: a value that ends inside a secret must not uncover its rest.
+   * Finds the forms in a text. Matches may overlap, so a match that ends inside a secret doesn't expose the rest.
    *
-   * @param counts whether to look for a form.
+   * @param counts selects the forms to search for
    */
   find(text: string, counts: (form: string) => boolean = () => true): readonly ValueMatch[] {
     if (this.forms.size === 0 || text.length < prefix) return [];
@@ -114,7 +115,7 @@ function groupEntries(entries: readonly Entry[]) {
 
 const base = 0x01000193;
 
-/** A polynomial over the characters, modulo 2^32. */
+/** Returns the polynomial hash of a text, modulo 2^32. It must agree with `SliceHashes`. */
 function hashOf(text: string): number {
   let hash = 0;
   for (let index = 0; index < text.length; index += 1) hash = (Math.imul(hash, base) + text.charCodeAt(index)) | 0;

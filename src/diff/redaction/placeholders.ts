@@ -1,10 +1,10 @@
-/** What stands in for a secret. It names the references, and says nothing about the value. */
+/** The placeholders that replace secrets in output. They show a secret's references, but nothing about its value. */
 import type { ScalarNode } from "../../talos/tree/config-node.ts";
 import { Secret, type SecretPiece } from "../../talos/tree/secret.ts";
 
 export type PlaceholderKind = "secret" | "certificate";
 
-/** While a value is redacted, one private-use character stands for each of its references. */
+/** The code point of the first *mark*: a private-use character that replaces a reference during redaction. */
 const firstMark = 0xf0000;
 const marks = /[\u{f0000}-\u{10ffff}]/gu;
 const markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f0000}-\u{10ffff}]/gu;
@@ -20,7 +20,7 @@ interface Range {
   readonly kind?: PlaceholderKind;
 }
 
-/** Puts placeholders in place of the ranges. Overlapping ones share one, so that the result doesn't show how many matched. */
+/** Replaces the ranges with placeholders. Overlapping ranges are merged, which hides how many secrets matched. */
 export function replaceRanges(text: string, ranges: readonly Range[]): string {
   const merged: { start: number; end: number; kind: PlaceholderKind | undefined }[] = [];
   for (const { start, end, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
@@ -38,12 +38,12 @@ export function replaceRanges(text: string, ranges: readonly Range[]): string {
   return result + text.slice(from);
 }
 
-/** Relabels the placeholders of a value that goes away, so that the diff shows a change. */
+/** Turns `<secret>` into `<old secret>` in a removed or replaced value, so that the diff shows a change. */
 export function asOld(text: string): string {
   return text.replace(/<(secret|certificate)>/g, "<old $1>");
 }
 
-/** `talos/tree/placeholder.ts` and `desired/sops/sops-file.ts` make these. */
+/** The synthetic references created by `talos/tree/placeholder.ts` and `desired/sops/sops-file.ts`. */
 const unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
 const encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
 
@@ -65,7 +65,7 @@ export function showPieces(pieces: readonly SecretPiece[], redact: (text: string
   );
 }
 
-/** ref+echo:// holds its value, and parameters may hold a token. */
+/** Hides the parts of a reference that can be secret: the value of `ref+echo://`, or the query parameters. */
 function withoutParameters(reference: string): string {
   return reference.replace(/(?<=^ref\+echo:\/\/).*|(?<=\?)(?!version=[\da-f]{8}#)[^#]*/, "…");
 }
@@ -90,7 +90,7 @@ export function joinWritten(pieces: readonly SecretPiece[]): string {
   return pieces.map(({ text, reference }) => reference ?? text).join("");
 }
 
-/** Returns a value as a node gets it. */
+/** Returns a scalar's text with secrets revealed, as it is sent to a node. */
 export function scalarText({ value, text }: ScalarNode): string {
   if (value instanceof Secret) return value.reveal();
   return typeof value === "string" ? value : text;

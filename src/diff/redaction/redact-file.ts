@@ -76,7 +76,7 @@ function listEntries(node: ConfigNode, place: Place): readonly Entry[] {
   ]);
 }
 
-/** In `{token: a,b}` or `{token:a}`, YAML reads a part of the secret as a key without a value. */
+/** Checks whether a key may be a piece of a secret, which YAML reads as a null entry in `{token: a,b}` or `{token:a}`. */
 function isStrayText({ key, value, parent }: Entry): boolean {
   const isOperation = /^remove \//.test(key);
   if (value.kind !== "scalar" || value.value !== null || isOperation) return false;

@@ -22,7 +22,7 @@ export function redactLive(
   const hidden = asOld(placeholder("", placeholderKind(place)));
   if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
 
-  // It may come from a reference that has left Git.
+  // The value may be a secret whose reference was removed from Git.
   const mayBePrivate = secrets.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
 
@@ -33,7 +33,10 @@ export function redactLive(
 const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
 const officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
 
-/** Recognises switches and other releases of a known image. A number may be a PIN or a private port. */
+/**
+ * Checks for a value that is always safe to show: null, a boolean, `v1alpha1` or a release of a known image.
+ * Numbers don't qualify, because a number can be a PIN or a private port.
+ */
 export function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undefined): boolean {
   if (value === null || /^(true|false|v1alpha1)$/.test(text)) return true;
   if (!imageRelease.test(text)) return false;
@@ -68,7 +71,7 @@ function redactLines(text: string, desired: ScalarNode | undefined, place: Place
   const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
   const shown = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
 
-  // A line that stays must look like the desired one. A hidden block of lines makes the positions useless.
+  // Unchanged lines must look the same on both sides. If redaction merged lines, they can't be found by position.
   const kept = new Set<unknown>(shown.length === lines.length ? trusted : []);
   const labelled = shown.map((line, index) => (kept.has(lines[index]) ? line : asOld(line)));
   return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");

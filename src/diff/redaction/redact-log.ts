@@ -7,28 +7,28 @@ import { piecesOf } from "./placeholders.ts";
 
 export interface LoggedConfigs {
   readonly live: MachineConfig;
-  /** Undefined if the command doesn't render it. Any live value may then be a secret. */
+  /** The desired config, or undefined if the command doesn't render it. Any live value may then be a secret. */
   readonly desired: MachineConfig | undefined;
-  /** They stay readable, although the configs have them. */
+  /** Node names stay visible, even though they occur in the configs. */
   readonly nodeNames?: readonly string[];
 }
 
 const word = /[\p{L}\p{M}\w](?:[\p{L}\p{M}\w.-]*[\p{L}\p{M}\w])?/gu;
-/** A known secret may cover only a part of a private word. */
+/** Matches a partly redacted word, because a known secret may cover only a part of a private word. */
 const wordWithSecret = /(?<![\w.-])(?:[\w.-]*<secret>)+[\w.-]*/g;
 const minValueLength = 4;
 
-/** Go's YAML reader quotes the first seven characters of a value. */
+/** Matches a truncated value in an error from Go's YAML parser, which quotes the first seven characters. */
 const shortenedValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
 
 /**
- * Replaces each word from the configs by `<value>`, unless a trusted revision has its value in plain text.
+ * Replaces each word from the configs with `<value>`, unless a trusted revision has its value in plain text.
  *
- * Programs change the case of a value and cut it off, so parts count too. For example, with the secret
- * `Vault7.example.net`, the words `vault7.example.net` and `vault7.exam` both go. Of the passphrase
- * `correct horse battery`, two words in a row go, but `horse` alone stays.
+ * Programs truncate values and change their case, so parts count too. For example, the secret `Vault7.example.net`
+ * hides both `vault7.example.net` and `vault7.exam`. The passphrase `correct horse battery` hides two of its words in a
+ * row, but not `horse` alone.
  *
- * The values that a pull request wrote go too, so that a wrong guess looks like a right one.
+ * Values from a pull request are hidden too, so that a wrong guess looks the same as a correct one.
  */
 export function withoutConfigValues(log: string, configs: LoggedConfigs): string {
   const names = new Set(configs.nodeNames?.map((name) => name.toLowerCase()));
@@ -57,19 +57,22 @@ export function withoutConfigValues(log: string, configs: LoggedConfigs): string
 
 const wordsOf = (text: string): readonly string[] => text.match(word) ?? [];
 
-/** Lists what may be a passphrase. A file has the same plain words as an error, so only its named secrets count. */
+/**
+ * Lists the possible passphrases in a value. In multiline text, only values with a secret-like name count, because
+ * files contain the same ordinary words as error messages.
+ */
 function phrasesOf(value: string): readonly string[] {
   if (!value.trim().includes("\n")) return [value];
   const assignments = [...value.matchAll(/^([^:=\n\r\u2028\u2029]*)[:=](.*)/gm)];
   return assignments.flatMap(([, name = "", phrase = ""]) => (namesSecret(name.trim()) ? phrase : []));
 }
 
-/** Each word of a passphrase is ordinary, but not next to the others. */
+/** Lists all pairs of adjacent words. The words of a passphrase are only distinctive in combination. */
 function pairsOf(words: readonly string[]): readonly string[] {
   return words.slice(1).map((second, index) => `${words[index]} ${second}`);
 }
 
-/** A plain word that ends where a part of the value does, like `cluster` of `cluster.local`, is no piece of it. */
+/** Checks whether `found` is a fragment of `whole`. A complete plain word, like `cluster` in `cluster.local`, isn't. */
 function isCutFrom(whole: string, found: string): boolean {
   if (isDistinctive(found)) return whole.includes(found);
   return found.length >= 7 && whole.startsWith(found) && /\w/.test(whole.charAt(found.length));
@@ -84,14 +87,14 @@ function privateValues({ live, desired }: LoggedConfigs): readonly string[] {
     .filter((text) => !trustedTexts.has(text) && !commonValue.test(text));
 }
 
-/** Switches and official images. */
+/** Values that are never hidden: booleans and official images. */
 const commonValue = /^(true|false|(ghcr\.io\/siderolabs|registry\.k8s\.io)\/[a-z-]+:v[\d.]+)$/;
 
 function scalarsIn(config: MachineConfig | undefined): readonly ScalarNode[] {
   return config?.documents.flatMap(({ root }) => scalarsOf(root)) ?? [];
 }
 
-/** Files and manifests are full of plain words. Hiding those would leave nothing to read. */
+/** Checks whether a word is unusual enough to hide. Hiding every plain word of a manifest would make logs unreadable. */
 function isDistinctive(part: string): boolean {
   return part.length >= 6 && !/^[A-Za-z]{0,11}$/.test(part);
 }

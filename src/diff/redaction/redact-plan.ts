@@ -26,14 +26,14 @@ import type {
 
 type RedactText = KnownSecrets["text"];
 
-/** Redacts each node. If that fails for one node, the others are still shown. */
+/** Redacts a plan. If redacting a node fails, only that node's diff is withheld. */
 export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
   const { text } = secrets;
   const redact = (node: NodeDiff) => {
     try {
       return redactNode(node, secrets);
     } catch {
-      // The error may quote a secret.
+      // Discard the error, which may quote a secret.
       return countChanges(node, text);
     }
   };
@@ -63,7 +63,7 @@ function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
   try {
     return { ...facts, content, documents: redactFileDocuments(file, secrets) };
   } catch {
-    // The error may quote a secret.
+    // Discard the error, which may quote a secret.
     return { ...facts, content: "lines", documents: [] };
   }
 }
@@ -150,7 +150,7 @@ function redactPath({ kind, path }: Pick<Change, "kind" | "path">, id: DocumentI
   });
 }
 
-/** Redacts the paths that need a reboot like those of the changes, which they repeat. */
+/** Redacts the paths of a reboot forecast in the same way as the matching changes. */
 function redactRebootPaths(paths: readonly string[], documents: readonly DocumentDiff[], secrets: KnownSecrets) {
   const shown = documents.flatMap(({ id, changes }) => {
     const format = (path: ConfigPath) => formatPath(id.kind === undefined ? path : [id.kind, ...path]);
@@ -167,14 +167,14 @@ function redactNote(note: Note, secrets: KnownSecrets): SafeNote {
   return { code, severity, subject: subject && redactSubject(subject, text), ...redactMessage(note, text) };
 }
 
-/** As in the diff, a published name has to be in a trusted revision, and a guess uncovers nothing. */
+/** Redacts a note about a live setting. As in the diff, a name is only published if a trusted revision contains it. */
 function redactLiveSetting({ message }: Note, { name = "" }: { name?: string }, secrets: KnownSecrets): SafeText {
   const isHidden = name !== "" && secrets.hidesUnknown && !secrets.sources.isTrusted(name);
   const shown = isHidden ? message.replace(/(?<=`\S+ ).*(?=`)/s, "<not in Git>") : message;
   return showUnknown(secrets.forLive.replace(shown, "text")) as SafeText;
 }
 
-/** Only the texts from the repository are redacted. A secret that equals a kind or a product must not change a report. */
+/** Redacts a subject's version. `kind` and `product` are constants, and must survive a secret with the same text. */
 function redactSubject(subject: NoteSubject, text: RedactText): Safe<NoteSubject> {
   return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text) } : { kind: subject.kind };
 }

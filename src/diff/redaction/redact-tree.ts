@@ -52,7 +52,7 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
     });
   }
 
-  /** Pairs the items as the diff did. */
+  /** Redacts a live list, pairing its items with the desired items in the same way as the diff. */
   function redactList(live: ListNode, desired: readonly ConfigNode[], place: Place, path: ConfigPath): ListNode {
     const was = (kind: string, index: number) => changes.has(JSON.stringify([kind, ...path, index]));
     const kept = [...desired.keys()].filter((index) => !was("added", index)).values();
@@ -68,13 +68,13 @@ function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Pl
   const other = desired && redactNode(desired, place, secrets);
   if (desired && other && canonicalText(live) === canonicalText(desired)) return other;
 
-  // A pull request can write a placeholder as its new value.
+  // Keep the change visible even if a pull request uses the text of a placeholder as its new value.
   const shown = toScalar(live, redactLive(live, desired, place, secrets));
   const looksUnchanged = other !== undefined && canonicalText(shown) === canonicalText(other);
   return looksUnchanged ? toScalar(live, `<old> ${shown.text}`) : shown;
 }
 
-/** Copies a scalar with the text that is shown of it. */
+/** Copies a scalar, replacing its value with the redacted text. */
 export function toScalar(node: ScalarNode, redacted: string): ScalarNode {
   const { value, text, quoted } = node;
   const shown = showUnknown(redacted);
@@ -83,7 +83,7 @@ export function toScalar(node: ScalarNode, redacted: string): ScalarNode {
   return { kind: "scalar", value: shown, text: shown, quoted: false };
 }
 
-/** Numbers the keys that redaction has made equal, so that no entry is lost. */
+/** Copies a map with redacted entries. Keys that collide after redaction are numbered, so that no entry is lost. */
 export function toMap(
   map: MapNode,
   redact: (key: string, value: ConfigNode) => readonly [string, ConfigNode],

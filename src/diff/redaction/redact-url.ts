@@ -29,12 +29,12 @@ export function redactUrl(text: string, secrets: Scrubber): string {
   return secrets.replace(text, "setting", findCredentials(text));
 }
 
-/** In `https://host/talos001`, the path is redacted. But a node named `talos001` has to stay readable elsewhere. */
+/** Checks for a path segment such as `talos001`. It is redacted in its URL, but may be a node's name elsewhere. */
 function mayBeNodeName({ start, value }: ValueMatch, text: string): boolean {
   return text[start - 1] === "/" && /^[a-z-]+\d+$/.test(value);
 }
 
-/** A login without a colon is a token, so all of it counts. */
+/** Returns the decoded password of a login. A login without a colon is a token, and is returned whole. */
 function passwordOf(login: string): string {
   return decode(login.slice(login.indexOf(":") + 1));
 }
@@ -136,7 +136,7 @@ const technicalWords = [/^v\d+(?:alpha|beta|rc)\d*$/, /^(?:alpha|beta|sha|aarch|
 const alternatingCase = /(?:[a-z]{1,2}[A-Z]{1,3}){3}/;
 
 const minTokenLength = 6;
-/** From this length on, `find-shapes.ts` decides, because it knows which digests are public. */
+/** Words of at least this length are left to find-shapes.ts, which knows which digests are public. */
 const minDigestLength = 40;
 
 function looksGenerated(word: string): boolean {

@@ -1,7 +1,8 @@
 /**
- * Redacts text that is written in Git. Its readers can open the file, and an approver has to see what it does.
- * So only fields for secrets, and single words that look like a secret, are left out.
- * In a manifest, a file or a pod, only what is a key or token for certain is.
+ * Redacts text that is written in Git.
+ *
+ * Readers can open the file anyway, and an approver has to see what the change does. So only secret fields and single
+ * secret-looking words are hidden. In a manifest, file or pod, only unmistakable keys and tokens are hidden.
  */
 import { isReference } from "../../talos/references/find-references.ts";
 import type { ScalarNode } from "../../talos/tree/config-node.ts";
@@ -18,7 +19,7 @@ export function redactWritten(node: ScalarNode, place: Place, secrets: KnownSecr
   return showPieces(piecesOf(node), (text) => redactWrittenText(text, place, secrets));
 }
 
-/** Checks for a value that is shown even in a field for secrets: a switch, or an empty value. */
+/** Checks for a value that is shown even in a secret field: a boolean, null or an empty string. */
 export function isSwitch({ value }: ScalarNode): boolean {
   return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
 }

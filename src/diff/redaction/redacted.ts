@@ -1,4 +1,4 @@
-/** Only redaction/ creates these types, and reports accept no others. */
+/** The redacted counterparts of the plan types. Only redaction/ creates them, and reports accept no others. */
 
 import type { ErrorCode, NoteSubject, SourceLocation } from "../../shared/errors.ts";
 import type { MapNode, Origin } from "../../talos/tree/config-node.ts";
@@ -26,7 +26,7 @@ export interface SafeNote extends SafeMessage {
   readonly subject?: Safe<NoteSubject>;
 }
 
-/** Secrets are replaced by strings like `<secret ak://talos/TOKEN>`. */
+/** A config tree in which secrets are replaced with strings like `<secret ak://talos/TOKEN>`. */
 export type SafeTree = MapNode & { readonly [safe]: true };
 
 export type SafePath = readonly (SafeText | number)[];
@@ -37,7 +37,7 @@ export interface SafeChange {
   readonly kind: "added" | "removed" | "changed";
   readonly path: SafePath;
   readonly origin?: SafeLocation;
-  /** Set if no file has the new value. */
+  /** Where the new value comes from, if it isn't written in a file. */
   readonly basis?: Origin["basis"];
   readonly isPending?: boolean;
 }
@@ -103,5 +103,5 @@ export interface SafePlan extends Pick<Plan, "detected" | "isVersionsOnly" | "un
   readonly notes: readonly SafeNote[];
 }
 
-/** A bug has no message, because its text may hold a secret. */
+/** A redacted error. A `bug` has no message, because the text of an unexpected error may contain a secret. */
 export type SafeError = (SafeMessage & { readonly kind: "user"; readonly code: ErrorCode }) | { readonly kind: "bug" };

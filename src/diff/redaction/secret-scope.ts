@@ -1,6 +1,8 @@
 /**
- * Keeps resolved secrets with the work that reads them. A redactor that knew them for the whole run
- * would confirm each right guess in a later command line, node name or template error.
+ * Limits the redaction of resolved secrets to the task that resolves them.
+ *
+ * A redactor that knew them for the whole run would confirm correct guesses by hiding them in a later command line,
+ * node name or template error.
  */
 import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../../shared/errors.ts";
@@ -9,7 +11,7 @@ import { redactData, type SafeText } from "./redact-data.ts";
 
 export interface SecretScope {
   onResolved(value: string): void;
-  /** Takes text that was made without any secret. It stays readable, even if it is a right guess. */
+  /** Records text that wasn't derived from a secret. The text stays visible even if it is a correct guess. */
   onVisible(text: string): void;
   /** Removes the resolved secrets from a `UserError`. The text of any other error is never shown. */
   redactError(error: unknown): unknown;
@@ -42,7 +44,7 @@ export function rewriteError(error: unknown, rewrite: (text: string) => string):
 
   if (isDeepStrictEqual(rewritten, texts)) return error;
 
-  // The class and its fields decide what happens next, such as whether a write may have arrived.
+  // Keep the error's class and fields, which tell callers things such as whether a write may have arrived.
   const copy = new UserError(message, { code: error.code, cause: error.cause });
   return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), error, { hint, log });
 }

@@ -6,7 +6,7 @@ import type { AppStatus } from "./read-app-statuses.ts";
 const maxNodes = 4;
 const maxApps = 10;
 
-/** Says which apps are missing, with one line of evidence for each cause. Its hint shows how to learn more. */
+/** Returns the error for apps that haven't recovered from a drain, with one line of evidence for each cause. */
 export function describeMissingApps(missing: readonly AppStatus[]): GateFinding {
   const nodes = new Set(missing.flatMap(({ app }) => app.nodes));
   const evidence = [...Map.groupBy(missing, describeCause)].map(([cause, alike]) => {
@@ -23,13 +23,13 @@ function describeCause({ state, pod }: AppStatus): string {
   if (pod === undefined) return "no new pod was created";
   if (pod.node === undefined) return "the pod can't be scheduled";
   if (pod.trouble === "lacks-image") return `${pod.node} can't pull the image`;
-  // Between two crashes, a container runs.
+  // A crashing pod can be ready between two crashes.
   if (pod.trouble === "crashes" || pod.ready) return `the pod is crashing on ${pod.node}`;
   if (pod.phase !== "Pending") return `the pod runs on ${pod.node}, but isn't ready`;
   return `the pod doesn't start on ${pod.node}${pod.claims?.length ? ", and may be waiting for its volume" : ""}`;
 }
 
-/** `kubectl describe` takes the start of a name, so the command still works after the pod was replaced. */
+/** Suggests a diagnostic command. `kubectl describe` accepts a name prefix, so it works after the pod is replaced. */
 function advise({ app, pod }: AppStatus): string {
   const query = pod?.name.startsWith(app.name) ? `describe pod ${app.name}` : "get events";
   return `To see why, run \`kubectl -n ${app.namespace} ${query}\`.`;

@@ -38,7 +38,7 @@ export function listReadyApps(
   });
 }
 
-/** Checks whether a pod finds no node, or waits on one that is down. Only a StatefulSet keeps such a pod for good. */
+/** Checks whether a pod is unschedulable or on a node that is down. Only a StatefulSet keeps such a pod indefinitely. */
 export function lacksUsableNode(pod: KubernetesPod, kubernetes: KubernetesReading): boolean {
   if (pod.trouble === "no-node") return true;
 
@@ -47,7 +47,7 @@ export function lacksUsableNode(pod: KubernetesPod, kubernetes: KubernetesReadin
   return isHostDown && (isApp(pod) || pod.owner === "StatefulSet");
 }
 
-/** Adds the apps of another drain. An app that still lacks pods from an earlier drain has to get those back too. */
+/** Merges the apps of a new drain into the list. An app in both lists keeps the higher number of expected pods. */
 export function withEvicted(earlier: readonly EvictedApp[], added: readonly EvictedApp[]): readonly EvictedApp[] {
   const apps = new Map(earlier.map((app) => [keyOfApp(app), app]));
   for (const app of added) {
@@ -66,17 +66,17 @@ export function groupByApp(pods: readonly KubernetesPod[]): ReadonlyMap<string, 
 /** Identifies an app: `Deployment media/plex`. */
 export const keyOfApp = (app: AppName): string => `${app.kind} ${appTitle(app)}`;
 
-/** Names an app for a person: `media/plex`. */
+/** Returns an app's display name, such as `media/plex`. */
 export const appTitle = ({ namespace, name }: AppName): string => `${namespace}/${name}`;
 
-/** A Deployment names each ReplicaSet after itself and the hash of the pod template. */
+/** Returns a pod's app. A ReplicaSet named `<deployment>-<pod-template-hash>` is attributed to its Deployment. */
 function appOf({ namespace, name, owner = "Pod", ownerName = name, labels }: KubernetesPod): AppName {
   const suffix = `-${labels["pod-template-hash"]}`;
   if (owner !== "ReplicaSet" || !ownerName.endsWith(suffix)) return { kind: owner, namespace, name: ownerName };
   return { kind: "Deployment", namespace, name: ownerName.slice(0, -suffix.length) };
 }
 
-/** Identifies the version of an app that a pod runs. An operator's pod has no label for that, so its images count. */
+/** Returns a hash of the app revision that a pod runs. Operators' pods have no revision label, so images are used. */
 export function revisionOf({ labels, images }: KubernetesPod): string {
   const revision = labels["pod-template-hash"] ?? labels["controller-revision-hash"] ?? Object.values(images).join();
   return sha256(revision).slice(0, 6);

@@ -1,4 +1,4 @@
-/** Finds out which of the evicted apps are ready again. Operations, plans and `health` all ask this. */
+/** Determines which evicted apps are ready again, for operations, plans and `health`. */
 
 import pMap from "p-map";
 import * as z from "zod/mini";
@@ -14,8 +14,9 @@ export interface AppStatus {
   readonly app: EvictedApp;
   /**
    * - `ready`: as many pods are ready as before the drain.
-   * - `tolerated`: it has a new version, needs fewer pods, or is bound to a node that is out of service.
-   * - `unknown`: Kubernetes hasn't listed its pods.
+   * - `tolerated`: the app has a new version, needs fewer pods, or is bound to a node that is out of service.
+   * - `missing`: fewer pods are ready, and none of those reasons applies.
+   * - `unknown`: the app's pods couldn't be listed.
    */
   readonly state: "ready" | "tolerated" | "missing" | "unknown";
   /** A pod that isn't ready. A missing app has none if its controller can't create one. */
@@ -52,10 +53,10 @@ export function listMissing(statuses: readonly AppStatus[] = []): readonly AppSt
 }
 
 /**
- * Counts the app's pods, because a drain replaces them.
+ * Determines an app's status by counting its ready pods. Pods can't be tracked by name, because a drain replaces them.
  *
- * For example, three pods were ready before the drain. If an autoscaler now wants five, three ready pods are enough.
- * If only two pods exist, the controller tells whether the app was scaled down, or whether a webhook refuses the third.
+ * For example, three pods were ready before the drain. If an autoscaler now wants five, three ready pods are enough. If
+ * only two pods exist, the controller shows whether the app was scaled down, or whether a webhook rejects the third.
  */
 async function readStatus(
   app: EvictedApp,
@@ -74,7 +75,7 @@ async function readStatus(
   const [pod] = current.filter((one) => !ready.includes(one) && !stranded.includes(one)).sort(causesFirst);
   if (pod !== undefined) return { state: "missing", pod };
 
-  // The pods are known to be gone. That holds even if their controller can't be read.
+  // Some pods no longer exist. The app is missing unless its controller confirms that it was scaled down.
   const replicas = await readReplicas(app, source).catch(ignoreUserError);
   return { state: replicas !== undefined && replicas <= accounted ? "tolerated" : "missing" };
 }
@@ -101,7 +102,7 @@ const ownerSchema = z.object({
   spec: z.object({ replicas: z.optional(z.number()), instances: z.optional(z.number()) }),
 });
 
-/** Reads how many pods the app should have. It needs none if it was deleted, or has no replicas, as a CI runner's object. */
+/** Reads the app's desired pod count. Returns 0 if its controller is gone or has no count, as for a CI runner. */
 async function readReplicas(app: EvictedApp, { kubernetes, signal }: AppSource): Promise<number> {
   const { apiVersion = "apps/v1", kind, namespace, name } = app;
   if (kind === "Pod") return 0;

@@ -9,14 +9,14 @@ import type { Mismatch } from "./mismatch.ts";
 
 export type EffectBaseline = Stored<typeof effectBaselineSchema>;
 
-/** Keeps the journal small. A node with more causes than this has the others blamed on the change. */
+/** Limits the journal's size. Any further preexisting causes are attributed to the change. */
 const maxKnown = 100;
 
 const hashOf = (cause: string) => sha256(cause).slice(0, 8);
 
 /**
- * Records what the change is expected to do, and what was wrong before it.
- * @param byName a controller that has failed before may fail for any cause
+ * Records the expected effects of a change, and the mismatches that existed before it.
+ * @param byName records failing controllers by name, so that they may keep failing for any cause
  */
 export function toBaseline(
   expected: ExpectedEffects,
@@ -52,7 +52,7 @@ export function findBlockingMismatches(
   const blamed = mismatches.filter((mismatch) => isBlamed(mismatch, baseline));
   if (blamed.every(isOver)) return [];
 
-  // A controller that the change depends on is the likely cause, also in the middle of a retry.
+  // Keep controllers that the change depends on, even in the middle of a retry, because they are the likely cause.
   return blamed.filter((mismatch) => !isOver(mismatch) || stopsAny(baseline.names, mismatch)).map(toSymptom);
 }
 
@@ -64,7 +64,7 @@ function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   return state.kind === "backing-off" || !causes.every((cause) => knownCauses.includes(hashOf(cause)));
 }
 
-/** Checks for a controller that the fields with these effects depend on. */
+/** Checks whether the mismatch is the failure of a controller that one of the named effects depends on. */
 export function stopsAny(names: readonly EffectName[], { controller = "" }: Mismatch): boolean {
   return names.some((name) => effectTable[name].stoppedBy?.test(controller));
 }

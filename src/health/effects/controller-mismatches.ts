@@ -1,7 +1,7 @@
 import type { ControllerFailure } from "../probes.ts";
 import type { Mismatch, MismatchSource, MismatchState } from "./mismatch.ts";
 
-/** Finds the controllers that fail, or have failed with the active config. That needs no knowledge of any field. */
+/** Finds the Talos controllers that are failing, or have failed with the active config, whichever fields changed. */
 export async function findControllerMismatches({ node, nodes, signal }: MismatchSource): Promise<readonly Mismatch[]> {
   return (await nodes.controllers(node, { signal })).map(toMismatch);
 }
@@ -23,9 +23,9 @@ function stateOf({ isStopped, hasTriedConfig, failedAt }: ControllerFailure): Mi
 }
 
 /**
- * Splits an error into its causes, so that a config that fixes one of two causes has no new one.
+ * Splits an error into separate causes, so that fixing one of two causes doesn't look like a new error.
  *
- * Numbers are left out, because ports, times and counts differ between two attempts.
+ * Numbers are masked, because ports, times and counts differ between attempts.
  */
 function causesOf(error: string): readonly string[] {
   const lines = error.replace(/\d+ error(?:s|\(s\))? occurred:/g, "").split("\n");

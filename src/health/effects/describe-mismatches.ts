@@ -1,4 +1,4 @@
-/** Names the nodes whose stored config isn't in effect, whoever has applied it. */
+/** Reports the nodes whose stored config isn't in effect, regardless of who applied it. */
 
 import pMap from "p-map";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -21,14 +21,14 @@ export type MismatchPorts = Omit<MismatchSource, "node" | "facts"> & { readonly 
 
 export interface MismatchReport {
   readonly finding: GateFinding;
-  /** Their details aren't redacted. */
+  /** The mismatches behind the finding. Their details aren't redacted. */
   readonly mismatches: readonly Mismatch[];
 }
 
 const maxLines = 5;
 const maxDetailLength = 400;
 
-/** Gives one warning for each node whose mismatches exist or can't be read. Other gates report a silent node. */
+/** Returns a warning for each node whose mismatches exist or can't be read. Other gates report unreachable nodes. */
 export async function describeMismatches(
   nodes: readonly ObservedNode[],
   effects: readonly EffectName[],
@@ -65,7 +65,7 @@ async function describeNode(
   }
 }
 
-/** A detail can quote the config, so it is shown only if the redactor can learn that config. */
+/** Formats mismatches as redacted evidence. Details can quote the config, so they are omitted if it can't be read. */
 async function quote(
   mismatches: readonly Mismatch[],
   { node, liveNodes, signal }: MismatchSource,

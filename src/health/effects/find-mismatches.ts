@@ -1,4 +1,4 @@
-/** A node and the effects to look at come in. What its config asks for, but doesn't run, goes out. */
+/** Compares what a node's config specifies with what actually runs on the node. */
 
 import type { EffectName } from "../../talos/changes/effect-table.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
@@ -10,7 +10,7 @@ import { findExtensionMismatches, findKubeletMismatches } from "./service-mismat
 import { findParameterMismatches, findVolumeMismatches } from "./system-mismatches.ts";
 import { withoutConfigData } from "./without-config-data.ts";
 
-/** The other effects show in the controllers' success and the node's health, which are always checked. */
+/** The check for each effect. Unlisted effects are covered by the controller and health checks, which always run. */
 const finders: Partial<Record<EffectName, (source: MismatchSource) => Promise<readonly Mismatch[]>>> = {
   kubelet: findKubeletMismatches,
   "control-plane": findControlPlaneMismatches,
@@ -24,9 +24,9 @@ const finders: Partial<Record<EffectName, (source: MismatchSource) => Promise<re
 };
 
 /**
- * Finds the mismatches of a node. Failing controllers come first, because they are the cause of other mismatches.
+ * Finds the mismatches of a node. Failing controllers come first, because they cause other mismatches.
  *
- * @throws UserError if the node or Kubernetes doesn't answer
+ * @throws UserError if the node or Kubernetes is unreachable
  */
 export async function findMismatches(
   source: MismatchSource,

@@ -1,4 +1,4 @@
-/** What Talos writes to Kubernetes: the node's own Node, and the bootstrap manifests. */
+/** Checks the objects that Talos writes to Kubernetes: the node's own Node, and the bootstrap manifests. */
 import * as z from "zod/mini";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
@@ -15,6 +15,7 @@ type Entry = z.infer<typeof entrySchema>;
  * Compares the Node's labels, annotations and taints with those that Talos wants.
  *
  * Talos leaves an entry alone if another manager has set it to a different value.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/node_apply.go.
  */
 export async function findNodeMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const { facts, kubernetes, signal } = source;
@@ -44,7 +45,7 @@ export async function findNodeMismatches(source: MismatchSource): Promise<readon
 const entriesOf = (map: Readonly<Record<string, string>>) =>
   Object.entries(map).map(([key, value]) => ({ key, value }));
 
-/** Reads a JSON list of keys, which need no escapes. */
+/** Parses a `talos.dev/owned-*` annotation: a JSON list of keys, which never contain escapes. */
 const parseOwned = (list = ""): readonly string[] => Array.from(list.matchAll(/"([^"]+)"/g), ([, key = ""]) => key);
 
 function compareEntries(

@@ -11,13 +11,13 @@ export interface Mismatch {
   readonly text: string;
   /** Names the item, or quotes Talos' error. It can contain secrets. */
   readonly detail: string;
-  /** What is wrong, in texts that are equal whenever it is wrong in the same way. They can contain secrets. */
+  /** Stable descriptions of the problem, for comparing mismatches over time. They can contain secrets. */
   readonly causes: readonly string[];
   /** The causes of a controller's earlier failures with the same config. */
   readonly earlierCauses?: readonly string[];
   readonly controller?: string;
   readonly state: MismatchState;
-  /** It can have other causes than the config, so it means something only if it came with a change. */
+  /** The cause may not be the config, so the mismatch only counts if it appeared after a change. */
   readonly needsBaseline?: true;
 }
 
@@ -25,20 +25,23 @@ export type MismatchState =
   | { readonly kind: "open" }
   /** A controller has failed with the previous config, and has yet to try the active one. */
   | { readonly kind: "backing-off" }
-  /** A failure or a start that is over. It is a problem only if it happens again, which changes `mark`. */
+  /** A past failure or start. It is only a problem if it happens again, which changes `mark`. */
   | { readonly kind: "past"; readonly mark: string };
 
-/** The node whose mismatches are read, and the ways to read them. */
+/** A node, and the clients needed to read its mismatches. */
 export interface MismatchSource extends Abortable {
   readonly node: Node;
   readonly facts: NodeFacts;
   readonly nodes: EffectProbe;
   readonly liveNodes: LiveNodes;
-  /** Undefined if Kubernetes can't be asked. */
+  /** Undefined if Kubernetes is unavailable. */
   readonly kubernetes?: Pick<KubernetesProbe, "resources" | "askKubelet">;
 }
 
-/** @param wanted what the config asks for. With another value, the mismatch is a new one */
+/**
+ * Creates a mismatch in the state `open`, meaning that the problem exists right now.
+ * @param wanted the configured value. The same problem with a different value counts as a new mismatch.
+ */
 export function openMismatch(text: string, detail: string, wanted: unknown = ""): Mismatch {
   return { text, detail, causes: [JSON.stringify([text, detail, wanted])], state: { kind: "open" } };
 }

@@ -1,4 +1,7 @@
-/** Links, addresses and routes. Talos skips those of a link that doesn't exist, and reports no error. */
+/**
+ * Checks links, addresses and routes. Talos silently skips the settings of a link that doesn't exist.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/address_spec.go.
+ */
 
 import * as z from "zod/mini";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -16,7 +19,7 @@ export async function findNetworkMismatches(source: MismatchSource): Promise<rea
   ).flat();
 }
 
-/** Other layers come from DHCP, the platform or Talos' defaults. */
+/** Checks that a spec comes from the machine config, rather than from DHCP, the platform or Talos' defaults. */
 const isConfigured = ({ layer }: { readonly layer: string }) => layer === "configuration";
 
 const linkSpecSchema = z.object({ name: z.string(), up: z.boolean(), mtu: z.number(), layer: z.string() });
@@ -41,7 +44,10 @@ async function findLinkMismatches(source: MismatchSource): Promise<readonly Mism
   });
 }
 
-/** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
+/**
+ * Finds static addresses that aren't assigned to any link.
+ * They are read from the config, because Talos creates no resource for an interface whose selector matches no link.
+ */
 async function findAddressMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const wanted = await readStaticAddresses(source);
   if (wanted.length === 0) return [];
@@ -54,7 +60,8 @@ async function findAddressMismatches(source: MismatchSource): Promise<readonly M
 }
 
 /**
- * Reads the node's active config. Undefined for a role that can't, for which Talos' sensitive resources are empty too.
+ * Reads the node's active config.
+ * @returns undefined if the talosconfig's role may not read it. Other sensitive resources are then empty too.
  * @throws UserError `unreachable`
  */
 export async function readLiveConfig({ node, liveNodes, signal }: MismatchSource): Promise<MachineConfig | undefined> {

@@ -1,4 +1,4 @@
-/** The static pods. The node's health already compares the control plane's manifests with their mirror pods. */
+/** Checks static pods. The control plane's mirror pods are compared with their manifests in node-conditions.ts. */
 
 import * as z from "zod/mini";
 import { staticPods } from "../../talos/images/kubernetes-images.ts";
@@ -33,6 +33,7 @@ export async function findControlPlaneMismatches(source: MismatchSource): Promis
   const mismatches = staticPods.map(async (name) => {
     const configs = await readResources(source, `controlplane/${configTypes[name]}.kubernetes.talos.dev`, z.unknown());
     // Since Talos 1.14, a second resource adds Talos' own flags, and the manifest is built from that one.
+    // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go.
     const config = configs.find(({ id }) => id === `final-${name}`) ?? configs[0];
     const built = manifests.find(({ id }) => id === name)?.spec.metadata.annotations?.["talos.dev/config-version"];
 
@@ -57,7 +58,7 @@ const statusSchema = z.object({
 /** `seenAt` is when the kubelet first read the pod's manifest. Talos' resource doesn't have it. */
 type Status = z.infer<typeof statusSchema> & { readonly seenAt?: string };
 
-/** Checks that the kubelet runs the user's own static pods. It ignores all new manifests if one of them is invalid. */
+/** Checks that the user-defined static pods run. The kubelet ignores all new manifests if one of them is invalid. */
 export async function findStaticPodMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const own = (await readManifests(source)).filter(({ id }) => !Object.hasOwn(configTypes, id));
   if (own.length === 0) return [];
@@ -69,7 +70,7 @@ export async function findStaticPodMismatches(source: MismatchSource): Promise<r
   const nodeName = source.facts.kubernetesName ?? source.facts.hostname;
   return own.flatMap((manifest) => {
     const { namespace, name } = manifest.spec.metadata;
-    // The kubelet has read every manifest that is older than itself.
+    // A manifest that was written before the kubelet started has certainly been read.
     const isNewer = manifest.updatedAt > (kubelet?.createdAt ?? 0);
     return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), isNewer);
   });
@@ -85,10 +86,10 @@ const podSchema = z.object({
 });
 
 /**
- * Reads the status of pods by `namespace/name`: from the kubelet, or else from Talos, or else from the mirror pods.
+ * Reads pod statuses by `namespace/name`: from the kubelet, or else from Talos, or else from the mirror pods.
  *
- * Talos has them only on the control plane, and pod security can refuse a mirror pod.
- * @returns undefined if there is nobody to ask
+ * Talos only has the statuses on control plane nodes, and Pod Security can reject a mirror pod.
+ * @returns undefined if none of these sources is available
  */
 async function readStatuses(source: MismatchSource): Promise<ReadonlyMap<string, Status> | undefined> {
   const { facts, kubernetes, signal } = source;
@@ -133,11 +134,11 @@ function compareWithStatus(
   });
   if (status === undefined) return [mismatch("hasn't started")];
 
-  // The pod's own start time is inherited from the previous mirror pod. Those of its containers have whole seconds.
+  // Use the containers' start times (in whole seconds), because the pod inherits its own from the old mirror pod.
   const containers = status.containerStatuses ?? [];
   const starts = containers.flatMap(({ state }) => Object.values(state ?? {}).flatMap((one) => one?.startedAt ?? []));
   const isOld = isNewer && [...starts, status.seenAt ?? ""].some((time) => Date.parse(time) + 1000 <= updatedAt);
-  // A pod is also older than a manifest that was reverted before the kubelet took it.
+  // This can be a false alarm if a manifest was reverted before the kubelet read it, so it needs a baseline.
   if (isOld) return [{ ...mismatch("still has its old manifest"), needsBaseline: true }];
 
   const isReady = status.conditions?.some(({ type, status }) => type === "Ready" && status === "True");

@@ -1,4 +1,4 @@
-/** The kubelet and the extension services. Talos restarts each when the resource with its config changes. */
+/** Checks the kubelet and the extension services. Talos restarts a service when its config resource changes. */
 import * as z from "zod/mini";
 import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
 import type { TalosResource } from "../probes.ts";
@@ -32,13 +32,17 @@ export async function findExtensionMismatches(source: MismatchSource): Promise<r
   });
 }
 
-/** Lists the running services. Talos creates a service's resource anew at each start. */
+/**
+ * Lists the running services. Talos recreates a service's resource on each start, so `createdAt` is the start time.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/v1alpha1/service.go.
+ */
 export const readRunning = (source: MismatchSource) =>
   readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
 
-/** Names a config by its time, because its version starts again with each boot. */
+/** Returns a failing service's cause. It identifies the config by time, because versions restart at each boot. */
 const unstable = (id: string, { updatedAt }: TalosResource) => `${id} fails with the config of ${updatedAt}`;
 
+/** Checks that a service started after its config last changed. If so, returns a `past` mismatch to detect restarts. */
 function compareStart(
   title: string,
   id: string,
@@ -48,7 +52,7 @@ function compareStart(
   const startedAt = running.find((service) => service.id === id)?.createdAt;
   if (startedAt === undefined) return [];
 
-  // The first version is from the boot, during which the clock can be set back.
+  // Skip version 1, which is created during the boot, when the clock can jump backward.
   if (config.version > 1 && startedAt < config.updatedAt)
     return [openMismatch(`${title} still has its old config`, id)];
 
@@ -60,7 +64,11 @@ function compareStart(
 const subnets = z.nullish(z.array(z.string()));
 const filterSchema = z.object({ validSubnets: subnets, excludeSubnets: subnets });
 
-/** If no address of the node matches, Talos only warns and keeps the old one. After a boot, there is none. */
+/**
+ * Checks that the kubelet's addresses match the configured subnets.
+ * If no address matches, Talos only logs a warning and keeps the old address, which is gone after the next boot.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/nodeip.go.
+ */
 async function findNodeIpMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const [[filter], [chosen]] = await Promise.all([
     readResources(source, "k8s/NodeIPConfigs.kubernetes.talos.dev", filterSchema),

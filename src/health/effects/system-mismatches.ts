@@ -1,4 +1,4 @@
-/** Kernel parameters and volumes. */
+/** Checks kernel parameters and volumes. */
 import * as z from "zod/mini";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
@@ -17,7 +17,10 @@ export async function findParameterMismatches(source: MismatchSource): Promise<r
 
 const volumeSchema = z.object({ phase: z.string(), errorMessage: z.optional(z.string()) });
 
-/** The ids of user, raw, swap, existing and external volumes. */
+/**
+ * The ids of user, raw, swap, existing and external volumes.
+ * See Talos v1.13.9, pkg/machinery/constants/constants.go.
+ */
 const configuredVolume = /^[ursex]-/;
 
 /** Checks that each volume of the config is ready. If no disk fits, Talos says so only in the volume's status. */

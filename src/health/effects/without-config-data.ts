@@ -1,7 +1,7 @@
 /**
- * Cuts out what a controller's error quotes from the config. The redactor can't know the secrets inside a manifest.
+ * Removes quoted config data from a controller's error, because the redactor can't know the secrets inside a manifest.
  *
- * The cuts follow only the form of the text, so they say nothing about a secret's value.
+ * Only the syntax of the text decides what is removed, so the result reveals nothing about a secret's value.
  */
 import type { Mismatch } from "./mismatch.ts";
 
@@ -12,10 +12,10 @@ const url = /(\w+:\/\/)(?:[^\s"'/]*@)?([^\s"'?#]*)[^\s"']*/g;
 const data = /(?:'?\{|map\[|(?<=\bvalue: ?)).*/gi;
 const quoted = /"(?:[^"\\]|\\.)*(?:"|$)|`[^`]*(?:`|$)|(?<!\w)'[^']*(?:'|$)/gs;
 
-/** Returns the mismatch with a detail that has names, but no objects, and no URL with a login or a query. */
+/** Removes objects, URL credentials and URL queries from a mismatch's detail. Names are kept. */
 export function withoutConfigData(mismatch: Mismatch): Mismatch {
   const withoutObjects = mismatch.detail.replace(url, "$1$2").replace(data, omitted);
-  // Other controllers put the names of keys and flags in quotes. These can quote any part of a manifest.
+  // Manifest controllers can quote any part of a manifest. Other controllers quote the names of keys and flags.
   const readsManifests = mismatch.controller?.includes("Manifest");
   return { ...mismatch, detail: readsManifests ? withoutObjects.replace(quoted, omitted) : withoutObjects };
 }

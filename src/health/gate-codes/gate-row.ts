@@ -4,7 +4,7 @@ export type Area = (typeof areas)[number];
 
 /** An entry of docs/reference/gates.md. Its texts are Markdown, with links relative to that page. */
 export interface GateCase {
-  /** For the reader only. The gate sets the severity of each finding. */
+  /** The severity as shown in the docs. The gate itself sets the actual severity of each finding. */
   readonly severity: `${"error" | "warning" | "info"}${string}`;
   /** Completes "Fails when". */
   readonly when: string;
@@ -13,7 +13,7 @@ export interface GateCase {
 
 /** What reports and the reference say about one gate code. */
 export interface GateRow extends GateCase {
-  /** The lines of `health` that a finding marks. It may be empty if `health` never reports the code. */
+  /** The lines of the `health` summary that a finding affects. May be empty if `health` never reports the code. */
   readonly areas: readonly Area[];
   /** The finding is advice for whoever reads the plan. The report omits it after the operation succeeds or fails. */
   readonly isAdvice?: boolean;

@@ -6,11 +6,7 @@ import type { ClusterObservation, ObservedNode } from "../observation.ts";
 import { maxKubeletLag } from "./gate-kubernetes.ts";
 import { supports } from "./gate-versions.ts";
 
-/**
- * Checks that each absent worker still fits a cluster with this Kubernetes version.
- *
- * It goes by what the worker's Node last reported.
- */
+/** Checks that each absent worker's last reported versions are compatible with the target Kubernetes version. */
 export function gateAbsentSkew(
   observation: ClusterObservation,
   absent: readonly string[] | undefined,
@@ -26,7 +22,7 @@ export function gateAbsentSkew(
   ];
 }
 
-/** Warns that Kubernetes counts the pod on a dead Node as unavailable, and replaces no other one meanwhile. */
+/** Warns that DaemonSet rollouts can stall, because Kubernetes counts the pod on a dead Node as unavailable. */
 function gateRollouts(observation: ClusterObservation, absent: readonly string[] | undefined): GateFinding[] {
   const down = findAbsentNodes(observation, absent).filter(({ ready }) => !ready);
   if (down.length === 0) return [];
@@ -37,7 +33,7 @@ function gateRollouts(observation: ClusterObservation, absent: readonly string[]
   return [{ code: "change_not_active", severity: "warning", message, evidence, hint }];
 }
 
-/** Checks that these Talos versions run the present kube-proxy, if an absent worker holds up its rollout. */
+/** Checks that the Talos versions support the running kube-proxy, if an absent worker blocks kube-proxy's rollout. */
 export function gateHeldProxy(
   observation: ClusterObservation,
   absent: readonly string[] | undefined,
@@ -61,7 +57,7 @@ export function gateHeldProxy(
 function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, target: string): GateFinding[] {
   const { node, reading } = observed;
   const known = findKubernetesNode(observed, kubernetes);
-  // It has no versions until it joins.
+  // A new worker has no versions to check until it joins.
   if (reading.kind === "maintenance") return [];
 
   const lag = minorsBetween(known?.kubeletVersion ?? "", target);

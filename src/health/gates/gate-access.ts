@@ -3,7 +3,7 @@ import type { GateFinding } from "../gate.ts";
 import type { OperationTraits } from "../intent.ts";
 import type { ObservedNode, TalosAccess } from "../observation.ts";
 
-/** Every operation observes the nodes first. */
+/** The roles that can observe nodes, which is the first step of every operation. */
 const readingRoles = ["os:admin", "os:operator", "os:reader"];
 
 /** Checks that the talosconfig has a role that may run the command. */
@@ -22,7 +22,7 @@ export function gateRole(
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];
 }
 
-/** Reports all that `health` says about the talosconfig. */
+/** Runs the talosconfig gates for `health`. */
 export function gateAccess(access: TalosAccess, nodes: readonly ObservedNode[]): readonly GateFinding[] {
   return [...gateExpiry(access), ...gateEndpoints(access, nodes)];
 }

@@ -1,4 +1,7 @@
-/** The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one. */
+/**
+ * The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+ */
 
 import { describePending, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
@@ -51,7 +54,8 @@ function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly 
 /**
  * Refuses to stage an upgrade on a node that isn't ready.
  *
- * When a boot first gets ready, Talos drops the fallback that the staged upgrade needs.
+ * When a node first becomes ready after a boot, Talos removes the fallback that the staged upgrade needs.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/drop_upgrade_fallback.go.
  */
 function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent): readonly GateFinding[] {
   const stages = target !== undefined && !disrupts && !runsTarget(facts, target);

@@ -78,10 +78,10 @@ function isLifted(budget: DisruptionBudget, pod: KubernetesPod, drain: Drain): b
 /** How many disruptions a node's drain takes from each budget. */
 export type NodeEvictions = ReadonlyMap<DisruptionBudget, number>;
 
-/** By the node's name. */
+/** The evictions of each node, by node name. */
 export type Evictions = ReadonlyMap<string, NodeEvictions>;
 
-/** Counts the evictions of all nodes whose pods the observation has. */
+/** Counts how many evictions each node's drain would charge to each budget. Only observed pods are counted. */
 export function countEvictions({ nodes, kubernetes }: ClusterObservation, drain: DrainPolicy = {}): Evictions {
   if (kubernetes.kind === "problem" || kubernetes.facts.budgets.length === 0 || drain.skip) return new Map();
 

@@ -9,10 +9,10 @@ import type { ClusterObservation, KubernetesPod, ObservedNode } from "../observa
 import { admits, hasOtherHost } from "../pod-hosts.ts";
 
 /**
- * Holds up the drain of a working node while the nodes that should take its pods can't.
+ * Blocks the drain of a working node while the nodes that should take over its pods are unable to.
  *
- * For example, Cilium is down on m02 and m03, so the drain of m01 would stop every app. But if a cluster has one
- * worker and its control plane takes no pods, no wait would help. Its owner knows that the apps stop with that worker.
+ * For example, if Cilium is down on m02 and m03, draining m01 would stop every app. But a cluster with one worker and
+ * an unschedulable control plane passes: waiting wouldn't help, and its owner expects the apps to stop.
  */
 export function gateDrainTarget(
   observation: ClusterObservation,
@@ -39,7 +39,7 @@ export function gateDrainTarget(
   return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
 }
 
-/** Looks at all nodes, because `--no-drain` overrides the budgets on every node of the command. */
+/** Checks whether a budget guards data on any node, because `--no-drain` would apply to all nodes of the command. */
 function needsDrains({ kubernetes }: ClusterObservation): boolean {
   if (kubernetes.kind !== "read") return false;
 
@@ -47,10 +47,10 @@ function needsDrains({ kubernetes }: ClusterObservation): boolean {
   return pods.some((pod) => hasGuardedData(pod, budgets));
 }
 
-/** The pods that a node has already keep working without these. */
+/** The conditions that only affect new pods. Running pods keep working if these fail. */
 const aboutNewPods: readonly ConditionType[] = ["ResourcesAvailable", "Schedulable"];
 
-/** Lists the ready pods that the drain evicts. If the node is broken too, they lose nothing, and its change may be the fix. */
+/** Lists the ready pods that the drain evicts. Empty if the node is broken too, as its change may be the fix. */
 function listWorkingPods({ kubernetes }: ClusterObservation, observed: ObservedNode, { consents }: OperationIntent) {
   const known = findKubernetesNode(observed, kubernetes);
   const isBroken = whyNoPods(observed, kubernetes).some(({ type }) => !aboutNewPods.includes(type));
@@ -61,7 +61,7 @@ function listWorkingPods({ kubernetes }: ClusterObservation, observed: ObservedN
   );
 }
 
-/** Undefined if the node was never meant for these pods. */
+/** Explains why `other` can't take the pods. Returns undefined if the node was never meant to run them. */
 function whyUnfit(
   other: ObservedNode,
   pods: readonly KubernetesPod[],

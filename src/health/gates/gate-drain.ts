@@ -35,7 +35,10 @@ export function gateDrain(
   return [...findings, ...gateLosses(node, evicted)];
 }
 
-/** Checks whether Talos evicts pods itself: in a shutdown, a graceful reset, and an upgrade before 1.13. */
+/**
+ * Checks whether Talos evicts pods itself: in a shutdown, a graceful reset, and an upgrade before 1.13.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
+ */
 function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes }: NodeIntent): boolean {
   if (wipes) return wipes.graceful;
   const isOldUpgrade =

@@ -14,11 +14,11 @@ import { defragmentHint } from "../etcd-space.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
 
-/** Limit for unapplied entries. Both indexes come from one call, so it can be low. */
+/** The maximum number of unapplied entries. It can be low, because both indexes come from the same response. */
 const maxApplyLag = 1_000n;
 /**
- * Limit between members. They are read at different moments, and etcd keeps 5,000 entries for slow members
- * (https://etcd.io/docs/v3.6/op-guide/configuration/, snapshot-catchup-entries).
+ * The maximum lag between members, in entries. Members are read at different moments, and etcd keeps 5,000 entries for
+ * slow members (https://etcd.io/docs/v3.6/op-guide/configuration/, snapshot-catchup-entries).
  */
 const maxMemberLag = 5_000n;
 
@@ -70,6 +70,7 @@ export function gateRedundancy(nodes: readonly ObservedNode[]): readonly GateFin
  * Checks whether an unlisted node runs an etcd that doesn't follow this cluster's leader.
  *
  * Talos adds a joining node to the member list before it starts etcd. An unlisted etcd runs on other data.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 function runsAnotherEtcd(observed: ObservedNode, listing: readonly EtcdSource[]): boolean {
   const [source] = etcdSources([observed]);

@@ -7,7 +7,10 @@ import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ObservedNode } from "../observation.ts";
 import { gateEtcdHealth } from "./gate-etcd-health.ts";
 
-/** Checks that etcd keeps its quorum without a node. Talos doesn't check this for reboots, or for upgrades since 1.13. */
+/**
+ * Checks that etcd keeps its quorum without a node. Talos doesn't check this for reboots, or for upgrades since 1.13.
+ * See Talos v1.13.9, internal/app/lifecycle/lifecycle.go.
+ */
 export function gateEtcdLoss(
   nodes: readonly ObservedNode[],
   planned: NodeIntent,

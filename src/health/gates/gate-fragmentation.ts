@@ -3,9 +3,9 @@ import { defragmentHint, sizeText } from "../etcd-space.ts";
 import type { GateFinding } from "../gate.ts";
 import type { EtcdFacts, ObservedNode } from "../observation.ts";
 
-/** Less isn't worth an operation, however small the database is. */
+/** The minimum unused space that is worth a defragmentation, however small the database is. */
 const worthwhileBytes = 100 * 2 ** 20;
-/** A quarter of etcd's default quota of 2 GiB. */
+/** The unused space that always warrants a defragmentation: a quarter of etcd's default quota of 2 GiB. */
 const urgentBytes = 512 * 2 ** 20;
 
 /** Suggests a defragmentation if it would halve a database, or free much of the quota. For reports only. */

@@ -5,7 +5,10 @@ import { findKubernetesNode, hasAddress } from "../kubernetes-objects.ts";
 import { hasRebooted } from "../node-state.ts";
 import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
 
-/** Catches a wrong address in the settings. A node can have any hostname, except the name of another node. */
+/**
+ * Checks that a node's address leads to the right machine.
+ * Any hostname is accepted except another node's name, but the check is stricter if the operation removes the node.
+ */
 export function gateIdentity(
   { nodes, kubernetes }: ClusterObservation,
   observed: ObservedNode,
@@ -27,7 +30,7 @@ export function gateIdentity(
   return [{ code: "node_identity", severity: "error", message, evidence, hint, node: node.name }];
 }
 
-/** Describes the sign that the node's address leads to another node. Returns undefined if there is none. */
+/** Explains why the node's address appears to lead to a different node. Returns undefined if it doesn't. */
 function describeOtherMachine(node: Node, facts: NodeFacts, nodes: readonly ObservedNode[]): string | undefined {
   const others = nodes.filter((other) => other.node.name !== node.name);
   if (!matchesName(facts.hostname, node.name)) {

@@ -50,11 +50,7 @@ export function gateImageChange(facts: NodeFacts, planned: NodeIntent, consents:
   return [...secureBoot, ...gateExtensions(node.name, facts, target, consents)];
 }
 
-/**
- * Checks whether a node goes from one custom build to another.
- *
- * Only the node can tell what is in it, after the boot.
- */
+/** Checks whether a node upgrades from one custom build to another, whose contents are verified after the boot. */
 export function isCustomUpgrade(facts: NodeFacts, { target, disrupts }: NodeIntent): boolean {
   if (facts.schematicId !== undefined || target?.image === undefined || !isCustomInstaller(target.image)) return false;
   // Nothing verifies the boot of a staged upgrade.

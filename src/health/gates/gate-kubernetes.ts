@@ -20,7 +20,7 @@ export function gateKubernetesApi(
   return hint ? [{ ...finding, hint }] : [finding];
 }
 
-/** Says that the cluster has no Kubernetes API while the work restarts its only API server. */
+/** Notes that the Kubernetes API will be unavailable if the change restarts the only API server. */
 export function gateApiRestart({ nodes }: ClusterObservation, planned: NodeIntent): readonly GateFinding[] {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   if (!planned.restartsApiServer || controlPlanes.length > 1) return [];

@@ -8,7 +8,7 @@ import { describeOtherAddress } from "../other-address.ts";
 import { findUnlistedNodes } from "../pod-hosts.ts";
 import { servingCertificateHint, unknownPods } from "../static-pods.ts";
 
-/** Reports which of these nodes are down or cordoned. The gates for etcd report its members, because they count votes. */
+/** Reports the nodes that are down or cordoned. Unhealthy etcd members are left to the etcd gates, which count votes. */
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
   return nodes.flatMap((observed) => findProblems(observed, cluster.kubernetes));
 }
@@ -30,7 +30,7 @@ const lesserFaults: Partial<Record<ConditionType, Pick<GateFinding, "code" | "se
   OtherServicesHealthy: { code: "services_unhealthy", severity: "warning", lead: "A service is failing on" },
 };
 
-/** Reports the faults with which a node stays up. Such a fault is often on many nodes, so each type gets one finding. */
+/** Reports faults that don't take a node down. They often affect many nodes, so each type gets a single finding. */
 export function gateDegraded(
   nodes: readonly ObservedNode[],
   { kubernetes }: ClusterObservation,

@@ -52,7 +52,7 @@ export function gateNode(seen: ClusterObservation, node: Node, intent: Operation
   return [...findings, ...gateLiveApply(observation, planned, intent)];
 }
 
-/** Checks that the rest of the cluster can do without the node. */
+/** Checks that the rest of the cluster can tolerate the node going down. */
 function gateDisruption(
   observation: ClusterObservation,
   observed: ObservedNode,
@@ -77,9 +77,9 @@ function gateDisruption(
 }
 
 /**
- * Warns if etcd can't spare a node that gets a config.
+ * Warns if etcd couldn't tolerate losing a node whose config is applied without a reboot.
  *
- * A config can take a node off the network without a reboot. This only warns, because it can also be the repair.
+ * A config can disconnect a node from the network. This is only a warning, because the config could also be a repair.
  */
 function gateLiveApply({ nodes }: ClusterObservation, planned: NodeIntent, intent: OperationIntent) {
   if (!intent.traits.appliesConfig) return [];
@@ -94,10 +94,10 @@ function unobserved(node: Node): GateFinding {
   return { code: "node_unreachable", severity: "error", message, evidence: [], node: node.name };
 }
 
-/** Talos runs one sequence at a time. */
+/** The stages in which a node is busy with a sequence, such as an upgrade. Talos runs one sequence at a time. */
 const busy: ReadonlySet<MachineStage> = new Set(["installing", "rebooting", "resetting", "shutting down", "upgrading"]);
 
-/** Checks that the current node answers and is idle. It may be unhealthy, because the operation may be the repair. */
+/** Checks that the node to change is reachable and idle. It may be unhealthy, because the operation may repair it. */
 function gatePlannedNode(
   observation: ClusterObservation,
   observed: ObservedNode,

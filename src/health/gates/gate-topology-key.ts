@@ -3,7 +3,7 @@ import { nearestName } from "../../shared/nearest-name.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ClusterObservation } from "../observation.ts";
 
-/** Warns if no Node has the label that `topologyKey` names. It is probably misspelt. */
+/** Warns if no Node has the label in `topologyKey`, which is then probably misspelled. */
 export function gateTopologyKey(
   { kubernetes }: ClusterObservation,
   { topologyKey }: WorkerLimit,

@@ -1,4 +1,4 @@
-/** The gates for other tools that upgrade the nodes. None of those knows our lock. */
+/** The gates for *upgraders*: other tools that upgrade nodes, such as tuppr. They don't respect our lock. */
 
 import type { Product } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -10,7 +10,7 @@ import type { ClusterObservation, Upgrader } from "../observation.ts";
 /** The names of the Nodes that an operation takes to another version. */
 export type VersionChanges = Readonly<Record<Product, readonly string[]>>;
 
-/** Reports each upgrader that is at work. Any node counts, because two nodes must not go down at once. */
+/** Reports each upgrader that is running an upgrade on any node, because two nodes must not go down at once. */
 export function gateUpgraderWork(
   observation: ClusterObservation,
   { withoutLock = false }: Partial<Consents> = {},
@@ -65,7 +65,7 @@ export function upgradersIn({ kubernetes }: ClusterObservation): readonly Upgrad
   return reading?.kind === "read" ? reading.found : [];
 }
 
-/** Names the Nodes that an upgrader changes. `talosctl upgrade-k8s` changes all, whichever one it runs for. */
+/** Lists the Nodes that an upgrader changes. `talosctl upgrade-k8s` changes all Nodes, whichever Node is selected. */
 function listSelected({ selector, product }: Upgrader, { kubernetes }: ClusterObservation): readonly string[] {
   if (selector === undefined || kubernetes.kind === "problem") return [];
 

@@ -33,12 +33,11 @@ export function gateTalosVersion(
 }
 
 /**
- * Checks the step from the node's Talos version to `version`.
+ * Checks the upgrade path from the node's Talos version to `version`.
  *
- * A downgrade needs consent, because Git may only be behind the node. It needs none if it takes back the node's last
- * upgrade, and that upgrade came from Git or went wrong on any node. For example, a sync has taken m01 from v1.13.8 to
- * v1.13.9, and the commit is reverted. If the older Talos has an etcd that can't read the data, consent is always
- * needed.
+ * A downgrade needs consent, because Git may simply be behind the node. The exception is reverting the node's last
+ * upgrade, if that upgrade came from Git or failed on any node. For example, a sync upgraded m01 from v1.13.8 to
+ * v1.13.9, and the commit is reverted. Consent is always needed if the older Talos' etcd can't read the data.
  */
 export function gateTalosPath(
   name: string,
@@ -63,7 +62,7 @@ export function gateTalosPath(
     const wentWrong =
       install?.state === "started" || nodes.some((observed) => hasFailedUpgrade(observed, version, running, intent));
     const undoesUpgrade = revertsUpgrade(facts, version) || (wentWrong && isRelease(install?.previous, version));
-    // That install or revert has passed this gate, and may have replaced the record of the upgrade.
+    // A pending install or an unfinished revert already passed this gate, and may have replaced the upgrade's record.
     const isInstalled = isRelease(pendingInstall(facts), version);
     const [versionChange] = talosChanges(facts, { version });
     if (isInstalled || isRevert(versionChange, intent.unfinishedRevert ?? []))
@@ -77,7 +76,7 @@ export function gateTalosPath(
   });
 }
 
-/** Checks whether the node is unhealthy since this upgrade, or has gone back from it. */
+/** Checks whether the node needs a repair after the upgrade between these versions, or was rolled back from it. */
 function hasFailedUpgrade(
   { node, reading }: ObservedNode,
   from: string,

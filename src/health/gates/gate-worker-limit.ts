@@ -4,10 +4,10 @@ import type { ClusterObservation } from "../observation.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../survey-workers.ts";
 
 /**
- * Lets a worker go down beside other workers, as far as `maxUnavailable` and `topologyKey` allow it.
+ * Relaxes the health findings, so that several workers can be down as far as `maxUnavailable` and `topologyKey` allow.
  *
- * Any other node, and a worker that stays away, needs all other nodes to be healthy.
- * @param health what is wrong with the other nodes
+ * A control plane node, or a worker that won't come back, still needs all other nodes to be healthy.
+ * @param health the findings about the other nodes
  */
 export function gateWorkerLimit(
   health: readonly GateFinding[],
@@ -26,7 +26,7 @@ export function gateWorkerLimit(
   if (refusal === undefined) return health.map((finding) => (isCounted(finding) ? asWarning(finding) : finding));
 
   const causes = health.filter((finding) => !underWay.includes(finding.node ?? ""));
-  // A node that is down already doesn't raise the count. So the limit doesn't stand in the way of its repair.
+  // Changing a node that is already down doesn't raise the count, so the limit must not block its repair.
   if (survey.down.includes(node.name)) return causes;
   return [...causes, { code: "workers_unavailable", severity: "error", ...refusal, evidence: [], hint }];
 }

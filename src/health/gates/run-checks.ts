@@ -17,11 +17,14 @@ const maxEvidence = 10;
 export interface CheckFailure {
   readonly check: HealthCheck;
   readonly finding: GateFinding;
-  /** Each object that fails, with all that the expression has read of it. It is for comparing, and never shown. */
+  /** Each failing object with the values that the expression read. Used for comparison only, and never displayed. */
   readonly objects: readonly string[];
 }
 
-/** Runs the checks from the settings. Each must be true for all its objects, and have some unless it has `allowEmpty`. */
+/**
+ * Runs the checks from the settings, and returns the failures.
+ * A check passes if it is true for all matching objects. Without `allowEmpty`, at least one object has to match.
+ */
 export async function findFailures(
   checks: readonly HealthCheck[],
   probe: Resources,
@@ -34,7 +37,7 @@ export async function findFailures(
   return (await pMap(checks, runOne, { concurrency, signal })).flat();
 }
 
-/** As `findFailures`, for a report. */
+/** Like `findFailures`, but returns only the findings. */
 export async function runChecks(
   checks: readonly HealthCheck[],
   probe: Resources,
@@ -67,7 +70,10 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
   }
 }
 
-/** Never passes on the values of a Secret. Even the reason of an error can quote one, as a missing key. */
+/**
+ * Combines the results for a check's objects into one failure, or undefined if all objects pass.
+ * For a Secret, values and error reasons are omitted, because even a "missing key" error can quote a value.
+ */
 function evaluateCheck(
   check: HealthCheck,
   checked: readonly { readonly name: string; readonly result: CheckEvaluation }[],
@@ -93,7 +99,7 @@ function evaluateCheck(
 
 async function find(check: HealthCheck, probe: Resources, signal: AbortSignal): Promise<readonly unknown[]> {
   const { apiVersion, kind, name, namespace, labelSelector } = check;
-  // Otherwise, a misspelled kind would always pass.
+  // With `allowEmpty`, the kind has to exist. Otherwise a misspelled kind would always pass.
   const requiresKind = check.allowEmpty;
   const query = { apiVersion, kind, name, namespace: namespace || undefined, requiresKind };
   const objects = await probe.resources(query, { signal });
@@ -163,7 +169,7 @@ export function skippedChecks(checks: readonly unknown[]): readonly GateFinding[
   return checks.length === 0 ? [] : [{ code: "check_error", severity: "error", message, evidence: [] }];
 }
 
-/** Reports a check Job for a command that only reads. A check that didn't run hasn't passed. */
+/** Returns the warning for a check Job that a read-only command skips. A check that didn't run hasn't passed. */
 export function describeUnrunJob({ file }: JobSetting): GateFinding {
   const message = `The check Job ${file} wasn't run, because Jobs only run during an operation`;
   return { code: "check_not_run", severity: "warning", message, evidence: [] };

@@ -1,4 +1,4 @@
-/** Kubelets and controllers use any API server that answers them. So the other nodes hide one that doesn't. */
+/** Probes individual API servers. Clients fail over to any working API server, which would hide a broken one. */
 import type { ApiClient } from "../probes.ts";
 import { type Outcome, type Probe, toOutcome } from "./probe.ts";
 
@@ -26,7 +26,7 @@ export const apiClients: Probe = {
   },
 };
 
-/** This still counts against a change, because a faulty config can make the kubelet reject the API server. */
+/** Only a warning in `health`, but fails a change, because a faulty config can make the kubelet reject the API server. */
 const failedRequest: Outcome = {
   state: "fails",
   text: "a request to its kubelet through the API server failed",
@@ -34,7 +34,7 @@ const failedRequest: Outcome = {
   onlyWarns: true,
 };
 
-/** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
+/** Tests that the API server can reach the kubelet. If it can't, the Node stays Ready but logs, exec and metrics fail. */
 export const kubeletRoute: Probe = {
   topic: "access to the kubelet",
   seen: "The API server reaches the node's kubelet, as `kubectl logs` requires",
@@ -47,7 +47,7 @@ export const kubeletRoute: Probe = {
     if (kubernetesName === undefined) return { state: "gone" };
     if (pods === undefined) return { state: "unknown" };
 
-    // A firewall doesn't keep the node's own API server out, so the changed node is also asked through any other.
+    // The firewall doesn't block a node's own API server, so also test a changed node through any available server.
     const servers = server === node && suspects?.includes(kubernetesName) ? [server, undefined] : [server];
     const ask = (via: typeof server) => kubernetes.askKubelet(kubernetesName, "healthz", { signal, server: via });
     const answers = await Promise.all(servers.map(ask));

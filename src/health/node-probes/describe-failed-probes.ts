@@ -1,4 +1,8 @@
-/** Runs the probes for `status`, `health` and plans. There is no earlier state to compare with, so what a healthy cluster may lack only warns. */
+/**
+ * Runs the probes for `status`, `health` and plans.
+ *
+ * There is no baseline to compare with, so a probe that can also fail in a healthy cluster only causes a warning.
+ */
 import pMap from "p-map";
 import { shortList } from "../../shared/plain-text.ts";
 import type { GateFinding } from "../gate.ts";
@@ -36,7 +40,7 @@ export async function describeFailedProbes(
   return access.withOptional ? [...failures, ...findUntested(results)] : failures;
 }
 
-/** Runs the probes. If one that only `health` uses finds an error, it runs again, and the second result counts. */
+/** Runs the probes, and retries the `health`-only probes that found an error. The second result counts. */
 async function runAndConfirm(source: ProbeSource, targets: readonly ProbeTarget[]): Promise<readonly ProbeResult[]> {
   const results = await runProbes(source, targets);
   const unconfirmed = results.filter((result) => result.probe.use === "health" && isError(result));
@@ -54,7 +58,7 @@ function findUntested(results: readonly { name: string; tested: readonly ProbeRe
   });
 }
 
-/** Leaves out the registries of the apps, because those may need a pull secret. */
+/** Lists the targets of the `health`-only probes. Skips the apps' registries, which may need a pull secret. */
 function listOptional(source: ProbeSource): readonly ProbeTarget[] {
   const pods = source.pods?.filter(({ namespace }) => namespace === "kube-system");
   return listProbeTargets({ ...source, pods }, "health");

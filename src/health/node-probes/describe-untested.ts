@@ -1,9 +1,9 @@
 import type { ProbeResult } from "./probe-node.ts";
 
 /**
- * Says which probes couldn't run, with one text for each reason: "time servers, because …".
+ * Describes the probes that couldn't run, with one text for each reason: "time servers, because …".
  *
- * The texts name no node, so that a report has each only once.
+ * The texts don't mention the node, so that a report can deduplicate them.
  */
 export function describeUntested(probeTargets: readonly ProbeResult[]): readonly string[] {
   const untested = probeTargets.filter(({ whyUntested }) => whyUntested !== undefined);

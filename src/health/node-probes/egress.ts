@@ -1,4 +1,4 @@
-/** A node that can't call out looks healthy until it needs an image, or boots and waits for the time. */
+/** Probes outbound access. Without it, a node looks healthy until it pulls an image or waits for time sync at boot. */
 
 import * as z from "zod/mini";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
@@ -19,7 +19,7 @@ export const names: Probe = {
 
 const maxRegistries = 5;
 
-/** Its subject is a repository that the node uses, because registries refuse to say anything about other ones. */
+/** Tests access to registries. Each subject is a repository that the node uses, as registries deny access to others. */
 export const registries: Probe = {
   topic: "registries",
   seen: `The node can reach the registries of its pods through its mirrors (up to ${maxRegistries})`,
@@ -29,7 +29,7 @@ export const registries: Probe = {
   // A registry can fail or limit requests for just one node, so the wait has to outlast an outage.
   isSlow: true,
   subjects: listRepositories,
-  // The host can be a private domain, which no config has taught the redactor.
+  // Omit the host, which can be a private domain that the redactor doesn't know.
   describeProbeFailure: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
   test: async (source, repository) => {
     const { node, nodes, signal } = source;
@@ -38,13 +38,14 @@ export const registries: Probe = {
   },
 };
 
-/** A registry may have deleted an image that still runs, so one image shows nothing. */
+/** The number of images to look up. One isn't enough, because a registry may have deleted an image that still runs. */
 const maxSamples = 3;
 
 /**
- * Checks whether the node has to use mirrors that have none of its images, such as with a wrong path.
+ * Checks whether the node is forced to use mirrors that have none of its images, for example due to a wrong path.
  *
- * Talos doesn't pull an image that it has, and such a mirror answers a missing tag like any other. So the runner asks.
+ * The runner queries the mirrors, because the node can't detect this: Talos doesn't pull an image that it already has,
+ * and an empty mirror responds to a nonexistent tag like a working mirror.
  */
 async function areMirrorsEmpty({ pods = [], nodes, readConfig, signal }: ProbeSource, registry: string) {
   const config = await readConfig();
@@ -60,7 +61,7 @@ async function areMirrorsEmpty({ pods = [], nodes, readConfig, signal }: ProbeSo
 const imagesOf = (pods: readonly KubernetesPod[]) => pods.flatMap(({ images }) => Object.values(images));
 const hostOf = (repository: string) => repository.replace(/\/.*/, "");
 
-/** Takes one repository for each registry. Those of the system go first: others may need a pod's own pull secret. */
+/** Picks one repository for each registry, preferring kube-system, because others may need a pod's pull secret. */
 function listRepositories({ pods = [] }: ProbeSource): readonly string[] {
   const { system = [], other = [] } = Object.groupBy(pods, (pod) =>
     pod.namespace === "kube-system" ? "system" : "other",
@@ -79,9 +80,10 @@ const syncSchema = z.object({ syncDisabled: z.optional(z.boolean()) });
 const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), useNTS: z.optional(z.boolean()) });
 
 /**
- * Talos keeps saying "synced" after it has lost its time servers, so they are asked.
+ * Queries the node's time servers, because Talos keeps reporting "synced" after it has lost them.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/time/sync.go.
  *
- * It can't ask them with NTS. The probe says so, but counts as working, so that a change to other servers is tested.
+ * NTS servers can't be queried. The probe notes that but passes, so that a change to other servers is still tested.
  */
 export const time: Probe = {
   topic: "time servers",

@@ -1,4 +1,4 @@
-/** We fall back to the addresses of the nodes, so only these probes notice that `kubectl` has lost the cluster. */
+/** Probes the cluster's endpoint and virtual IPs. Our client falls back to node addresses, which hides their failure. */
 
 import * as z from "zod/mini";
 import { virtualIpPlaces } from "../../diff/dangers/cluster-rules.ts";
@@ -28,7 +28,7 @@ export const endpoint: Probe = {
   },
 };
 
-/** It works without a virtual IP too, so that a change that adds one is tested. */
+/** Tests that the node could hold its virtual IPs. It passes if there are none, so that adding one is tested too. */
 export const virtualIpLink: Probe = {
   topic: "virtual IPs",
   seen: "The link of each virtual IP exists and is up, so that the node could hold it",
@@ -62,7 +62,7 @@ export const virtualIpHolder: Probe = {
   },
 };
 
-/** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
+/** Reads the virtual IPs from the config, as Talos creates no resource for an interface whose selector matches no link. */
 async function readVirtualIps(source: ProbeSource): Promise<readonly string[]> {
   const config = await source.readConfig();
   if (config === undefined)
@@ -74,7 +74,10 @@ async function readVirtualIps(source: ProbeSource): Promise<readonly string[]> {
 const operatorSchema = z.object({ linkName: z.string(), vip: z.optional(z.object({ ip: z.string() })) });
 const linkSchema = z.object({ operationalState: z.string() });
 
-/** Lists the virtual IPs in whose election the node takes part. The rule is that of Talos' OperatorSpecController. */
+/**
+ * Lists the virtual IPs in whose election the node takes part: those whose link state is `up` or `unknown`.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/operator_spec.go.
+ */
 async function readCandidacies(source: ProbeSource): Promise<readonly string[]> {
   const [operators, links] = await Promise.all([
     readResources(source, "network/OperatorSpecs.net.talos.dev", operatorSchema),

@@ -1,4 +1,7 @@
-/** Finds where a node's mirrors would have an image. The rules are those of Talos' `RegistryHosts`. */
+/**
+ * Builds the URLs at which a node looks for an image on its registry mirrors, following Talos' `RegistryHosts`.
+ * See Talos v1.13.9, internal/pkg/containers/image/resolver.go.
+ */
 import { type FoundValue, textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
 import type { ImageReference } from "../../talos/images/image-reference.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -21,7 +24,10 @@ function findMirror(config: MachineConfig, registry: string): FoundValue | undef
   return mirrors.find((mirror) => (textBelow(mirror, "name") ?? mirror.at?.path.at(-1)) === registry);
 }
 
-/** A document has `url` and `overridePath` for each endpoint. The classic form has texts, and one flag for all. */
+/**
+ * Returns the registry API's base URL for a mirror endpoint.
+ * A RegistryMirrorConfig has `url` and `overridePath` for each endpoint. v1alpha1 has plain URLs and one shared flag.
+ */
 function apiRootOf(endpoint: FoundValue, mirror: FoundValue): string {
   const url = (textBelow(endpoint, "url") ?? endpoint.text).replace(/\/+$/, "");
   const overridesPath = [endpoint, mirror].some((place) => textBelow(place, "overridePath") === "true");

@@ -16,7 +16,7 @@ const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
   "not-started": { state: "fails" },
   "no-room": { state: "no-room" },
   refused: { state: "fails", text: "the API server refuses a new pod", isByApiServer: true },
-  // The kubelet pulls an image only after the pod has got its network. The probe of the registries tests the pull.
+  // The kubelet only pulls once the pod's network is up, so the network works. The `registries` probe tests pulls.
   "lacks-image": { state: "unknown", text: "the image in the setting operations.testPod can't be pulled" },
 };
 
@@ -46,7 +46,7 @@ export const podNetwork: Probe = {
   },
 };
 
-/** Tests the route from its other end. In a small cluster, one node may have every pod. */
+/** Tests the pod network in reverse, from a neighbor to this node. In a small cluster, this node may have all pods. */
 async function testInbound({ runTestPod, server }: ProbeSource, { neighbor, ownDns }: PodTargets): Promise<Outcome> {
   if (neighbor === undefined || ownDns.length === 0) return { state: "gone" };
 
@@ -82,7 +82,10 @@ export const clusterNames: Probe = {
   ),
 };
 
-/** A DNS pod forwards through its own node, and a drain may have moved it to a node that has changed. So each is asked. */
+/**
+ * Tests external name resolution through each DNS pod separately.
+ * A DNS pod forwards queries through its own node, and a drain may have moved the pod to a changed node.
+ */
 export const outsideNames: Probe = {
   seen: "The DNS pods resolve a name outside the cluster for a new pod",
   use: "change",
@@ -100,8 +103,10 @@ export const outsideNames: Probe = {
 };
 
 /**
- * A pod inherits the search domains of its node, and tries most names there first. With a record for `*.home.example`,
- * `github.com` gets the address of `github.com.home.example`.
+ * Tests that the node's search domains don't break name resolution in pods.
+ *
+ * A pod inherits its node's search domains, and tries most names there first. With a record for `*.home.example`,
+ * `github.com` resolves to the address of `github.com.home.example`.
  */
 export const searchList: Probe = {
   seen: "A new pod gets the right address for a name through its search domains",
@@ -122,8 +127,8 @@ export const searchList: Probe = {
 };
 
 /**
- * Builds a probe from its checks, and from a function that gets whether each has passed. Without checks, there is
- * nothing to test.
+ * Builds the methods of a probe that runs checks in the test pod. Without any checks, the outcome is `gone`.
+ * @param evaluate receives the result of each check, in the order of `podChecks`
  */
 function inTestPod(
   podChecks: (targets: PodTargets) => readonly PodCheck[],

@@ -21,7 +21,7 @@ export interface ProbeAccess extends Abortable {
 export type ProbeSubject = Pick<ProbeSource, "node" | "facts" | "steadySince"> &
   Partial<Pick<ProbeSource, "reading" | "hasRebooted" | "server" | "suspects" | "runTestPod">>;
 
-/** Returns all that a node's probes need. It reads Kubernetes, unless a reading is given. Rejects only if the signal aborts. */
+/** Builds a node's `ProbeSource`, reading Kubernetes unless a reading is given. Rejects only if the signal aborts. */
 export async function openSource(subject: ProbeSubject, access: ProbeAccess): Promise<ProbeSource> {
   const { probes, components, liveNodes } = access.ports;
   const { node, facts } = subject;

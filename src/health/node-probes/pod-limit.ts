@@ -1,9 +1,9 @@
-/** A full node is no fault, but a change must not take away room that the node has used. */
+/** Checks that a change doesn't lower `maxPods` below what the node uses. A node that was already full passes. */
 
 import type { KubernetesPod } from "../observation.ts";
 import type { Probe } from "./probe.ts";
 
-/** Its subject is the limit that the node needs: one more than it has pods, or its present limit if it is full. */
+/** Tests the pod limit. The subject is the required limit: the pod count plus one, or the current limit if lower. */
 export const podLimit: Probe = {
   seen: "A lower `maxPods` leaves room for the pods that the node had, and for one more",
   use: "change",
@@ -14,7 +14,7 @@ export const podLimit: Probe = {
     if (known?.maxPods === undefined) return { state: "unknown" };
     if (known.maxPods >= Number(needed)) return { state: "works" };
 
-    // A smaller reference node has had its own limit all along, so it says nothing about the changed node.
+    // `since: 0` marks the failure as old: a smaller reference node's limit says nothing about the changed node.
     return { state: "fails", since: 0, text: `its maxPods is ${known.maxPods}, but it needs room for ${needed} pods` };
   },
 };

@@ -6,15 +6,15 @@ import type { KubernetesPod } from "../observation.ts";
 import { observeTwice } from "../observe-cluster.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../probes.ts";
 
-/** All are ready, and have an address on the pod network. */
+/** The pods that a test pod connects to. All are ready, and have an address on the pod network. */
 export interface PodTargets {
   /** The DNS pods on the test pod's node. */
   readonly ownDns: readonly KubernetesPod[];
-  /** Those on nodes whose change isn't verified. Nothing can be learned about another node through them. */
+  /** The DNS pods on nodes with an unverified change. Failing to reach them says nothing about the tested node. */
   readonly suspectDns: readonly KubernetesPod[];
-  /** Those on the other nodes. */
+  /** The DNS pods on the remaining nodes. */
   readonly farDns: readonly KubernetesPod[];
-  /** Any pods on the other nodes, if no DNS pod is there. Network policies rarely close a DNS pod, but often these. */
+  /** Other pods on those nodes. Only used if `farDns` is empty, because network policies block them more often. */
   readonly peers: readonly KubernetesPod[];
   /** Set with `peers`: the name of another Node that is Ready, if there is one. */
   readonly neighbor?: string;
@@ -66,5 +66,5 @@ function isTarget({ ready, address, hostNetwork, deleting }: KubernetesPod): boo
   return ready && address !== undefined && !hostNetwork && !deleting;
 }
 
-/** DaemonSets stay where they are, and the pods of the system rarely have a network policy. */
+/** Ranks peers, best first. DaemonSet pods don't move, and pods in kube-system rarely have a network policy. */
 const rank = (pod: KubernetesPod) => (isDaemon(pod) ? 0 : 2) + (pod.namespace === "kube-system" ? 0 : 1);

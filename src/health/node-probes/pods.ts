@@ -1,4 +1,4 @@
-/** The pods that worked on a node before its change have to work again. */
+/** Probes that the pods that worked on a node before a change still work afterward. */
 
 import * as z from "zod/mini";
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -9,7 +9,7 @@ import { conditionTypes, nodeConditions } from "../node-conditions.ts";
 import type { KubernetesPod } from "../observation.ts";
 import type { Outcome, Probe, ProbeSource } from "./probe.ts";
 
-/** Its subject is a DaemonSet with the revision of its pod: `kube-system/cilium@5f7d9c`. */
+/** Tests the node's DaemonSet pods. Each subject is a DaemonSet and its pod's revision: `kube-system/cilium@5f7d9c`. */
 export const daemonSets: Probe = {
   seen: "The pod of each DaemonSet is ready, and hasn't just crashed",
   use: "change",
@@ -33,7 +33,10 @@ export const daemonSets: Probe = {
 const subjectOf = (pod: KubernetesPod) => `${workloadOf(pod)}@${pod.labels["controller-revision-hash"] ?? ""}`;
 const nameIn = (subject: string) => subject.replace(/@.*/, "");
 
-/** A pod without a readiness probe is ready for a moment after each crash. */
+/**
+ * Checks that a pod is ready and hasn't restarted from a crash since `steadySince` (Unix milliseconds).
+ * Readiness isn't enough, because a pod without a readiness probe is briefly ready after each crash.
+ */
 export function isSteady({ ready, recoveredAt = 0 }: KubernetesPod, steadySince: number): boolean {
   return ready && recoveredAt <= steadySince;
 }
@@ -41,7 +44,7 @@ export function isSteady({ ready, recoveredAt = 0 }: KubernetesPod, steadySince:
 const count = z._default(z.number(), 0);
 const statusSchema = z.object({ status: z.object({ currentNumberScheduled: count, desiredNumberScheduled: count }) });
 
-/** A DaemonSet may have been deleted, or may no longer select the node. Then it doesn't lack a pod. */
+/** Tests a DaemonSet that has no pod on the node. It is `gone` if it was deleted or no longer selects the node. */
 async function probeMissingPod({ kubernetes, signal }: ProbeSource, workload: string): Promise<Outcome> {
   const [namespace, name] = workload.split("/");
   const query = { apiVersion: "apps/v1", kind: "DaemonSet", namespace, name };
@@ -51,7 +54,10 @@ async function probeMissingPod({ kubernetes, signal }: ProbeSource, workload: st
   return { state: status && status.currentNumberScheduled < status.desiredNumberScheduled ? "fails" : "gone" };
 }
 
-/** A kubelet under pressure evicts pods. A new eviction limit can cause that, but so can an app, so it never proves harm. */
+/**
+ * Tests for resource pressure, which makes the kubelet evict pods.
+ * A failure never proves that the change is faulty: a new eviction threshold can cause pressure, but so can an app.
+ */
 export const resources: Probe = {
   seen: conditionTypes.ResourcesAvailable.holds,
   use: "change",
@@ -70,11 +76,11 @@ export const resources: Probe = {
 const maxNames = 5;
 
 /**
- * An app has reasons of its own to fail, so a regression never proves harm.
+ * Tests that apps stay ready during a change without a reboot.
  *
- * Without a reboot nothing has disturbed the apps, so they have to stay ready. A drain moves them to other nodes,
- * so after a reboot the rollout waits for them instead: see `health/apps/`.
- * The subject lists the workloads that were well, as hashes, because the journal has little room.
+ * A failure never proves that the change is faulty, because apps also fail for their own reasons. Before a reboot, the
+ * drain moves the apps to other nodes, so the rollout waits for them instead: see `health/apps/`.
+ * The subject lists the workloads that were healthy, as hashes to keep the journal small.
  */
 export const apps: Probe = {
   seen: "Without a reboot, the other workloads stay ready",
@@ -108,12 +114,12 @@ export function hashWorkloads(pods: readonly KubernetesPod[]): string {
 
 const hashOf = (pod: KubernetesPod) => sha256(workloadOf(pod)).slice(0, 6);
 
-/** Lists the pods of apps that are on the node or wait for one. */
+/** Lists the app pods that are on the node or unscheduled. */
 function listApps({ pods = [], reading }: ProbeSource): readonly KubernetesPod[] {
   return [...pods, ...podsOn(noNode, reading)].filter(isApp);
 }
 
-/** DaemonSets and static pods have their own checks, and a Job ends by itself. */
+/** Checks for an active pod of an app. DaemonSets and static pods have their own checks, and Jobs are meant to end. */
 export function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean {
   return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
 }

@@ -10,7 +10,7 @@ import { findPodTargets } from "./pod-targets.ts";
 import { apps, daemonSets, resources } from "./pods.ts";
 import type { Outcome, PodRun, Probe, ProbeSource } from "./probe.ts";
 
-/** Causes come before their effects. */
+/** All probes, by the name that the journal stores. Causes come before their effects. */
 export const probes: ReadonlyMap<string, Probe> = new Map([
   ["names", names],
   ["registry", registries],
@@ -40,14 +40,14 @@ export interface ProbeTarget {
 
 export type ProbeResult = ProbeTarget & Outcome;
 
-/** Lists what can be tested on a node now, with all probes or with those of one use. */
+/** Lists the targets that can be tested on a node now, optionally only for the probes with the given `use`. */
 export function listProbeTargets(source: ProbeSource, use?: Probe["use"]): readonly ProbeTarget[] {
   const chosen = [...probes].filter(([, probe]) => use === undefined || probe.use === use);
   const keys = chosen.flatMap(([name, { subjects }]) => (subjects?.(source) ?? [""]).map((one) => `${name}:${one}`));
   return parseProbeTargets([...new Set(keys)]);
 }
 
-/** Reads the keys of probe targets. It leaves out those that only another version of talos-chatops knows. */
+/** Parses stored target keys. Unknown probes, which come from another version of talos-chatops, are skipped. */
 export function parseProbeTargets(keys: readonly string[]): readonly ProbeTarget[] {
   return keys.flatMap((key) => {
     const [name = "", ...rest] = key.split(":");

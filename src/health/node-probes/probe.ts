@@ -10,40 +10,41 @@ import type { PodTargets } from "./pod-targets.ts";
 import type { PodCheck, TestPodRequest, TestPodResult } from "./test-pod.ts";
 
 export interface Probe {
-  /** For the reference. */
+  /** What a passing probe shows, for the generated reference docs. */
   readonly seen: string;
   /** Completes "Not tested: …". Default: "pods". */
   readonly topic?: string;
   /**
-   * Every change uses every probe. This says who else does.
+   * Where the probe runs, in addition to the verification of every change.
    *
-   * - `always`: a node that fails it is unhealthy, so `status`, `health` and plans run it too.
-   * - `health`: only `health` does, so a failure never blocks a plan.
-   * - `change`: nobody, because it starts a pod, or means something only beside an earlier result.
+   * - `always`: in `status`, `health` and plans, because a node that fails the probe is unhealthy.
+   * - `health`: only in `health`, so a failure never blocks a plan.
+   * - `change`: nowhere else, because the probe starts a pod or needs an earlier result to compare with.
    */
   readonly use: "always" | "health" | "change";
-  /** `health` only warns, because a healthy cluster may fail it, such as one without a route to the internet. */
+  /** A failure is only a warning in `health`, because a healthy cluster can fail too, such as without internet access. */
   readonly onlyWarns?: true;
-  /** What there is to test on a node, such as its registries. Default: one test without a subject. */
+  /** Lists the *subjects* to test on a node, such as its registries. Default: one test with an empty subject. */
   subjects?(source: ProbeSource): readonly string[];
-  /** Set if it needs the test pod: what that pod has to try. */
+  /** Lists the checks to run in the test pod. Only set for probes that need that pod. */
   podChecks?(targets: PodTargets): readonly PodCheck[];
   /**
-   * @param runPod runs one test pod for all probes that are tested together
-   * @throws UserError if the node or Kubernetes doesn't answer
+   * Tests one subject.
+   * @param runPod runs the test pod, which is shared by all probes that are tested together
+   * @throws UserError if the node or Kubernetes is unreachable
    */
   test(source: ProbeSource, subject: string, runPod: () => Promise<PodRun>): Promise<Outcome>;
   /** Completes "The node is unhealthy: …". */
   describeProbeFailure(subject: string): string;
-  /** How to find the usual cause of a failure. It has to work after a revert too. */
+  /** How to diagnose the usual cause of a failure. The advice must still work after a rollback. */
   readonly advice?: string;
-  /** It needs a host outside the node. So the node alone can't show whose fault a failure is. */
+  /** The probe depends on another host, so a failure alone doesn't show that the node is at fault. */
   readonly needsOtherHost?: true;
-  /** Its recovery can take minutes, for example because a program has to start. */
+  /** Recovery from a failure can take minutes, for example because a program has to start. */
   readonly isSlow?: true;
-  /** It is about the whole cluster, so a test on another node may still lead through this one. */
+  /** The probe tests something cluster-wide, so a test on another node may still depend on the changed node. */
   readonly isShared?: true;
-  /** The runner calls the node's own API server for it. Not every runner has a route there. */
+  /** The probe needs a direct route from the runner to the node's API server, which not every runner has. */
   readonly needsRoute?: true;
   /** With one of these consents, a change may make the probe fail. */
   readonly consents?: readonly ConsentName[];
@@ -55,13 +56,13 @@ export interface Outcome {
    * - `no-room`: not tested, because a node is too full for the test pod. The drain of another node can fill it.
    */
   readonly state: "works" | "fails" | "unknown" | "gone" | "no-room";
-  /** Since when it fails, in Unix milliseconds, if that is known. */
+  /** When the failure started, in Unix milliseconds, if known. */
   readonly since?: number;
-  /** Takes the place of `describeProbeFailure`. */
+  /** Overrides the text from `describeProbeFailure`. */
   readonly text?: string;
   /** The pod that fails. */
   readonly pod?: KubernetesPod;
-  /** Why the node may not be the cause, as the end of a sentence: "and has just got a new version". */
+  /** Why the node may not be the cause, as the end of a sentence, such as "and was just updated". */
   readonly otherCause?: string;
   /** An API server has reported the failure, and may be its cause. */
   readonly isByApiServer?: boolean;
@@ -78,32 +79,32 @@ export interface PodRun {
   readonly result: TestPodResult;
 }
 
-/** The node to probe, and the ways to do it. */
+/** The node to probe, with its current state and the clients that probes need. */
 export interface ProbeSource extends MismatchSource {
   readonly nodes: EffectProbe & OutboundProbe;
   readonly kubernetes: KubernetesProbe;
-  /** It has the pods on the node, and those that wait for a node. */
+  /** A reading that includes the node's pods and all unscheduled pods. */
   readonly reading: KubernetesReading;
   readonly known: KubernetesNode | undefined;
-  /** The pods on the node. Undefined if Kubernetes can't tell. */
+  /** The pods on the node. Undefined if Kubernetes can't be read. */
   readonly pods: readonly KubernetesPod[] | undefined;
-  /** Reads the node's active config, once. Undefined if our role may not. */
+  /** Reads and caches the node's active config. Undefined if the talosconfig's role may not read it. */
   readonly readConfig: () => Promise<MachineConfig | undefined>;
-  /** Reads the control plane nodes that answer. */
+  /** Reads the reachable control plane nodes. */
   readonly readControlPlane: () => Promise<readonly NodeFacts[]>;
-  /** A pod that has crashed after this time doesn't work yet. Unix milliseconds. */
+  /** A pod that crashed after this time (in Unix milliseconds) doesn't count as working yet. */
   readonly steadySince: number;
-  /** Its change has rebooted the node. */
+  /** The change rebooted the node. */
   readonly hasRebooted?: boolean;
-  /** The control plane node whose API server is asked. Default: any that answers. */
+  /** The control plane node whose API server to use. Default: any reachable API server. */
   readonly server?: Node;
   /** Names of the Nodes whose change isn't verified. */
   readonly suspects?: readonly string[];
-  /** Only an operation has it. @throws UserError */
+  /** Runs a test pod. Only available during an operation. @throws UserError */
   readonly runTestPod?: (request: TestPodRequest) => Promise<TestPodResult>;
 }
 
-/** Turns an answer into an outcome. */
+/** Maps true to `works`, false to `fails` and undefined to `unknown`. */
 export function toOutcome(works: boolean | undefined): Outcome {
   if (works === undefined) return { state: "unknown" };
   return { state: works ? "works" : "fails" };

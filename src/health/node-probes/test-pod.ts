@@ -1,4 +1,4 @@
-/** Pods that already run hide much: they have their network, their nameserver and their admission. A new one has to get them. */
+/** A *test pod* reveals problems that running pods hide: only a new pod needs admission, a network and a nameserver. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 
@@ -22,7 +22,7 @@ export interface TestPodRequest {
   readonly checks: readonly PodCheck[];
 }
 
-/** It has no text from the cluster, because an admission webhook or a registry can say anything. */
+/** The result of a test pod. It has no text from the cluster, because webhooks and registries can return anything. */
 export type TestPodResult =
   | { readonly kind: "ran"; readonly passed: readonly PodCheck[] }
   | { readonly kind: "refused" | "lacks-image" | "no-room" | "not-started" };

@@ -14,7 +14,7 @@ export interface ApplyOptions {
   readonly mode: "auto" | "no-reboot" | "staged" | "try";
   readonly rebootMode: RebootMode;
   readonly skipsDrain?: boolean;
-  /** For mode try. */
+  /** In try mode, how long Talos waits for a confirmation before it rolls the config back. */
   readonly revertAfterSeconds: number;
 }
 
@@ -27,7 +27,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
   const isActivated = !change.unchanged && options.mode !== "staged";
-  // The node's config may mean the same as the desired one, and differ in its bytes.
+  // An unchanged config is equivalent to the desired config, but its bytes may differ.
   const target = change.unchanged ? change.live : change.config;
 
   return {
@@ -64,7 +64,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   };
 }
 
-/** Checks whether the planned reboot is needed. The forecast stands if the node can't be asked. */
+/** Checks with a dry run whether the planned reboot is needed. Returns true if no dry run is possible. */
 async function needsReboot(context: NodeContext, change: ConfigChange): Promise<boolean> {
   const resolved = (await dryRun(context, change)) ?? "reboot";
   return resolved === "reboot" || change.reboot.kind === "manual";
@@ -86,6 +86,7 @@ function summarize(
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
 }
 
+/** Throws UserError `plan_changed` if a dry run shows that the config needs an unplanned reboot. */
 async function refuseReboot(context: NodeContext, change: ConfigChange): Promise<void> {
   if ((await dryRun(context, change)) !== "reboot") return;
   throw new UserError(`Cannot apply to ${context.node.name}: the node needs a reboot that isn't in the approved plan`, {
@@ -95,9 +96,11 @@ async function refuseReboot(context: NodeContext, change: ConfigChange): Promise
 }
 
 /**
- * Asks the node whether the config needs a reboot.
- * @returns undefined from Talos 1.14 on, which doesn't report it. Also with another config on disk, because a dry run
- * would cancel the revert of a running try.
+ * Asks the node in a dry run whether the config needs a reboot.
+ *
+ * Returns undefined on Talos 1.14 and later, which always report "no reboot". Also returns undefined if the config on
+ * disk isn't the active config, because even a dry run cancels the rollback timer of try mode.
+ * See Talos v1.14.0-rc.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 async function dryRun(context: NodeContext, { config }: ConfigChange) {
   const { ports, reading, signal, node } = context;
@@ -116,8 +119,8 @@ async function dryRun(context: NodeContext, { config }: ConfigChange) {
 }
 
 /**
- * Sends the config to the node, unless its live config has changed since the plan.
- * @throws as `readOwnConfig`
+ * Applies the config to the node.
+ * @throws UserError `unreachable`, or `plan_changed` if the live config has changed since the plan
  */
 export async function applyWith(
   context: NodeContext,

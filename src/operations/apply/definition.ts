@@ -26,7 +26,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
   traits: { lock: "optional", deploysRepository: true, appliesConfig: true, setsParts: ["kubernetes", "config"] },
   usesDiff: () => true,
   limitDiff: withoutUpgrade,
-  // A try waits on purpose, and a staged config isn't applied yet.
+  // Try mode waits deliberately, and staged mode activates nothing, so their durations aren't typical.
   isTimed: ({ mode }) => mode !== "try" && mode !== "staged",
 
   async plan(spec, inputs, ports, abortable) {
@@ -72,6 +72,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
   };
 }
 
+/** Replaces the Talos upgrade in a node's diff with a note that `apply` doesn't upgrade. */
 function withoutUpgrade(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
   if (!node.image || node.image.upgrade === "none") return node;
 

@@ -9,7 +9,8 @@ import type { BoundPlan } from "../engine/planning/bind-plan.ts";
 /**
  * Reports changes that need a reboot in the modes `no-reboot` and `try`.
  *
- * Up to Talos 1.13 a node refuses a change that needs a reboot. Later versions accept it and delay part of it.
+ * Talos 1.13 and earlier reject such a change. Later versions accept it, but part of it waits for the next reboot.
+ * See Talos v1.13.9 and v1.14.0-rc.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly GateFinding[] {
   if (mode !== "no-reboot" && mode !== "try") return [];
@@ -29,9 +30,10 @@ export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly
 }
 
 /**
- * Refuses a try on a node with a staged config or a running try.
+ * Refuses try mode on a node that has a staged config or is already in try mode.
  *
- * A second try would revert to the first try's config, not to the one on disk.
+ * A second try would roll back to the first try's config instead of the config on disk.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
  */
 export function gateTry({ node }: NodeIntent, { stagedConfig }: NodeFacts): readonly GateFinding[] {
   if (!stagedConfig) return [];

@@ -1,4 +1,8 @@
-/** Mode try: the config is active immediately, and the node reverts it unless it is confirmed in time. */
+/**
+ * Applies a config in try mode (a "try"). Talos activates the config without saving it, and rolls it back after a
+ * timeout. Applying the config again in `no-reboot` mode confirms it, which saves it and cancels the timer.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 
 import { UserError } from "../../shared/errors.ts";
 import {
@@ -18,16 +22,17 @@ import { type ConfigChange, compareActive, configUnknown } from "../steps/verify
 import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
 import { restartStages, unhealthy, watchSeconds } from "../steps/verify-node.ts";
 
-/** Confirming has to reach the node before its timer ends. */
+/** The share of an explicit try timeout that verification may use. The rest is reserved for confirming. */
 const shareToVerify = 0.7;
+/** The time that is reserved for confirming the config at the end of a try. */
 const confirmSeconds = 90;
-/** A resumed try has little time, so it keeps less of it in reserve than `confirmSeconds`. */
+/** Like `confirmSeconds`, but shorter, because a resumed try has little time left. */
 const resumedConfirmSeconds = 15;
 const gateSeconds = 60;
-/** How long to wait for an answer before confirming. */
+/** How long to wait for an unreachable node before confirming. */
 const answerSeconds = 120;
 
-/** Checks whether a try protects this change. It must not bring back a failed change, or an outage of the API. */
+/** Checks whether to use try mode. Its rollback must not restore a failed change or a Kubernetes API outage. */
 export function canTry({ node, reading, observation, before, limits }: NodeContext): boolean {
   const mayRevert = before?.config !== undefined && observation.kubernetes.kind === "read";
   return limits.autoRevert && mayRevert && !factsOf(node, reading).stagedConfig;
@@ -45,7 +50,8 @@ export async function tryConfig(
   const { node, reading, before, limits, clock, signal } = context;
   if (factsOf(node, reading).stagedConfig) throw stagedAlready(node.name);
 
-  // Progress can't extend a try. A node that is cut off waits for its end, so only restarts get a long one.
+  // A try can't be extended, and a node that loses its network stays offline until the try ends. Therefore only changes
+  // that restart components get a long timeout.
   const stages = restarts.length > 0 ? restartStages : 1;
   const verifySeconds = seconds === undefined ? stages * limits.restartSeconds : seconds * shareToVerify;
   const revertAfterSeconds = Math.ceil((seconds ?? verifySeconds + confirmSeconds) + watchSeconds(node, limits));
@@ -78,10 +84,10 @@ async function requireReachable(context: WaitContext): Promise<void> {
 }
 
 /**
- * Starts the try, and returns the node's warnings.
+ * Applies the config in try mode, and returns the node's warnings.
  *
- * A config can drop the connection before the answer, so the verification decides then.
- * @throws UserError `unreachable` or `timeout` if the node answers again before `endsAt`, and has never got the config
+ * A lost response is left to the verification, because the new config itself can drop the connection.
+ * @throws UserError `unreachable` or `timeout` if the node is reachable before `endsAt`, but doesn't have the config
  */
 async function sendTry(
   context: StepContext,
@@ -95,7 +101,7 @@ async function sendTry(
     const isUnanswered = error instanceof UserError && ["timeout", "unreachable"].includes(error.code);
     if (!isUnanswered) throw error;
 
-    // After the end of the try, the old config wouldn't prove anything.
+    // Once the try has expired, the old config no longer proves that the request was lost.
     const seconds = (endsAt - context.clock.now()) / 1000;
     if ((await poll(() => compareActive(context, config), context, seconds)) === "different") throw error;
     return ["the node didn't respond"];
@@ -114,7 +120,7 @@ export function isUnconfirmed({ reading, entry }: NodeView, { unsaved }: ConfigC
 
 /** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
 export async function resumeTry(context: NodeContext, config: Uint8Array): Promise<void> {
-  // After the end of the try, a bad config would look like a node that has recovered.
+  // Verify before the try expires. Otherwise Talos' rollback would make a faulty config look healthy.
   const { revertsAt = Number.POSITIVE_INFINITY } = openChangeOf(context.entry) ?? {};
   const endsAt = revertsAt - (watchSeconds(context.node, context.limits) + resumedConfirmSeconds) * 1000;
 
@@ -125,7 +131,7 @@ export async function resumeTry(context: NodeContext, config: Uint8Array): Promi
 
 /**
  * Makes the tried config permanent.
- * @param endsAt when the node reverts it, in milliseconds by `clock.now()`
+ * @param endsAt when Talos rolls the config back, in milliseconds by `clock.now()`
  */
 async function confirm(context: StepContext, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
   const { node, ports, signal } = context;
@@ -140,7 +146,7 @@ async function confirm(context: StepContext, config: Uint8Array, endsAt = Number
   });
 }
 
-/** Runs the gates before the config is confirmed. A config can harm other nodes while its own stays healthy. */
+/** Requires the gates to pass before confirming. A config can break other nodes while this node stays healthy. */
 async function requireGates({ node, gate }: NodeContext, seconds = 0): Promise<void> {
   try {
     await gate(Math.max(seconds, gateSeconds));
@@ -164,7 +170,7 @@ function endedEarly(name: string): UserError {
   );
 }
 
-/** Refuses a try. A second try would revert to the first try's config, not to the one on disk. */
+/** Creates the error for a node that can't enter try mode. See `gateTry` for the reason. */
 function stagedAlready(name: string): UserError {
   return new UserError(`Cannot try a config on ${name}: it has a staged config, or a config in try mode`, {
     code: "operation_refused",

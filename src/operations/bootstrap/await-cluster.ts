@@ -30,10 +30,10 @@ interface WaitOptions {
 }
 
 /**
- * Observes the cluster until the condition holds, or the stage's deadline.
+ * Observes the cluster until the condition holds, or until the stage's deadline.
  *
- * @returns the last text
- * @throws UserError `stage_timeout` if one of the nodes can't go on without a person
+ * @returns the condition's last text
+ * @throws UserError `stage_timeout` if a node needs manual intervention
  */
 export async function awaitCluster(check: Check, context: StageContext, options: WaitOptions = {}): Promise<string> {
   const { seconds = 0, role } = options;
@@ -54,10 +54,10 @@ export async function awaitCluster(check: Check, context: StageContext, options:
   return last;
 }
 
-/** Finds the machines that wait for a config, or that refuse our credentials. Neither ends by itself. */
+/** Finds machines that need manual intervention, because they are in maintenance mode or reject our credentials. */
 async function findStuck(nodes: readonly ObservedNode[], context: StageContext): Promise<Problem | undefined> {
   const unread = nodes.filter(({ reading }) => reading.kind !== "read");
-  // A machine in maintenance mode can have another address than its node.
+  // A machine in maintenance mode may not have its configured address yet.
   const machines = await Promise.all(unread.map(({ node }) => context.ports.machines.inspect(node, context)));
   const bare = unread.filter((_, index) => machines[index]?.kind === "maintenance");
   if (bare.length > 0) {

@@ -46,9 +46,9 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
 }
 
 /**
- * Refuses an etcd that no node can join: it is split, or has lost its quorum and a node.
+ * Refuses to continue if etcd is split, or has no quorum while a control plane node is unreachable.
  *
- * A new etcd has no leader at first either, but all its nodes answer.
+ * A missing quorum alone is accepted, because a new etcd has no leader at first.
  */
 function gateOutage(nodes: ClusterObservation["nodes"]): readonly GateFinding[] {
   const outage = findEtcdOutage(nodes);

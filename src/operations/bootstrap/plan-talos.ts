@@ -20,7 +20,8 @@ export function planTalos(
     digestText: "",
     pending,
     consequences: installs.flatMap(({ consequences }) => consequences),
-    // After a kill, a missing machine may be installing. etcd isn't bootstrapped without it.
+    // A missing machine is only a warning, because it may still be installing after an interrupted run. etcd isn't
+    // bootstrapped without it.
     findings: [
       ...findings,
       ...installs.flatMap(({ node }) => gateOldMachine(observation, node)),
@@ -44,7 +45,7 @@ export function haveBooted({ nodes }: Pick<ClusterObservation, "nodes">): Condit
   return { isMet: problems === "", text: problems || "all nodes have a config" };
 }
 
-/** Explains why a node hasn't booted yet. A node stays in the stage `booting` until etcd runs. */
+/** Explains why a node hasn't booted yet. The stage `booting` counts as booted, because it lasts until etcd runs. */
 function whyNotBooted({ reading }: ObservedNode): string | undefined {
   if (reading.kind === "maintenance") return "in maintenance mode";
   if (reading.kind === "problem") return reading.problem.kind === "credential" ? reading.problem.message : "no answer";

@@ -1,4 +1,4 @@
-/** The stage `wait` ends when all nodes stay registered. They can't be Ready before a later stage installs the CNI. */
+/** The stage `wait` waits until all nodes are registered in Kubernetes, and stay registered. */
 
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
@@ -7,7 +7,7 @@ import { watchSeconds } from "../steps/verify-node.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
-/** A node can't become Ready before the apps bring its CNI, so the stage ends with either state. */
+/** The node states that complete the stage. A node can't become Ready until a later stage installs the CNI. */
 const metStates = { ready: "Ready", awaitsCni: "registered, no CNI yet" };
 
 /** Plans the stage `wait`. The nodes have to stay registered for the stabilization time. */

@@ -61,7 +61,7 @@ export async function prepareBootstrap(
   const selectedNames = command.stages.length === 0 ? stageNames : command.stages;
   for (const name of selectedNames) {
     const stage = await planners[name]();
-    // The Kubernetes API may not exist yet. The stage is asked again before it runs.
+    // The Kubernetes API may not exist yet. `whyDone` is called again before the stage runs.
     const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
     stages.push({ name, stage, done });
   }
@@ -97,11 +97,7 @@ async function wasInterrupted({ command, commandText }: BootstrapSpec, { access 
   return command.stages.length === 0 ? recorded.startsWith(command.name) : recorded === commandText;
 }
 
-/**
- * Gives the last stage the work of closing the journal.
- *
- * A plan without work isn't executed, so the journal would stay.
- */
+/** Marks the last stage as having work, so that the plan is executed and closes an interrupted bootstrap's journal. */
 function withClosing(stages: readonly PlannedStage[]): readonly PlannedStage[] {
   const closing = { unchanged: false, details: ["mark the interrupted bootstrap as finished"] };
   return stages.map((stage) => (stage === stages.at(-1) ? { ...stage, ...closing } : stage));

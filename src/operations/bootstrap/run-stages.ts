@@ -1,4 +1,4 @@
-/** Runs the stages of `bootstrap` in order. A new observation decides about each one, so a second run resumes the first. */
+/** Runs the stages of `bootstrap`. Each stage checks the live cluster first, so rerunning the command resumes it. */
 import type { StageName } from "../../desired/cluster/cluster.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -10,11 +10,11 @@ import type { Stage } from "./stage.ts";
 export interface SelectedStage {
   readonly name: StageName;
   readonly stage: Stage;
-  /** Why the plan skips it. The approver didn't see its work or its findings, so it doesn't run. */
+  /** Why the plan skips the stage. A skipped stage doesn't run, as the approver didn't see its work or findings. */
   readonly done: string | undefined;
 }
 
-/** These run before there is a Kubernetes API, or wait for it. All others need the lock. */
+/** The stages that can start without a Kubernetes API. All other stages need the lock. */
 const earlyStages: readonly StageName[] = ["talos", "kubernetes", "kubeconfig", "wait"];
 
 /** Checks whether a stage can start only with a working Kubernetes API. */
@@ -32,7 +32,7 @@ export async function runStages(stages: readonly SelectedStage[], execution: Exe
       if (done !== undefined) execution.progress.skip(undefined, selected.name, done);
     }
 
-    // The apps may have brought up the cluster's endpoint.
+    // Update the kubeconfig, because the apps may have brought up the cluster's endpoint.
     const kubeconfig = stages.slice(0, -1).find(({ name }) => name === "kubeconfig");
     if (kubeconfig) await runUnlessDone(kubeconfig, execution);
     return { state: "succeeded" };
@@ -46,8 +46,8 @@ function cancelled(message: string, by?: string): ExecutionResult {
 }
 
 /**
- * Runs a stage unless a new observation shows that it is done. It acquires the lock once Kubernetes answers.
- * @returns why the stage didn't have to run
+ * Runs a stage unless the cluster shows that it is done. Acquires the lock as soon as Kubernetes is reachable.
+ * @returns why the stage was skipped, or undefined if it ran
  */
 async function runUnlessDone(selected: SelectedStage, execution: Execution): Promise<string | undefined> {
   const { name, stage } = selected;

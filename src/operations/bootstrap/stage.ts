@@ -20,23 +20,28 @@ export interface Stage {
   readonly details?: readonly string[];
   /** What the stage installs, in order. */
   readonly graph?: readonly GraphEntry[];
-  /** What the approval covers. Its hash is public, so it has no secret values. Running a stage must not change it. */
+  /** The input for the plan digest. It must not contain secrets (its hash is public), or change when a stage runs. */
   readonly digestText: string;
-  /** The work that the live state calls for, by name. An approval covers it, but resuming accepts that it is gone. */
+  /** Digest parts for work that depends on the live state, by name. A resumed run accepts that such parts are gone. */
   readonly pending?: Readonly<Record<string, string>>;
   /** What the stage destroys. */
   readonly consequences?: readonly string[];
-  /** An error blocks the whole command, unless this stage is done. */
+  /** The stage's gate findings. An error blocks the whole command, unless the stage is done. */
   readonly findings?: readonly GateFinding[];
   readonly timeoutSeconds: number;
-  /** Its result has to last for a while, so it runs even if it has come to look done since the plan. */
+  /** The stage waits for a stabilization time, so a planned stage runs even if it looks done by then. */
   readonly stabilizes?: boolean;
   /**
-   * Read-only. It is called for the plan, when there may be no Kubernetes API, and again before the stage runs.
-   * @returns why there is nothing to do, such as `12 namespaces exist`. Undefined if there is, or if that is unknown.
+   * Checks whether the stage is done, without changing anything.
+   *
+   * Called during planning, when there may be no Kubernetes API, and again before the stage runs.
+   * @returns a reason such as `12 namespaces exist`, or undefined if work remains or the state is unknown
    */
   whyDone(view: StageView): Promise<string | undefined>;
-  /** Must be safe to repeat after a kill. @returns the result: `12 namespaces applied` @throws UserError */
+  /**
+   * Runs the stage, and returns a result such as `12 namespaces applied`. Must be safe to repeat after an interruption.
+   * @throws UserError
+   */
   run(context: StageContext): Promise<string>;
 }
 
@@ -44,7 +49,7 @@ export interface Stage {
 export interface StageSource {
   readonly cluster: Cluster;
   readonly context: RenderContext;
-  /** Every value that they return is redacted from then on. */
+  /** The secret stores. Every value that they return is registered for redaction. */
   readonly stores: readonly SecretStore[];
   readonly helmVersions: HelmVersions;
   readonly kustomize: Kustomize;
@@ -55,7 +60,7 @@ export interface StageView extends Abortable {
   readonly probes: ClusterProbes;
 }
 
-/** `signal` also aborts at the stage's deadline. */
+/** The context of a running stage. `signal` also aborts at the stage's deadline. */
 export interface StageContext extends Execution {
   /** Shows progress, or what the stage waits for. A timeout quotes the last text. */
   readonly detail: Detail;

@@ -13,21 +13,21 @@ export type LockResult =
   | { readonly kind: "held"; readonly held: HeldLock; readonly hasQueued?: boolean }
   /** The command needs no lock, or may start without it while the Kubernetes API is down. */
   | { readonly kind: "without" }
-  /** The Kubernetes API doesn't answer. Only a repair of that API may start. */
+  /** The Kubernetes API is unreachable. Only an operation that repairs the API may start. */
   | { readonly kind: "unreachable"; readonly error: UserError }
   | { readonly kind: "refused"; readonly error: UserError };
 
-/** A run waits for half of its time at most. */
+/** The longest wait for the lock. A run also never waits for more than half of its time limit. */
 const maxQueueSeconds = 3 * 3600;
 
-/** By then, a holder that can't renew the lock has stopped, and an API server that only restarts is back. */
+/** Enough time for a holder that can't renew the lock to stop, and for an API server to restart. */
 const outageSeconds = 60;
 
 /**
  * Acquires the cluster lock, if the command needs it.
  *
- * Queues behind other operations, but not behind a person's lock.
- * @throws UserError `cancelled`, `format_newer`, or as `onDequeued`
+ * Waits for other operations to finish, but doesn't wait for a manual lock.
+ * @throws UserError `cancelled`, `format_newer`, or any error from `onDequeued`
  */
 export async function acquireLock(
   spec: OperationSpec,
@@ -54,11 +54,11 @@ export async function acquireLock(
 }
 
 /**
- * Waits until the lock can be read, or until it is clear that the Kubernetes API won't return by itself.
+ * Waits until the lock can be read, or until it is clear that the Kubernetes API won't recover without a repair.
  *
  * A repair of the API starts without the lock, so it first has to rule out that another operation is running. For
- * example, an upgrade has just rebooted the only control plane node, and waits for it. So we give up on the API only
- * when we have tried for a minute, and `rebootTimeout` has passed since the latest boot of a control plane node.
+ * example, an upgrade may be waiting for the only control plane node to reboot. The wait therefore times out only after
+ * at least a minute, and once `rebootTimeout` has passed since the latest boot of a control plane node.
  */
 export async function awaitLock(
   { cluster }: OperationSpec,
@@ -77,7 +77,7 @@ export async function awaitLock(
     return state.kind === "refused" ? undefined : state;
   };
   const state = await poll(attempt, { clock, signal }, Math.max(outageSeconds, bootSecondsLeft));
-  // Its holder couldn't renew it, and gets the first chance to acquire it again.
+  // The holder couldn't renew the lock during the outage, so give the holder time to reacquire it.
   if (state?.kind === "operation") await clock.sleep(outageSeconds * 1000, signal);
 }
 
@@ -115,7 +115,7 @@ async function queueForLock(
   const attempt = async () => {
     const state = await write.lock.read({ signal }).catch(toRefusal);
     if (state.kind === "refused") {
-      // A holder that reboots the only control plane node can't renew the lock. It acquires it again afterwards.
+      // A holder that reboots the only control plane node can't renew the lock, and reacquires it afterward.
       graceEndsAt = clock.now() + cluster.operations.rebootSeconds * 1000;
       return undefined;
     }

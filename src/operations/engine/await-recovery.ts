@@ -6,9 +6,9 @@ import { pollCluster } from "../execution/poll-cluster.ts";
 const recoverySeconds = 120;
 
 /**
- * Lets the nodes of an unattended repair recover by themselves, so that no repair rests on one reading.
+ * Waits up to two minutes for unhealthy nodes to recover, so that one bad reading can't trigger an automatic repair.
  *
- * A node that recovers is no longer repaired: it waits for the same window, gates and checks as any other node.
+ * A node that recovers no longer counts as a repair, and waits for the usual maintenance window, gates and checks.
  */
 export async function awaitRecovery(execution: Execution): Promise<void> {
   const { intent, progress, cluster } = execution;

@@ -57,7 +57,7 @@ interface OperationInputs {
   readonly startedAt: number;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
-  /** It has waited for another operation's lock. */
+  /** This run had to wait for another operation to release the lock. */
   readonly hasQueued?: boolean;
 }
 
@@ -67,7 +67,7 @@ export interface OperationContext extends OperationInputs {
   readonly progress: ProgressRecorder;
 }
 
-/** Starts to record an operation's progress, and publishes each state of it, redacted. */
+/** Creates the operation's context and initial journal. Progress updates are redacted and sent to `onOperation`. */
 export function openOperation(context: OperationInputs): OperationContext {
   const { plan, ports, previous } = context;
   const { redactor, configs, nodes, stages } = plan.prepared;
@@ -229,12 +229,12 @@ function createWaitReader({ plan, ports }: OperationContext) {
   };
 }
 
-/** Returns the errors that stop the start. */
+/** Returns the errors that prevent the operation from starting or resuming. */
 export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord | undefined): readonly GateFinding[] {
   const errors = errorsOf(plan.prepared.findings);
   if (previous === undefined) return errors;
 
-  // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
+  // A missing etcd member is expected after a reset. If the reset never happened, the node's gates still run later.
   const hasBegunRemoval = previous.nodes.some(
     ({ attempt }) => attempt?.etcd === "left" || attempt?.disruption?.by === "reset",
   );
@@ -257,7 +257,7 @@ interface LockedContext extends OperationContext {
   readonly found: OperationRecord | undefined;
 }
 
-/** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
+/** Changes the cluster, releases the lock and builds the result. Internal errors are thrown after the release. */
 async function executeAndClose(context: LockedContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
@@ -284,7 +284,7 @@ async function executeAndRecord(context: LockedContext, execution: Execution): P
     unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution),
   );
   const result = await recordBadChanges(changed, context.ports.write.lock, context.plan.prepared, execution);
-  // A pause leaves no cordon.
+  // A paused operation never leaves a node cordoned.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
   return { ...result, reason: reason && withRevertAdvice(reason, result, execution) };
 }
@@ -300,8 +300,8 @@ function withRevertAdvice(reason: Reason, { state }: ExecutionResult, { journal 
 }
 
 /**
- * Lets a stop win over a pause, which another run would resume.
- * A stop for an unhandled exception is a failure, because no user has cancelled anything.
+ * Applies a stop request to a result. A stop overrides a pause, because another run would resume a paused operation.
+ * A stop caused by an unhandled exception becomes a failure, because no user canceled the operation.
  */
 function unlessStopped(result: ExecutionResult, execution: Execution): ExecutionResult {
   const ending = result.state === "paused" ? (checkStop(execution, result.reason) ?? result) : result;
@@ -334,7 +334,7 @@ async function changeNodes(
     if (ports.isUnattended) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {
-    // A run that loses the lock before it has stored its journal has done nothing, so its change hasn't failed.
+    // If the lock was lost before the journal was stored, nothing has changed, so the result is a refusal.
     const hasNotStarted = !isStored && error instanceof UserError && error.code === "lock_held";
     if (hasNotStarted) return { state: "refused", reason: reasonOf(error, execution.signal) };
 
@@ -353,14 +353,14 @@ function lostAgain({ nodes }: OperationRecord): UserError {
   });
 }
 
-/** Adds what has become of each cordon. Uses the journal, because Kubernetes may be what failed. */
+/** Appends each node's cordon state to a reason. Uses the journal, because Kubernetes may be unreachable. */
 function withCordons(reason: Reason, { journal }: Execution): Reason {
   const describe = ({ name }: NodeRecord): readonly string[] => {
     const writes = journal.writesOn(name);
     const last = writes.findLast(({ step }) => step === "cordon" || step === "uncordon");
     if (!last?.hasSucceeded) return [`${name} may still be cordoned`];
     if (last.step === "cordon") return [`${name} stays cordoned`];
-    // A revert describes the node itself.
+    // The message of a revert already describes the node's state.
     return writes.some(({ step }) => step === "revert") ? [] : [`${name} is uncordoned`];
   };
 
@@ -368,7 +368,10 @@ function withCordons(reason: Reason, { journal }: Execution): Reason {
   return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
 }
 
-/** Releases the lock before the next run starts. After a failed handover, `continue` still works. */
+/**
+ * Closes the journal and releases the lock, then starts the next run if one is needed.
+ * Errors become part of the result. If the handover fails, `continue` still works.
+ */
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
   try {
@@ -393,7 +396,10 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
   }
 }
 
-/** Returns the event that ends the journal. Without an abort, a workflow run may have been cancelled by GitHub itself. */
+/**
+ * Returns the journal's final event. A workflow run that was canceled without `abort` counts as interrupted, because
+ * GitHub may have canceled the run.
+ */
 function endEventOf({ state, reason }: ExecutionResult, journal: Journal, at: number): StatusEvent {
   const isFromWorkflow = journal.current().approval !== undefined;
   if (state === "cancelled" && isFromWorkflow && reason?.by === undefined) return { kind: "interrupt" };
@@ -403,7 +409,7 @@ function endEventOf({ state, reason }: ExecutionResult, journal: Journal, at: nu
 /**
  * Decides whether the journal stays in the Lease.
  *
- * After a final failure, only a cordon is a reason to keep the journal.
+ * After a failure that can't be resumed (see `isFinal`), the journal is only kept if a node may still be cordoned.
  */
 async function isUnfinished({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
   if (!isFinal(reason)) return state !== "succeeded";

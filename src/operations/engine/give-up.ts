@@ -1,8 +1,9 @@
 /**
- * Gives up an operation that no process is running, so that it no longer blocks other commands.
+ * Discards an operation that no process is running, so that it no longer blocks other commands.
  *
- * That needs no approval, so it changes no node and forgets nothing. A cordon stays, because a broken node must not get
- * pods when it returns. The journal stays too: the next operation inherits its unverified changes and its Jobs.
+ * Discarding requires no approval, so it must not change nodes or delete state. Cordons stay, because a broken node
+ * must not receive pods when it returns. The journal stays too, so that the next operation inherits the unverified
+ * changes and pending Jobs.
  */
 
 import type { Abortable } from "../../health/probes.ts";
@@ -14,9 +15,9 @@ import { isFinished, type OperationRecord, openChangeOf } from "../state/operati
 import { transitionStatus } from "../state/operation-status.ts";
 
 /**
- * Marks the operation's journal as given up.
+ * Marks the operation's journal as discarded.
  *
- * @returns false if the lock has another journal by now
+ * @returns false if the Lease no longer holds this operation's journal
  * @throws UserError `lock_held`, `kubernetes_unreachable`
  */
 export async function giveUp(lock: ClusterLock, id: string, by: string, abortable: Abortable): Promise<boolean> {
@@ -30,7 +31,7 @@ export async function giveUp(lock: ClusterLock, id: string, by: string, abortabl
   return true;
 }
 
-/** Says that the operation is given up, and what it leaves behind. The last sentence has no period. */
+/** Describes a discarded operation and what it leaves behind. The last sentence has no period. */
 export function describeGivenUp({ id, nodes, carryover, rounds = [] }: OperationRecord, now: number): string {
   const behind = nodes.filter((node) => !isFinished(node) || rounds.length > 1).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);

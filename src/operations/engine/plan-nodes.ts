@@ -29,7 +29,7 @@ import { rollOut } from "./rollout/roll-out.ts";
 export interface NodePlanner extends TalosLimits {
   /** Plans one node. A UserError becomes a finding that blocks the operation. */
   planNode(node: Node, known: NodeInputs): NodeTask | Promise<NodeTask>;
-  /** From the operation's own gates. */
+  /** The findings of the operation's own gates. */
   readonly findings?: readonly GateFinding[];
 }
 
@@ -100,7 +100,7 @@ export async function planNodes(
   };
 }
 
-/** Lists the installer images to pull ahead. An unhealthy node may be unable to, and must not hold up its own upgrade. */
+/** Lists the installer images to pull in advance. Skips unhealthy nodes, so a failed pull can't block their upgrade. */
 function listPulls(tasks: readonly NodeTask[], { observation }: PlanInputs): readonly ImagePull[] {
   const unhealthy = findUnhealthyNodes(observation);
   return tasks.flatMap(({ intent: { node }, pulls: image }) =>
@@ -131,7 +131,7 @@ async function planOrBlock(
   }
 }
 
-/** Binds the approval to the images that get installed, unless a diff does that already. */
+/** Returns digest parts for the images to install, unless the plan has a diff, which already covers the images. */
 function imageParts(changing: readonly NodeIntent[], { diffs }: BoundPlan) {
   if (diffs.size > 0) return [];
 

@@ -1,4 +1,4 @@
-/** Plans the commands that bring nodes or a cluster back, or wipe it for a new start. Read-only. */
+/** Plans the recovery commands: `join`, `replace`, `restore` and `reset-cluster`. Read-only. */
 
 import { etcdSources } from "../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../health/gate.ts";
@@ -44,7 +44,7 @@ export async function prepareRecovery(
     ...involved.flatMap((observed) => [...gateIdentity(observation, observed, intent), ...gateNodeRole(observed)]),
     ...gateTalosLimits(spec, intent.nodes, observation),
     ...gateRunner(intent, place),
-    // The other tool may be waiting for the very node that is lost.
+    // Only warn, because the other upgrade tool may be waiting for the node that this command recovers.
     ...gateUpgraderWork(observation).map(asWarning),
   ];
 

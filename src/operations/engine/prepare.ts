@@ -62,7 +62,7 @@ export async function prepare(
   const checked = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
   const gated = await withHandChanges(checked, spec, { ...inputs, ...abortable }, ports);
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
-  // Only a rollout can wait for what isn't ready at its start.
+  // Only a rollout or a resumed operation waits for temporary problems. Other operations are refused.
   const hasStarted = spec.previous !== undefined;
   const findings =
     hasStarted || plan.rollouts ? errorsFirst(tolerateTransientErrors(hinted, { ...ports, hasStarted })) : hinted;
@@ -149,7 +149,7 @@ function unfinishedIn(lock: LockReading): AbsenceInputs["unfinished"] {
   return lock.kind === "person" ? undefined : lock.record;
 }
 
-/** Shows the approver only what the operation does. */
+/** Limits the displayed diffs to the changes that the operation makes. */
 function limitDiffs(definition: OperationDefinition, bound: BoundPlan): BoundPlan {
   const nodes = bound.safe.nodes.map((node) => {
     if (node.kind !== "changed" && node.kind !== "unchanged") return node;

@@ -3,7 +3,10 @@ import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Abortable } from "../../health/probes.ts";
 
-/** Reads the key of the cluster's records, for a plan that has no control plane node. Undefined if none answers. */
+/**
+ * Returns the keyed hash function for the cluster's records, using the first reachable control plane node.
+ * Use this if the plan has no control plane config. Returns undefined if all control plane nodes are unreachable.
+ */
 export async function readKey(
   nodes: readonly Node[],
   liveNodes: LiveNodes,

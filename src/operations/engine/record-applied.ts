@@ -1,4 +1,4 @@
-/** Tells the cluster what an operation leaves on its nodes, which pull request that is from, and what has failed. */
+/** Maintains the cluster's `LastApplied` record: the applied values, their pull request, and the failed changes. */
 
 import pMap from "p-map";
 import { syncsAll } from "../../chatops/command-table.ts";
@@ -38,10 +38,10 @@ interface Subject {
 const concurrency = 8;
 
 /**
- * Runs `work`, and updates the record before and after it. Never rejects, unless `work` does.
+ * Runs `work`, and updates the record before and after. Only rejects if `work` does.
  *
- * A repair has to get in while Kubernetes is down, so a record that can't be written stops nothing. The next sync then
- * finds values that it doesn't know, and asks.
+ * A failure to write the record doesn't stop the operation, because repairs must work while Kubernetes is down. The
+ * next sync then finds unknown values, and requires confirmation.
  */
 export async function recordApplied(
   subject: Subject,
@@ -65,7 +65,10 @@ export async function recordApplied(
   return { ...result, bug: result.bug ?? bug };
 }
 
-/** After a lost runner, only its journal shows which nodes have got the change, and this operation replaces that journal. */
+/**
+ * Records which nodes received the change of an interrupted operation.
+ * Only that operation's journal has this information, and the new operation is about to replace the journal.
+ */
 async function recordTakeover({ found, plan, ports }: Subject, execution: Execution): Promise<void> {
   const mayBeLost = found !== undefined && ["running", "cancelled"].includes(stateOf(found));
   if (!mayBeLost || found.id === execution.id) return;
@@ -85,7 +88,7 @@ async function recordTakeover({ found, plan, ports }: Subject, execution: Execut
 interface Attempt extends Subject {
   readonly lock: ClusterLock;
   readonly hash: KeyedHash;
-  /** The nodes at the start. Empty if the command doesn't take its values from the repository. */
+  /** Each node's fields at the start. Empty if the command doesn't take its values from the repository. */
   readonly before: readonly NodeFields[];
   /** The fields that the operation sets. */
   readonly tried: readonly NodeFields[];
@@ -143,10 +146,10 @@ function updateTrials({ trials }: LastApplied, attempt: Attempt, { journal }: Ex
 }
 
 /**
- * Returns when a person has asked for all of the default branch on all nodes, or 0 if this is another operation.
+ * Returns the approval time if a user requested a sync of all nodes to the default branch's head, and otherwise 0.
  *
- * The CLI may have checked out an older commit, even to take the aborted change back. Its sync ends a suspension only by
- * making the nodes equal to Git.
+ * A sync from the CLI doesn't count, because it may use an older commit, for example to revert the aborted change. Such
+ * a sync only resumes automatic sync if the nodes match Git afterward.
  */
 function commandedAt({ spec }: Attempt, { journal }: Execution): number {
   const { approval } = journal.current();
@@ -177,7 +180,7 @@ async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution
   await retryKubernetes(save, execution);
 }
 
-/** Reads the nodes that the operation has changed. One that doesn't answer is left out. */
+/** Returns the plan's configs with a fresh reading of each changed node. An unreachable node has no `live` config. */
 function readAgain({ plan }: Attempt, { journal, ports, signal }: Execution) {
   const changed = changedNodes(journal.nodes());
   return pMap(
@@ -199,25 +202,28 @@ const roundParts = {
 } as const;
 
 /**
- * Lists the changes that no sync may start again by itself, after this operation has failed.
+ * Lists the changes that an automatic sync must not retry after this operation has failed.
  *
- * A failure stops only the changes of the failed round. For example, one commit raises Talos and
- * Kubernetes, and the Talos round fails. Only Talos is stopped, so a commit that reverts Talos frees the Kubernetes
- * upgrade. But if every node has the new Talos despite the failure, no Talos change is left to stop. The Kubernetes
- * upgrade is then stopped too, or the next sync would start it.
+ * Normally, only the changes of the failed round are blocked. For example, one commit upgrades Talos and Kubernetes,
+ * and the Talos round fails. Only Talos is blocked, so a commit that reverts Talos unblocks the Kubernetes upgrade. But
+ * if every node has the new Talos despite the failure, no Talos change is left to block. The Kubernetes upgrade is then
+ * blocked too, or the next sync would start it.
  */
 function listFailed({ plan, tried }: Attempt, after: readonly NodeFields[], { journal }: Execution) {
   const [round] = journal.current().rounds ?? [];
   const failedParts = round ? roundParts[round.kind] : [];
   const isEnough = only(failedParts, after).some(({ fields }) => fields.some(isChange));
 
-  // A resumed operation can take back what an earlier run of it has set.
+  // Include the current fields, because a resumed operation can revert values that an earlier run applied.
   const now = new Map(after.map(({ node, fields }) => [node.name, fields]));
   const both = tried.map(({ node, fields }) => ({ node, fields: [...fields, ...(now.get(node.name) ?? [])] }));
   return only(isEnough ? failedParts : plan.intent.traits.setsParts, both);
 }
 
-/** An unplanned value is ours if it is a version on the way, or comes from our revert. A person may have set any other. */
+/**
+ * Returns a function that checks whether this operation set an unplanned value: an intermediate version, or the result
+ * of a revert. Any other unplanned value may be a manual change.
+ */
 function createOwnValueTest({ before }: Attempt, execution: Execution) {
   const byName = new Map(before.map(({ node, fields }) => [node.name, fields]));
   const reverted = listReverted(execution);
@@ -235,7 +241,10 @@ function listReverted({ journal }: Execution): readonly string[] {
     .flatMap(({ name }) => (journal.writesOn(name).some(({ step }) => step === "revert") ? name : []));
 }
 
-/** The first record of a node says what the default branch wants. A trial can't know that. */
+/**
+ * Returns the nodes whose record may be updated. A trial can't create a node's first record, because that record must
+ * hold the values of the default branch.
+ */
 function recordable(nodes: readonly NodeFields[], applied: LastApplied, attempt: Attempt): readonly NodeFields[] {
   return nodes.filter(({ node }) => !isTrial(attempt) || node.address in applied.nodes);
 }

@@ -1,4 +1,4 @@
-/** Tells the cluster which nodes keep a bad change. The journal can't, because it ends with its operation. */
+/** Records which nodes still have a change that failed. This record outlives the operation's journal. */
 
 import pMap from "p-map";
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -13,9 +13,9 @@ import type { OperationPlan } from "./planning/operation-spec.ts";
 const concurrency = 8;
 
 /**
- * Stores the nodes that have ended as `keeps-bad-change`, or forgets those that a sync has succeeded with. Never rejects.
+ * Records the nodes that ended as `keeps-bad-change`, or removes nodes after a successful sync. Never rejects.
  *
- * @returns the result. Its reason says so if the nodes couldn't be stored.
+ * @returns `result`, with a note in its reason if the record couldn't be written
  */
 export async function recordBadChanges(
   result: ExecutionResult,
@@ -34,11 +34,11 @@ export async function recordBadChanges(
   }
 }
 
-/** It isn't worth a wait: a node that the sync has changed is no longer named in any case. */
+/** Removes the synced nodes from the record. Doesn't retry, because reports already omit nodes that have changed. */
 async function forgetSynced(lock: ClusterLock, plan: OperationPlan, execution: Execution): Promise<void> {
   const planned = new Set(plan.nodes.map(({ node }) => node.name));
   const { badChanges = [] } = await lock.read(execution);
-  // Such a node matches Git, so the sync has neither accepted its change nor ended it.
+  // A node whose revert still needs a reboot already matches Git, so the sync hasn't resolved its bad change.
   const awaitReboot = badChanges.flatMap(({ nodes }) =>
     nodes.flatMap(({ name, keptUntilReboot }) => (keptUntilReboot ? name : [])),
   );

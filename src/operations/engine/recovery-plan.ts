@@ -7,7 +7,7 @@ import type { PlannedTask } from "../state/planned-task.ts";
 import type { InstallSource } from "./installs/plan-installs.ts";
 
 export interface RecoverySource extends InstallSource {
-  /** Set for `continue`. */
+  /** The journal of the operation that `continue` resumes. */
   readonly previous: OperationRecord | undefined;
   /** Unix milliseconds. */
   readonly now: number | undefined;
@@ -17,9 +17,9 @@ export interface RecoveryPlan {
   readonly tasks: readonly PlannedTask[];
   readonly findings: readonly GateFinding[];
   readonly consequences: readonly string[];
-  /** The work that the live state calls for, by name. An approval covers it, but resuming accepts that it is gone. */
+  /** The digest parts for the remaining work, by name. A resumed operation accepts that a part has disappeared. */
   readonly pending: Readonly<Record<string, string>>;
-  /** It removes a member or etcd's data, so a snapshot comes first. */
+  /** The operation removes an etcd member or etcd's data, so a snapshot is taken first. */
   readonly risksEtcd?: boolean;
   run(execution: Execution): Promise<void>;
 }

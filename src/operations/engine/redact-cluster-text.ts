@@ -20,7 +20,7 @@ import { UserError } from "../../shared/errors.ts";
 import { isLateWarning, type NodeProgress, type OperationProgress, type StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
-/** Returns a port whose errors hide config values like a log does. A server can quote both a secret and a guess at it. */
+/** Wraps a port so that its errors are redacted like logs. A server can quote both a secret and a guess at it. */
 export function withRedactedErrors<Port extends object>(
   port: Port,
   redactor: Redactor,
@@ -47,7 +47,7 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
   return { live: { documents: live }, desired: { documents: desired } };
 }
 
-/** These findings quote the cluster, and of the pull request only the name of their node. */
+/** Matches the codes of findings whose text comes from the cluster. Only the node name can be from a pull request. */
 const aboutLiveNames =
   /^(apps_|budget_|drain_|etcd_foreign_member|node_(degraded|identity|not_ready)|pod_network_|upgrader_)/;
 
@@ -69,7 +69,7 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
   const redactNames = createNameRedactor(observation, redactor)(nodeNames);
   const redact = <Data>(data: Data) => redactor.data(redactNames(data));
 
-  // An update replaces one step of one node. All that it keeps is redacted only once.
+  // An update only replaces one step of one node, so cache the redaction of the unchanged objects.
   const redactStep = byIdentity(redact<StepProgress>);
   const redactNode = byIdentity((node: NodeProgress) => ({
     ...redact<NodeProgress>({ ...node, steps: [] }),
@@ -103,7 +103,10 @@ function byIdentity<Key extends object, Result>(compute: (key: Key) => Result): 
   };
 }
 
-/** Creates functions that redact each live name which holds a secret, except within the names that they have to keep. */
+/**
+ * Creates a redactor for names from the cluster, such as pod names, that contain a secret.
+ * Call the result with the names to keep visible, and then with the data to redact.
+ */
 function createNameRedactor(observation: ClusterObservation, redactor: Redactor) {
   const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
 

@@ -1,4 +1,4 @@
-/** A Job can print the secrets of any node, and a credential that the cluster shares with this run. */
+/** Redacts the output of Jobs, which can contain any node's secrets, or a credential that this run also uses. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -10,7 +10,7 @@ import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 
-/** Returns a function that gives a Job's text only after the redactor has learned a config of each of the nodes. */
+/** Returns a function that redacts a Job's output. The output is withheld unless every node's config is known. */
 export function createJobRedactor(
   nodes: readonly Node[],
   { liveNodes, credentials = [] }: ReadAccess,
@@ -18,7 +18,7 @@ export function createJobRedactor(
 ): ExecutionPorts["redactJobText"] {
   const planned = new Map(configs.map((node) => [node.name, node]));
   const desired = configs.flatMap((node) => node.desired?.config ?? []);
-  // A node is read once, because it may be down when a later Job ends.
+  // Cache the configs, because a node may be down when a later Job ends.
   const live = new Map<string, MachineConfig>();
 
   const readLive = async (node: Node, abortable: Abortable) => {
@@ -47,7 +47,11 @@ function join(configs: readonly MachineConfig[]): MachineConfig {
   return { documents: configs.flatMap(({ documents }) => documents) };
 }
 
-/** The plan's redactor doesn't learn them, because a variable that only seems secret would then block whole reports. */
+/**
+ * Redacts this process's credentials from a text.
+ * The plan's redactor doesn't learn the credentials, because a variable that only looks secret would block whole
+ * reports.
+ */
 function withoutCredentials(text: string, credentials: readonly string[]): string {
   const secrets = new KnownSecrets(false);
   for (const value of credentials) secrets.addEverywhere(value);

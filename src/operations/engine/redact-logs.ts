@@ -1,4 +1,4 @@
-/** A log can quote the node's config, and commands such as `reboot` haven't learned its secrets. */
+/** Redacts logs and warnings from nodes, which can quote the node's config. */
 
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveReading } from "../../diff/live-nodes.ts";
@@ -6,7 +6,10 @@ import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { NodeControl } from "../ports/node-control.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 
-/** Returns a function that gives a node's log only after the redactor has learned that node's config. */
+/**
+ * Returns a function that redacts a node's log, or returns no lines if the node's config can't be read.
+ * The config is read on demand, because commands such as `reboot` don't load it for their plan.
+ */
 export function createLogRedactor(
   { liveNodes }: ReadAccess,
   { redactor, configs }: OperationPlan,
@@ -25,7 +28,7 @@ export function createLogRedactor(
   };
 }
 
-/** Returns a control whose warnings are redacted like logs, because they can quote both a secret and a guess at it. */
+/** Wraps `control` so that warnings are redacted like logs. A warning can quote both a secret and a guess at it. */
 export function withRedactedWarnings(control: NodeControl, { redactor, configs }: OperationPlan): NodeControl {
   return {
     ...control,
@@ -40,10 +43,10 @@ export function withRedactedWarnings(control: NodeControl, { redactor, configs }
   };
 }
 
-/** The kubelet logs the spec of a container that can't start, and the commands and output of probes and hooks. */
+/** Matches workload data in kubelet logs: container specs, and the commands and output of probes and hooks. */
 const workloadData = /(?<=&Container\{|\b(?:output|cmd|command|execCommand)(?:=|":)).*/;
 
-/** Cuts off what a line quotes from a workload. The redactor can't know the secrets in it. */
+/** Removes workload data from a log line, because the redactor doesn't know the secrets of workloads. */
 function withoutWorkloadData(line: string): string {
   return line.replace(workloadData, "<omitted>");
 }

@@ -1,15 +1,15 @@
 /**
- * The one way to resume: hold the lock, let the nodes settle, and then read the journal, observe and decide.
+ * Resumes interrupted work: hold the lock, wait for the nodes to settle, then read the journal, observe and decide.
  *
  * A step never resumes halfway, because its request may have reached the node, and another node may have failed since.
- * The occasions differ only in how they get the lock and the plan:
- * - After a pause or a lost runner, `continueOperation` acquires the lock, and plans the journal's command again.
- * - After a lost connection, the process still has the plan, and `reconnect` gets the lock back.
+ * There are two ways to get the lock and the plan:
+ * - After a pause or an interrupted run, `continueOperation` acquires the lock, and plans the journal's command again.
+ * - After a lost connection, the process still has the plan, and `reconnect` reacquires the lock.
  *
- * For example, the runner is lost while m02 reboots. The journal has m02 as `changing`, with its old boot time. The next
- * run waits for the boot, and `decide` starts m02 first, because m02 is drained. The task's `status` finds the work
- * done: a new boot for `reboot`, the target version for `upgrade`. So `changeNode` only uncordons and verifies m02.
- * If the reboot has never arrived, the task runs from its beginning.
+ * For example, a run is interrupted while m02 reboots. The journal has m02 as `changing`, with its old boot time. The
+ * next run waits for the boot, and `decide` starts m02 first, because m02 is drained. The task's `status` finds the
+ * work done: a new boot for `reboot`, the target version for `upgrade`. So `changeNode` only uncordons and verifies
+ * m02. If the reboot request never arrived, the task starts over.
  */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
@@ -36,9 +36,10 @@ interface SettleOptions extends Timing {
 const marginMs = 60_000;
 
 /**
- * Waits for a boot to finish, or for a nearly expired try mode to end.
+ * Waits for a node to finish booting, and for try mode to expire if too little time is left to verify the config.
  *
- * Otherwise Talos would restore the old config in the middle of the verification. The new config is then applied again.
+ * Otherwise, Talos would restore the old config during verification. The task applies the new config again afterward.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
  */
 export async function awaitSettled(node: Node, entry: NodeRecord | undefined, options: SettleOptions): Promise<void> {
   const { probe, limits, clock, signal } = options;
@@ -53,11 +54,11 @@ export async function awaitSettled(node: Node, entry: NodeRecord | undefined, op
   await poll(hasBooted, options, bootSecondsLeft(disruption, limits, clock.now()));
 }
 
-/** Checks whether an error says nothing about the cluster, so that the work can go on without a person. */
+/** Checks whether an error only means that the connection was lost, so that the work can resume automatically. */
 export async function isLostConnection(error: unknown, execution: Execution, node?: Node): Promise<boolean> {
   if (!(error instanceof UserError) || checkStop(execution)) return false;
 
-  // In these operations, a missing answer may be the cluster's true state.
+  // In these operations, the node or the API may really be down.
   const { traits, nodes, repairs = [] } = execution.intent;
   const expectsSilence = traits.removesNode || nodes.some(({ staysAway, pausesEtcd }) => staysAway || pausesEtcd);
   if (expectsSilence || (node && repairs.includes(node.name))) return false;
@@ -65,7 +66,7 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
   const symptoms = findUnhealthy(error)?.symptoms;
   if (symptoms === undefined && (isUnanswered(error) || error.code === "lock_held")) return true;
 
-  // A silent node may be broken, unless everything else is silent too.
+  // An unreachable node may be broken. Only blame the connection if everything else is unreachable too.
   const hasSeenProblem = symptoms?.some((symptom) => !isMissingAnswer(symptom) && symptom.kind !== "elsewhere");
   return !hasSeenProblem && isRunnerCutOff(await execution.observer.around([]), node);
 }
@@ -78,7 +79,7 @@ export async function isLostConnection(error: unknown, execution: Execution, nod
 export function reconnect(execution: Execution, node?: Node): Promise<void> {
   const { journal, progress, cluster, ports } = execution;
   const limits = cluster.operations;
-  // The lock can expire during the first write. The second one acquires it again.
+  // If the lock expires during the first write, the second write reacquires it.
   const store = () => journal.open(execution).catch(() => journal.open(execution));
 
   return progress.step(node?.name, "wait", async (detail) => {
@@ -91,7 +92,7 @@ export function reconnect(execution: Execution, node?: Node): Promise<void> {
   });
 }
 
-/** A person may have taken the change back during the outage. A new run finds that in its plan, by the same rule. */
+/** Throws `plan_changed` if a user replaced the node's config during the outage. Planning applies the same rule. */
 async function requireNoHandChange(node: Node, { journal, ports, signal }: Execution): Promise<void> {
   const entry = journal.entry(node.name);
   const [configs, reading] = await Promise.all([
@@ -104,7 +105,7 @@ async function requireNoHandChange(node: Node, { journal, ports, signal }: Execu
   if (wasReplacedByHand(entry, live, journal.current())) throw changedSincePlan(node);
 }
 
-/** Runs work on the whole cluster, and once more after a lost connection. The work has to observe before it writes. */
+/** Runs cluster-wide work, and retries once after a lost connection. `work` must observe before it writes. */
 export async function withReconnect<T>(work: () => Promise<T>, execution: Execution): Promise<T> {
   try {
     return await work();

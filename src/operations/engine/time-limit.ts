@@ -16,10 +16,10 @@ const timeIsUp: Reason = {
 };
 
 /**
- * Returns a reason to pause if the run might end in the middle of the next work.
+ * Returns a reason to pause if the run could reach its time limit during the next batch.
  *
- * A run pauses only after it has made progress, so no limit can lead to runs without end.
- * @param hasQueued the run has spent time in the lock's queue, which the next one won't
+ * A run only pauses after making progress, so that a short limit can't cause an endless chain of runs.
+ * @param hasQueued the run spent time waiting for the lock. It may pause at once, because the next run won't wait.
  */
 export function reasonToChangeRuns(
   next: NextWork,
@@ -36,13 +36,13 @@ export function reasonToChangeRuns(
   return mayPause ? timeIsUp : undefined;
 }
 
-/** For the waits that have no setting, the last look at the cluster, and the report. */
+/** The time reserved for waits that have no setting, the final observation, and the report. */
 const fixedSeconds = 900;
 
 /** Adds up the timeouts of one batch and its revert. A run starts no batch with less time left. */
 export function reserveSeconds({ operations, checks, jobs = [] }: Cluster, disrupts: boolean): number {
   const { drainSeconds, installSeconds, rebootSeconds, restartSeconds, stabilizationSeconds } = operations;
-  // The wait before the work has ended already. Only the one after it is left.
+  // The checks before the batch have already passed, so only count the wait after the batch.
   const secondsOf = (time: JobSetting["when"]) =>
     jobs.filter(({ when }) => when === time).map((job) => job.timeoutSeconds);
   const checkSeconds = Math.max(0, ...checks.map(timeoutSeconds), ...secondsOf("check"));

@@ -1,4 +1,4 @@
-/** A Lease looks the same whether its holder is alive or was just killed. Only the next heartbeat shows which. */
+/** Watches the lock and aborts operations. Only the next heartbeat shows whether a lock holder is still alive. */
 
 import { UserError } from "../../shared/errors.ts";
 import { ignoreNewerFormat } from "../../shared/stored-format.ts";
@@ -14,7 +14,7 @@ export interface WatchOptions extends Timing {
   readonly say: (line: string) => void;
 }
 
-/** Returns the lock's state as soon as its holder has renewed or released it, or it has expired. */
+/** Waits until the lock is renewed, released or expired, and returns its state. */
 export async function watchLock(lock: ClusterLock, { clock, signal, say }: WatchOptions): Promise<LockState> {
   const first = await lock.read({ signal });
   if (first.kind !== "operation") return first;
@@ -37,17 +37,17 @@ export async function watchLock(lock: ClusterLock, { clock, signal, say }: Watch
 interface AbortOptions extends WatchOptions {
   /** The cluster has `onMerge: sync`. */
   readonly suspends?: boolean;
-  /** Called for an operation that was waiting, because no process will report its end. */
+  /** Called when a waiting operation is discarded, because no other process will report that it has ended. */
   readonly onCancel?: (record: OperationRecord) => Promise<void>;
 }
 
 /**
- * Asks the running operation to stop after the current nodes, or gives up one that no process is running.
+ * Asks the running operation to stop after the current nodes, or discards an operation that no process is running.
  *
- * It waits for the holder's next heartbeat. That proves receipt: the holder can't write to the Lease again without
- * reading the abort first.
+ * Waits for the holder's next heartbeat as an acknowledgment: the holder can't write to the Lease again without reading
+ * the abort first.
  *
- * @returns what happened, for the requester
+ * @returns a description of the outcome for the requester
  * @throws UserError `nothing_to_continue` if there is no operation; `lock_held` if another operation runs now
  */
 export async function abortOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
@@ -58,7 +58,7 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
 async function stopOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
   const { signal } = options;
   const before = await lock.read({ signal }).catch(ignoreNewerFormat);
-  // Also if the Lease shows nothing: a journal may have been taken out, to be put back later.
+  // Request the abort even if the Lease is empty, because someone may have removed a journal to replay it later.
   const isRequested = await lock.requestAbort(requester, { signal });
   if (before === undefined)
     return "The abort was requested. Upgrade talos-chatops to see the result, because a newer release wrote the cluster's records";
@@ -75,7 +75,7 @@ async function stopOperation(lock: ClusterLock, requester: string, options: Abor
   throw notConfirmed(`${name} acquired the lock`);
 }
 
-/** Gives up the journal of a lock that no operation holds. */
+/** Discards the journal in a lock that no running operation holds. */
 async function abortIdle(
   state: LockState,
   { lock, requester }: { readonly lock: ClusterLock; readonly requester: string },

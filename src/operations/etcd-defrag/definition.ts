@@ -8,7 +8,7 @@ import { orderNodes } from "../engine/planning/order-nodes.ts";
 import { defragmentMember } from "./defragment-member.ts";
 import { disarmAlarm } from "./disarm-alarm.ts";
 
-/** Defragments one etcd member at a time, and the leader last. Then it disarms a NOSPACE alarm that the plan names. */
+/** Defragments the etcd members one at a time, leader last. Then disarms the NOSPACE alarm if the plan lists it. */
 export const defragOperation: OperationDefinition<OperationCommandOf<"etcd defrag">> = {
   traits: { lock: "optional", otherRoles: ["os:operator"], keepsCordons: true, needsHealthyMember: () => true },
 

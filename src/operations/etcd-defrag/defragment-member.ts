@@ -10,8 +10,8 @@ import type { Detail } from "../execution/record-progress.ts";
 /**
  * Plans the defragmentation of a node's etcd member.
  *
- * A second defragmentation does no harm, so `continue` repeats an interrupted one, behind the same gates.
- * @param etcd undefined if the member doesn't answer, which its gate reports
+ * The status is always `pending`, because `continue` can safely repeat an interrupted defragmentation.
+ * @param etcd undefined if the member is unreachable, which a gate reports
  */
 export function defragmentMember(node: Node, etcd: EtcdFacts | undefined): NodeTask {
   const sizes = etcd && `: ${sizeText(etcd.databaseBytes)} → about ${sizeText(etcd.usedBytes)}`;
@@ -28,7 +28,7 @@ async function defragment(context: NodeContext): Promise<void> {
   const { node, ports, signal } = context;
   const before = etcdOf(context)?.databaseBytes;
 
-  // A snapshot can take minutes, and another member may have failed since.
+  // Recheck the gates after the snapshot, which can take minutes. Another member may fail in the meantime.
   await context.snapshot();
   await context.endPreparation();
   await context.gate();
@@ -41,7 +41,7 @@ async function defragment(context: NodeContext): Promise<void> {
 }
 
 /**
- * Waits until the member is healthy, and has applied what was written during its pause.
+ * Waits until the member is healthy, and has caught up with the writes made during its defragmentation.
  *
  * @throws UserError `node_timeout`
  */

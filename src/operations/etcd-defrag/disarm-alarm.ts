@@ -7,7 +7,7 @@ import { waitWhile, watchFor } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
 /**
- * Disarms the NOSPACE alarm, and watches that it stays off. If etcd is still too large, the next write raises it again.
+ * Disarms the NOSPACE alarm, and verifies that it stays off. If etcd is still too large, the next write raises it.
  *
  * @throws UserError `gate_refused` if etcd has another alarm, `node_failed` if the alarm returns
  */
@@ -26,7 +26,10 @@ export async function disarmAlarm(execution: Execution): Promise<void> {
   });
 }
 
-/** Finds a member that knows the alarms. Talos disarms all alarms at once, so none may be about corruption. */
+/**
+ * Finds a node that can list the alarms. Throws if there is a CORRUPT alarm, because Talos disarms all alarms at once.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 async function findMember({ observer }: Execution) {
   const sources = etcdSources((await observer.around([])).nodes).filter(({ facts }) => facts.alarms !== undefined);
   const isCorrupt = sources.some(({ facts }) => facts.alarms?.some(({ kind }) => kind === "CORRUPT"));
@@ -36,7 +39,7 @@ async function findMember({ observer }: Execution) {
   throw new UserError(`Cannot disarm the NOSPACE alarm: ${why}`, { code: "gate_refused", hint: "Run `etcd status`." });
 }
 
-/** A member that doesn't answer lists no alarm either, so etcd has to be healthy in the end. */
+/** Waits until etcd is healthy. An empty alarm list isn't enough, because unreachable members list no alarms. */
 async function awaitHealthy(execution: Execution, detail: Detail): Promise<void> {
   const findProblem = async () => gateEtcdHealth((await execution.observer.around([])).nodes)[0]?.message;
   const problem = await waitWhile(findProblem, execution, execution.cluster.operations.rebootSeconds, detail);

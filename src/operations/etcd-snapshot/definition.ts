@@ -12,7 +12,7 @@ import { takeSnapshot } from "../steps/take-snapshot.ts";
 
 /** Saves a snapshot of etcd. */
 export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd snapshot">> = {
-  // A snapshot is needed most when etcd, which stores the lock, has no quorum.
+  // Takes no lock, because the lock is stored in etcd, and a snapshot is needed most when etcd has no quorum.
   traits: { lock: "none", otherRoles: ["os:operator", "os:etcd:backup"], gate: gateSource },
 
   async plan(spec, { traits, nodes, bound, observation, place }) {
@@ -34,11 +34,7 @@ export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd sna
   },
 };
 
-/**
- * Checks that a member can give a snapshot.
- *
- * Any member that gives its status can give a snapshot, also without a quorum.
- */
+/** Checks that a snapshot can be taken. Any member that reports its status will do, even without a quorum. */
 function gateSource({ nodes }: ClusterObservation): readonly GateFinding[] {
   const outage = findEtcdOutage(nodes);
   if (outage === undefined) return [];

@@ -10,7 +10,7 @@ import type { ClusterObservation, KubernetesNode } from "../../health/observatio
 import { factsIn } from "../../health/observe-cluster.ts";
 import { memberOf } from "../steps/remove-member.ts";
 
-/** Checks that etcd and Kubernetes can take the node in, and that its old machine no longer runs. */
+/** Checks that etcd and Kubernetes can accept the node, and that its old machine no longer runs. */
 export function gateJoin(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
   const { nodes, kubernetes } = observation;
   const outage = findEtcdOutage(nodes);
@@ -35,7 +35,7 @@ export function oldNodeObject({ kubernetes }: ClusterObservation, node: Node): K
 /**
  * Refuses while the node's old machine still runs.
  *
- * Kubernetes has to confirm it, in case the machine is only cut off from us.
+ * Kubernetes must agree that the machine is down, because it may only be unreachable from the runner.
  */
 export function gateOldMachine(observation: ClusterObservation, node: Node): readonly GateFinding[] {
   const { name, address } = node;
@@ -54,9 +54,10 @@ export function gateOldMachine(observation: ClusterObservation, node: Node): rea
 }
 
 /**
- * Refuses if etcd still has a member for the node, unless `replace` removes it.
+ * Refuses if etcd still has a member for the node, unless `replace` removes the member.
  *
- * Talos would remove a member of the same name by itself. That takes the permission for `replace`.
+ * Talos automatically removes a member of the same name, so `join` would bypass the permission for `replace`.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 function gateOldMember(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
   const { name, role } = node;

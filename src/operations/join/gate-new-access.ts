@@ -8,7 +8,7 @@ import { renderControlPlane } from "../../plan/with-keys.ts";
 import { gateGrants } from "../engine/gates/gate-dangers.ts";
 import type { RecoverySource } from "../engine/recovery-plan.ts";
 
-/** Lists the access that a machine's first config grants. It compares with a running node, if possible of the same role. */
+/** Reports the access that a machine's first config grants beyond a running node's, preferably of the same role. */
 export async function gateNewAccess(
   [machine]: readonly Desired[],
   consents: Pick<Consents, "allow">,
@@ -20,7 +20,7 @@ export async function gateNewAccess(
   const running = observation.nodes.filter(({ reading }) => reading.kind === "read").map((other) => other.node);
   const peer = running.find(({ role }) => role === node.role) ?? running[0];
   const reading = peer && (await access.liveNodes.read(peer, context));
-  // Without a node that answers, all that the config grants is new.
+  // If no node is reachable, all access in the config counts as new.
   const live =
     peer && reading?.kind === "read" ? { ...reading.live, ...parseLiveConfig(peer, reading.live) } : undefined;
   const current = { config: live?.config ?? { documents: [] }, schematic: live?.schematic };

@@ -1,4 +1,4 @@
-/** Adds a machine to a running cluster. For `replace`, it first removes what the dead machine left there. */
+/** Adds a machine to a running cluster. `replace` first removes the old machine's etcd member and Node. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Execution } from "../execution/execution.ts";
@@ -38,7 +38,7 @@ export async function joinNode(
   }
   await waitUntilJoined(context);
 
-  // The old machine may have died in the middle of an operation.
+  // The old machine may have died during an operation, leaving its Node cordoned.
   const old = oldNodeObject(observation, node);
   if (old?.cordon) {
     const uncordon = () => context.ports.kubernetesControl.uncordon(old.name, context);

@@ -19,7 +19,7 @@ import { joinNode } from "./join-node.ts";
 
 type JoinCommand = OperationCommandOf<"join" | "replace">;
 
-/** Plans a machine's install, and what `replace` removes first. If it has its config, the plan only waits for it. */
+/** Plans a machine's install, and the removals for `replace`. For a configured machine, the plan only waits. */
 export async function planJoin(command: JoinCommand, source: RecoverySource): Promise<RecoveryPlan> {
   const { observation, previous } = source;
   const observed = findNode(command.node, source);
@@ -29,7 +29,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
   const { installs, desired, findings, missing, pending } = await planInstalls([observed], source);
   const [install] = installs;
   const isRead = observed.reading.kind === "read";
-  // A machine doesn't answer for a while after it got its config.
+  // A machine is unreachable for a while after receiving its first config.
   const wasSent = hasSentConfig(previous?.nodes[0]) && (isRead || missing.length > 0);
   if (wasSent || (isRead && !replaces)) return planWait(observed, observation);
 
@@ -95,7 +95,7 @@ function describeRemovals(node: Node, observation: ClusterObservation): Readonly
 /**
  * Requires `--confirm` for a `join` whose install disk has partitions.
  *
- * The bot can't see disks. So the command itself has to say that it is destructive.
+ * The bot can't inspect disks, so it can only recognize a destructive `join` by this flag.
  */
 function gateConfirmation({ name, confirm }: JoinCommand, install: Install | undefined): readonly GateFinding[] {
   if (name === "replace" || confirm !== undefined || !install?.disk?.volumes?.length) return [];

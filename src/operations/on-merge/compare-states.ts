@@ -1,4 +1,4 @@
-/** Compares the default branch and the nodes with what the cluster remembers, and keeps that record up to date. */
+/** Compares the default branch and the nodes with the cluster's last-applied record, and updates the record. */
 
 import { type ComparedField, compareFields, isChange, isOfSystem, type NodeFields } from "../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../diff/keyed-hash.ts";
@@ -8,10 +8,10 @@ import type { LastApplied } from "../state/merge-schema.ts";
 import type { SyncContext } from "./merge-ports.ts";
 
 export interface Comparison {
-  /** The record, with what this comparison has found. Undefined if no control plane node has given the key. */
+  /** The updated last-applied record. Undefined if the hash key couldn't be read from any control plane node. */
   readonly applied: LastApplied | undefined;
   readonly conflicts: readonly Conflict[];
-  /** The nodes that differ from Git, by name. `trial`: only because they run pull requests. */
+  /** The nodes that differ from Git, by name. `trial` means that all differences come from applied pull requests. */
   readonly changes: ReadonlyMap<string, "trial" | "other">;
   /** Every node was compared, and none differs. */
   readonly isEqual: boolean;
@@ -19,7 +19,7 @@ export interface Comparison {
 
 type Compared = Pick<OperationPlan, "configs" | "deliveries"> & Partial<Pick<OperationPlan, "nodes">>;
 
-/** Compares a plan or a diff with a record, as if its commit were the head of the default branch. */
+/** Compares a plan or diff with the last-applied record, treating its commit as the head of the default branch. */
 export function compareStates(
   { configs, deliveries, nodes: planned = [] }: Compared,
   stored: LastApplied | undefined,
@@ -39,7 +39,11 @@ export function compareStates(
   return { applied, conflicts, changes, isEqual: changes.size === 0 && nodes.length === configs.length };
 }
 
-/** An earlier `upgrade` may have left an old installer image in the config, which changes nothing that runs. */
+/**
+ * Checks whether all of a node's differences come from a trial, which is a pull request applied before its merge.
+ *
+ * An outdated installer image, as left by `upgrade`, is ignored because it doesn't affect the running system.
+ */
 function isOnlyTrial({ node, fields }: NodeFields, conflicts: readonly Conflict[]): boolean {
   const tried = conflicts.flatMap((conflict) => (conflict.node === node.name && conflict.trial ? conflict.field : []));
   const isInstaller = (field: ComparedField) => field.part === "talos" && !isOfSystem(field);

@@ -1,4 +1,8 @@
-/** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses nothing. */
+/**
+ * Decides what a run of the sync workflow does for one cluster.
+ *
+ * The decision depends on the current state instead of the triggering event, so the next run makes up for a lost run.
+ */
 
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
@@ -45,16 +49,19 @@ export interface ApprovedSync {
   readonly origin: JournalApproval;
   readonly command: string;
   readonly sha: string;
-  /** The operation pauses before the next node if the default branch has another head. */
+  /** The expected head of the default branch. If the head moves, the operation pauses before the next node. */
   readonly validAt: string;
   readonly digest: string;
   /** The id of the operation to resume. */
   readonly resumes?: string;
-  /** What the cluster waits for: a cluster under `after`, or another upgrader. The operation only finishes the nodes that a kill has left drained. */
+  /**
+   * Why the cluster must wait, such as for a cluster under `after` or another upgrade tool.
+   * If set, the operation only finishes the nodes that an interrupted run left drained.
+   */
   readonly hold?: string;
 }
 
-/** Decides whether to start or resume a sync, notify a person, or do nothing. It changes no node, and posts nothing. */
+/** Decides whether to start or resume a sync, notify a user, or do nothing. Changes no node and posts nothing. */
 export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
   const { cluster, open, ports } = branch;
   const state = await branch.lock.read(branch).catch(keepUnreachable);
@@ -73,7 +80,7 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
   const nodes = own?.nodes.map((entry) => ({ name: entry.name, state: nodeStateOf(entry, own) })) ?? [];
   if (open && isAborted(open.at, state.abortedAt))
     return tell(open, { kind: "cancelled", reason: "The sync was aborted", nodes });
-  // Its run was cancelled or killed before it could report.
+  // The sync's run was canceled or killed before it could report its result.
   if (own && isStopped(own)) return tell(open, { kind: stateOf(own) === "failed" ? "failed" : "cancelled", nodes });
 
   if (!journal?.approval || !isScheduled(journal) || isStopped(journal)) return decideNew(context);
@@ -82,7 +89,10 @@ export async function decideSync(branch: SyncContext): Promise<SyncDecision> {
 
 const nothingWaits = "No push or merge is waiting";
 
-/** A plan reads every secret and node, so the reasons to wait come first. */
+/**
+ * Decides whether to start a new sync. Reasons to wait are checked first, because planning reads every secret and node.
+ * @param known the plan, if the caller already has one
+ */
 async function decideNew(context: SyncContext, known?: OperationPlan): Promise<SyncDecision> {
   const { cluster, open, sha, stored } = context;
   if (!open && (cluster.onMerge !== "sync" || stored?.applied?.syncedCommit === sha)) return idle(nothingWaits);
@@ -96,22 +106,22 @@ async function decideNew(context: SyncContext, known?: OperationPlan): Promise<S
   const comparison = await recordComparison(plan, context);
   if (open) return decidePlan(plan, comparison, context);
 
-  // Git can want something without a new push, such as through a file outside the cluster's folders.
+  // The desired state can change without a listed push, such as through a file outside the cluster's folders.
   if (comparison.changes.size === 0 || comparison.conflicts.length > 0 || !isBranchApproval(cluster))
     return idle(nothingWaits);
   const lateHold = await findHold(context);
   return lateHold === undefined ? decidePlan(plan, comparison, context) : idle(lateHold);
 }
 
-/** An older push may be waiting for a person's lock, which can't be read during an outage. */
+/** The maximum age of a repair push. An older push may be waiting for a manual lock, which an outage hides. */
 const maxRepairAgeMs = 3_600_000;
 
 /**
- * Decides while the Kubernetes API is down. Only a push of the last hour that repairs the API can start.
+ * Decides what to do while the Kubernetes API is down. Only a recent push that repairs the API can start a sync.
  *
- * The record of what we last left on the nodes is in Kubernetes, so the commit before the push stands in for it. For
- * example, a flag has broken all API servers, and Alice pushes its revert. The nodes have the flag as the previous
- * commit had it, so the sync may remove it. If a node has a value that neither commit has, the sync asks.
+ * The last-applied record is stored in Kubernetes, so the commit before the push is used instead. For example, a flag
+ * has broken all API servers, and Alice pushes a revert. The nodes match the previous commit, so the sync may remove
+ * the flag. If a node has a value that is in neither commit, the sync requires confirmation.
  */
 async function decideRepair(unreachable: UserError, context: SyncContext): Promise<SyncDecision> {
   const { open, ports } = context;
@@ -128,11 +138,11 @@ async function decideRepair(unreachable: UserError, context: SyncContext): Promi
   return decidePlan(plan, compareStates(plan, before && compareStates(before, undefined).applied), context);
 }
 
-/** Decides whether a new sync starts, is blocked, has nothing to do, or has to ask. */
+/** Decides whether a new sync starts, is blocked, has nothing to do, or requires confirmation. */
 async function decidePlan(plan: OperationPlan, comparison: Comparison, context: SyncContext): Promise<SyncDecision> {
   const { journal, open, sha } = context;
   const errors = errorsOf(plan.findings);
-  // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
+  // After a revert, a sync without changes must still remove the earlier sync's cordon and journal.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
   const hasWork = plan.nodes.some(({ unchanged }) => !unchanged) || hasLeftovers || plan.kubernetesJobs?.length;
   if (errors.length === 0 && !hasWork) {
@@ -148,7 +158,7 @@ async function decidePlan(plan: OperationPlan, comparison: Comparison, context: 
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 
-/** Finds what no approval of this plan would change. */
+/** Returns a notice if the sync is suspended, blocked or waiting, regardless of any approval. */
 function whyStopped(
   plan: OperationPlan,
   { changes, conflicts }: Comparison,
@@ -162,7 +172,7 @@ function whyStopped(
 
   const known = conflicts.filter(({ cause }) => cause !== "no_record");
   const reason = describeConflicts(known, plan) || undefined;
-  // The nodes lack nothing of this push, so it is no reason to end an open trial.
+  // The nodes differ only by an applied pull request, so this push gives no reason to overwrite that change.
   const isOnlyTrial = [...changes.values()].every((cause) => cause === "trial");
   if (reason && isOnlyTrial) return { kind: "waiting", reason };
   return errors.length > 0 ? { kind: "blocked", needsConsent: true, reason } : undefined;
@@ -170,7 +180,7 @@ function whyStopped(
 
 const workflow = { login: "github-actions[bot]", id: 0 };
 
-/** @returns the approval that lets the sync start by itself, or why it has to ask */
+/** Returns the approval that lets the sync start automatically, or the reason why it requires confirmation. */
 async function findApproval(
   plan: OperationPlan,
   { applied, conflicts }: Comparison,
@@ -196,14 +206,18 @@ async function findApproval(
   return (await whyInvalid({ approval, command: "sync" }, context)) ?? approval;
 }
 
-/** Says why the plan's content requires confirmation, whoever has merged it. */
+/** Returns why the plan's content requires confirmation, regardless of who merged it, or undefined if it doesn't. */
 export function whyPlanAsks(plan: OperationPlan, conflicts: Comparison["conflicts"]): string | undefined {
   if (conflicts.length > 0) return describeConflicts(conflicts, plan);
   const unknown = "The sync changes a document or field that talos-chatops doesn't know";
   return describeOtherInstalls(plan)[0] ?? (changesUnknown(plan) ? unknown : undefined);
 }
 
-/** An install with an unknown result can't be discarded, so the sync could boot a release that Git no longer wants. */
+/**
+ * Describes interrupted installs of an image other than the desired image.
+ *
+ * An install with an unknown result can't be discarded, so the sync could boot a release that is no longer in Git.
+ */
 function describeOtherInstalls({ configs }: OperationPlan): readonly string[] {
   return configs.flatMap(({ name, desired, live }) => {
     const install = live && pendingInstall(live);
@@ -212,7 +226,7 @@ function describeOtherInstalls({ configs }: OperationPlan): readonly string[] {
   });
 }
 
-/** Such a field may hold a key or select a disk, and no rule would ask for a consent. */
+/** Checks whether the plan changes an unknown field. No rule would notice if it held a key or selected a disk. */
 function changesUnknown({ configs }: OperationPlan): boolean {
   return configs.some(({ desired, live }) => {
     if (desired?.config === undefined || live === undefined) return false;
@@ -220,7 +234,11 @@ function changesUnknown({ configs }: OperationPlan): boolean {
   });
 }
 
-/** After the revert of a sync that has only waited, the new sync writes to no node, so there is nothing to review. */
+/**
+ * Checks whether the new sync only closes the previous sync's journal, which needs no review.
+ *
+ * This happens when a commit is reverted while its sync is still waiting.
+ */
 function onlyEndsJournal({ nodes, objects, kubernetesJobs }: OperationPlan, { journal }: SyncContext): boolean {
   const isUntouched = journal?.nodes.every((node) => !wasCordoned(node) && !unverifiedBaseline(node)) === true;
   return isUntouched && nodes.every(({ unchanged }) => unchanged) && !objects?.length && !kubernetesJobs?.length;
@@ -231,11 +249,11 @@ type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
 /**
  * Decides what happens to a sync that was approved, but hasn't finished.
  *
- * For example, an upgrade has paused after m01 because its window closed. The first run in the next window resumes it,
- * if its approval still holds, and Git and the other nodes are as they were. A commit that only edits the README
- * changes nothing about that. After a commit with another Talos version, a new sync takes its place.
+ * For example, an upgrade paused after m01 because its window closed. The first run in the next window resumes the
+ * upgrade if the approval is still valid, and the desired state and the other nodes are unchanged. A commit that only
+ * edits the README doesn't matter. After a commit with another Talos version, a new sync replaces the old sync.
  *
- * If a lost runner has left m02 drained, m02 is finished with the old commit first, so that it doesn't stay cordoned.
+ * If an interrupted run left m02 drained, m02 is finished with the old commit first, so that it doesn't stay cordoned.
  */
 async function decideUnfinished(journal: SignedJournal, context: SyncContext): Promise<SyncDecision> {
   const { approval, revision } = journal;
@@ -247,7 +265,7 @@ async function decideUnfinished(journal: SignedJournal, context: SyncContext): P
   const wait = awaitWindow(journal, newer, context);
   if (wait && !newer) return wait;
 
-  // `after` doesn't overrule a person's approval.
+  // `after` only holds automatic syncs, not a sync that a user approved explicitly.
   const hold = isFromGit(approval) ? await findHold(context) : undefined;
   if (hold !== undefined && !hasLeftDrained(journal)) return tell(open, { kind: "held", reason: hold });
 
@@ -285,7 +303,7 @@ function resume(
   };
 }
 
-/** Decides on a new sync in place of one that can't go on. If there is none, the person who approved is told. */
+/** Decides on a new sync to replace a sync that can't resume. If there is none, notifies a manual requester. */
 async function replace(
   approval: JournalApproval,
   reason: string,
@@ -296,12 +314,16 @@ async function replace(
   if (next.kind !== "idle" || isFromGit(approval)) return next;
 
   const to = recipientOf(approval);
-  // A node that doesn't answer hasn't changed.
+  // An unreachable node blocks the sync, but doesn't make the approval outdated.
   if (errorsOf(plan?.findings ?? []).some(obstacleOf)) return { kind: "notify", to, notice: { kind: "blocked" }, plan };
   return { kind: "notify", to, notice: { kind: "outdated", reason } };
 }
 
-/** An abort or a failure while the Kubernetes API was down has left only a check run. */
+/**
+ * Returns why an approval is no longer valid, or undefined if it is valid.
+ *
+ * The push's check runs count too, because they are the only record of an abort or failure during an API outage.
+ */
 async function whyInvalid({ approval, command }: Pick<SignedJournal, "approval" | "command">, context: SyncContext) {
   const { cluster, history, open, ports, recent } = context;
   const push = recent.find(({ id }) => id === approval.push);
@@ -316,7 +338,7 @@ async function whyInvalid({ approval, command }: Pick<SignedJournal, "approval" 
   return invalidReason && describeInvalidReason(invalidReason, approval);
 }
 
-/** Says why the plan at this commit isn't the rest of the operation, if it isn't. */
+/** Returns how the plan at `sha` deviates from the operation's remaining work, or undefined if it matches. */
 async function whyChanged(
   journal: SignedJournal,
   sha: string | undefined,
@@ -329,12 +351,12 @@ async function whyChanged(
   const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
   if (!plan || openSigner(plan.configs)?.desired !== approval.desiredStateHash) return "The desired state has changed";
 
-  // These parts differ for each commit. The desired state covers the secrets.
+  // Ignore the digest parts that differ for every commit. The desired state hash already covers the secrets.
   const changed = changedSince(journal, plan.digest).filter((part) => !/^revision$|^secrets\//.test(part));
   if (changed.includes(jobsPart)) return "The Kubernetes Jobs have changed";
   if (changed.length > 0) return "A node has changed or is unreachable";
 
-  // The digest says nothing about the nodes that the operation has changed. A person may have rolled one back.
+  // The digest doesn't cover nodes that the operation has changed, but a user may have rolled such a node back.
   const conflicts =
     isFromGit(approval) && status.kind === "paused"
       ? (await recordComparison(plan, context)).conflicts
@@ -344,12 +366,16 @@ async function whyChanged(
 
 const hasCordon = ({ nodes }: OperationRecord) => nodes.some(wasCordoned);
 
-/** Checks whether a lost runner has left a node drained. */
+/** Checks whether an interrupted run left a node drained. */
 const hasLeftDrained = (journal: OperationRecord) => stateOf(journal) === "running" && hasCordon(journal);
 
 const idle = (reason: string): SyncDecision => ({ kind: "idle", reason });
 
-/** A push that has its outcome gets no further notice. What is left of it shows as drift. */
+/**
+ * Returns the decision to post a notice on the open push, or `idle` if no push is open.
+ *
+ * A push with a final outcome gets no more notices. Its unapplied changes are reported as drift.
+ */
 function tell(push: Push | undefined, notice: MergeNotice, plan?: OperationPlan): SyncDecision {
   if (push !== undefined) return { kind: "notify", to: push, notice, plan };
   return { kind: "idle", reason: ("reason" in notice && notice.reason) || nothingWaits, plan };

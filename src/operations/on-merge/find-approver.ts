@@ -1,4 +1,4 @@
-/** Decides who stands behind a merge. It needs the same people as a `/talos sync` would. */
+/** Finds who requested and approved a merge. The same permissions apply as for `/talos sync`. */
 
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -7,14 +7,14 @@ import type { MergedPull, Push } from "../state/merge-schema.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
 import type { Branch } from "./merge-ports.ts";
 
-/** The requester has permission for `sync`. */
+/** The users who authorized a sync. The requester has permission to run `sync`. */
 export type People = Pick<JournalApproval, "requester" | "approvedBy">;
 
 /**
- * Finds the requester and the approver among the people who have merged, or reviewed the last commit.
+ * Finds the requester and the approver among the users who merged the pull request or approved its last commit.
  *
- * @param plannedAt when that commit got its plan. An earlier review may have been for another base branch.
- * @returns the people, or why the merge isn't an approval
+ * @param plannedAt when that commit was planned. Earlier reviews don't count, as the base branch may have changed.
+ * @returns the users, or the reason why the merge isn't an approval
  */
 export async function findApprover(merge: Push & { readonly pull: MergedPull }, plannedAt: number, branch: Branch) {
   const { by, pull } = merge;
@@ -32,13 +32,13 @@ export async function findApprover(merge: Push & { readonly pull: MergedPull }, 
 }
 
 /**
- * Finds the reviewer whose review or merge counts as the approval, or says why there is none.
+ * Returns the reviewer whose review or merge counts as the approval, or the reason why there is none.
  *
- * If self-review is forbidden, a reviewer who may have pushed to the branch needs a second person. For example, Bob
- * pushes a commit to Alice's pull request and merges it. Bob counts as the approver only if another person with
- * permission for `sync` has approved the last commit. After a push by a workflow's token, anyone may have pushed.
+ * If self-review is forbidden, a reviewer who may have pushed to the branch needs a second user. For example, Bob
+ * pushes a commit to Alice's pull request and merges it. Bob counts as the approver only if another user with
+ * permission for `sync` has approved the last commit. A push with a workflow's token could come from anyone.
  *
- * `consenting` are the people who have approved, or merged by hand, and `permitted` are those who may run `sync`.
+ * `consenting` lists the users who approved or merged manually, and `permitted` lists those who may run `sync`.
  */
 async function findReviewer(
   pull: MergedPull,

@@ -1,10 +1,10 @@
-/** Decides whether the clusters under `after` let a merge through. It reads only their reports, and needs no credentials. */
+/** Holds a sync until the clusters under `after` are ready. Uses only their reports, not their credentials. */
 import type { FleetReport, OnMergeContext } from "./merge-ports.ts";
 
-/** A job can wait for its runner for hours. */
+/** The age at which a report is stale. A job can be queued for hours after the report was made. */
 const maxReportAgeMs = 3_600_000;
 
-/** @returns what the cluster waits for, or undefined if it may have this commit */
+/** Returns what the cluster is waiting for, or undefined if it may sync this commit. */
 export async function findHold(
   context: Pick<OnMergeContext, "cluster" | "sha" | "readReport"> & { readonly ports: Timed },
 ): Promise<string | undefined> {

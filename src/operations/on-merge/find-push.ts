@@ -1,4 +1,7 @@
-/** Pushes say whom to tell about a sync, and which pull request a reviewer has approved. */
+/**
+ * Reads the pushes to the default branch, which determine whom to notify and which pull request was reviewed.
+ * A push is "open" until its sync has a final outcome.
+ */
 
 import { UserError } from "../../shared/errors.ts";
 import type { MergeState, Push } from "../state/merge-schema.ts";
@@ -16,6 +19,7 @@ export async function readPushes(branch: StoredBranch): Promise<Pushes> {
   return { stored, recent, open: isWaiting ? latest : undefined };
 }
 
+/** Lists the pushes from the newest back to `known`, inclusive. Without `known`, lists only the newest push. */
 async function listSince(known: Push | undefined, { history, sha }: Branch): Promise<readonly Push[]> {
   const newer: Push[] = [];
   for await (const push of history.list(sha)) {
@@ -26,28 +30,28 @@ async function listSince(known: Push | undefined, { history, sha }: Branch): Pro
   return known ? [...newer, known] : [];
 }
 
-/** Checks that one of the recent pushes has no outcome yet, or waits for workers that are off. */
+/** Checks whether a recent push has no outcome yet, or is waiting for powered-off workers. */
 export const isOpen = ({ id }: Push, { handled }: MergeState): boolean =>
   id !== handled?.push.id || handled.status.kind !== "ended";
 
 /**
- * Returns the time of the latest push that hasn't reached the nodes by itself, or 0 if there is none.
+ * Returns the time of the latest push that wasn't synced automatically, or 0 if there is none.
  *
- * Such a push still waits, had to ask, has failed or was aborted. For example, #12 is merged, and its sync is aborted.
- * #13 was branched from #12, so its earlier plan shows the aborted change as its own. `verifyMerge` therefore accepts
- * only a plan of #13 that is newer than the merge of #12.
- * @param earlier the pushes to look at besides the stored time, newest first
+ * Such a push is still waiting, required confirmation, failed or was aborted. For example, #12 is merged, and its sync
+ * is aborted. #13 was branched from #12, so its earlier plan shows the aborted change as its own. `verifyMerge`
+ * therefore accepts only a plan of #13 that is newer than the merge of #12.
+ * @param earlier the pushes to consider in addition to the stored time, newest first
  */
 export function lastRefusal(earlier: readonly Push[], stored: MergeState): number {
   return earlier.find((push) => isOpen(push, stored))?.at ?? stored.handled?.refusedAt ?? 0;
 }
 
-/** Checks that no check run shows a final outcome. Any writer can make it false. */
+/** Checks that no check run shows a final outcome. Anyone with write access can forge such a check run. */
 export async function seemsOpen(push: Push, branch: Branch): Promise<boolean> {
   return (await listOutcomes(push, branch)).every(({ outcome }) => outcome === "waiting" || outcome === "outage");
 }
 
-/** Lists a push's outcomes. Its commit may also show those of a trial before the merge, or of an earlier push. */
+/** Lists a push's outcomes. Older check runs on its commit belong to a pre-merge command or an earlier push. */
 export async function listOutcomes(push: Push, { history }: Branch) {
   return (await history.listOutcomes(checkedSha(push))).filter(({ at }) => at >= push.at);
 }
@@ -58,17 +62,17 @@ export async function findPush({ history, sha }: Branch, test = (_: Push) => tru
   return undefined;
 }
 
-/** Checks whether an operation is the sync of this push. A command on a merged pull request is too. */
+/** Checks whether an approval belongs to this push, or to a command on the push's pull request. */
 export function isFor(approval: JournalApproval | undefined, { id, pull }: Push): boolean {
   return approval?.push === id || (pull !== undefined && approval?.pullRequest === pull.number);
 }
 
-/** Names a push for a person: `#12`, or `the push of 3f9a1c2`. */
+/** Formats a push for messages: `#12`, or `the push of 3f9a1c2`. */
 export function nameOf({ pull, sha }: Pick<Push, "pull" | "sha">): string {
   return pull === undefined ? `the push of ${sha.slice(0, 7)}` : `#${pull.number}`;
 }
 
-/** Returns whom to tell about an operation whose push isn't known. */
+/** Returns whom to notify about an operation whose push is unknown. */
 export function recipientOf({ requester: by, pullRequest: number }: JournalApproval): Recipient {
   return { by, pull: number === undefined ? undefined : { number } };
 }

@@ -6,18 +6,18 @@ import type { Conflict } from "../rules/last-applied.ts";
 import { nameChanges, nameFields } from "../state/name-changes.ts";
 import type { NodeState } from "../state/operation.ts";
 
-/** What became of a push or a merge. */
+/** The status of a push's sync, as reported to users. `asked` means that the sync requires confirmation. */
 export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
   | { readonly kind: "not-active"; readonly changes: readonly Problem[] }
-  /** Workers were left out. `isOpen`: the scheduled runs wait for those that are off. */
+  /** Some workers were skipped. With `isOpen`, scheduled runs will sync the powered-off workers later. */
   | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
-  /** `reason`: why the sync would have to ask in any case. */
+  /** The plan has errors. `reason` says why the sync would require confirmation even without them. */
   | { readonly kind: "blocked"; readonly needsConsent?: boolean; readonly reason?: string }
-  /** `isError`: the run couldn't decide, such as without the Kubernetes API. */
+  /** A later run will try again. `isError` means that an error, such as an API outage, prevented a decision. */
   | { readonly kind: "waiting"; readonly reason: string; readonly isError?: boolean }
   | { readonly kind: "asked" | "held" | "outdated"; readonly reason: string }
-  /** `isFirst`: no earlier commit has had to wait since the abort, so the owner may not expect that. */
+  /** An abort suspended automatic sync. `isFirst` marks the first push since then, which may surprise the user. */
   | { readonly kind: "suspended"; readonly isFirst: boolean }
   | { readonly kind: "superseded" /** The name of the later push. */; readonly by: string }
   | {
@@ -26,7 +26,7 @@ export type MergeNotice =
       readonly nodes: readonly { readonly name: string; readonly state: NodeState }[];
     };
 
-/** Says why a sync can't start by itself. The last sentence has no period. */
+/** Explains why the conflicts prevent an automatic sync. The last sentence has no period. */
 export function describeConflicts(conflicts: readonly Conflict[], plan: OperationPlan): string {
   const byCause = [...Map.groupBy(conflicts, ({ cause }) => cause)];
   return byCause.map(([cause, some]) => describeCause(cause, some, plan)).join(". ");
@@ -38,7 +38,7 @@ function describeCause(cause: Conflict["cause"], conflicts: readonly Conflict[],
     case "by_hand":
       return `The sync would overwrite a manual change to ${changes}. To keep that change, commit it`;
     case "failed":
-      // These are the nodes that lack the change, and most of them have never got it.
+      // Don't list the nodes, because the failed change was never applied to most of them.
       return `This change to ${nameFields(conflicts, plan)} has failed before`;
     case "no_record":
       return `There is no record yet of ${changes}, so the sync could overwrite a manual change`;

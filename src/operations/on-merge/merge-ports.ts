@@ -1,4 +1,4 @@
-/** What the on-merge journey needs from GitHub. */
+/** The GitHub port and the context types for syncing after a merge. */
 
 import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
@@ -11,13 +11,18 @@ import type { MergedPull, MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 import type { MergeNotice } from "./merge-notice.ts";
 
-/** Whom to tell about a sync, and where. Without a pull request, that is the cluster's dashboard. */
+/** Whom to notify about a sync, and where. Without a pull request, notices go to the cluster's dashboard. */
 export interface Recipient extends Partial<Pick<Push, "id" | "sha">> {
   readonly by: Identity;
   readonly pull?: Pick<MergedPull, "number"> & Partial<Pick<MergedPull, "headSha">>;
 }
 
-/** `waiting`: only workers that are off are left. `outage`: the Kubernetes API was down, which interrupts a soak. */
+/**
+ * The outcome that a push's check run shows.
+ * - `asked`: the sync requires confirmation.
+ * - `waiting`: only powered-off workers remain.
+ * - `outage`: the Kubernetes API was down, which interrupts a soak.
+ */
 export type MergeOutcome =
   | "succeeded"
   | "not-active"
@@ -30,15 +35,20 @@ export type MergeOutcome =
   | "superseded"
   | "outage";
 
-/** `confirmed`: the nodes match the commit and are healthy now. `soaking`: they were, and weren't asked again. */
+/**
+ * The status of a soak, which is the time for which a cluster has been healthy with a commit.
+ * - `held`: the clusters that follow this cluster must wait.
+ * - `confirmed`: the nodes were just checked, match the commit and are healthy.
+ * - `soaking`: the nodes passed an earlier check, and weren't checked again.
+ */
 export type SoakStatus =
   | { readonly kind: "held"; readonly reason: string }
   | { readonly kind: "soaking" | "confirmed"; readonly since: number };
 
-/** What a cluster tells those that come after it, about one commit at one time. */
+/** A cluster's soak status for one commit, as reported to the clusters that list it under `after`. */
 export type FleetReport = SoakStatus & { readonly cluster: string; readonly sha: string; readonly at: number };
 
-/** Gets the report of another cluster, for one that needs this much soak. Undefined if there is none. */
+/** Returns another cluster's report, if any. `soakMs` is the soak time that the caller requires. */
 export type ReadReport = (cluster: string, soakMs: number) => Promise<FleetReport | undefined>;
 
 /** The required reviewers of the cluster's environment. */
@@ -49,32 +59,32 @@ export interface Reviewers {
 
 /** The pushes that changed one cluster's files. Times are Unix milliseconds. */
 export interface MergeHistory {
-  /** Newest first, from this commit back. It has only those among the last 50 pushes to the branch. */
+  /** Lists the pushes from this commit back, newest first. Only the branch's last 50 pushes are searched. */
   list(sha: string): AsyncIterable<Push>;
-  /** Adds a check run to the commit. */
+  /** Records the outcome as a check run on the push's commit. */
   showOutcome(push: Push, outcome: MergeOutcome): Promise<void>;
   /**
-   * Lists those check runs. They are all that is known while the Kubernetes API is down.
-   * Any writer can add one, so they may only ever hold a sync back.
+   * Lists the outcomes from `showOutcome`, which are the only record while the Kubernetes API is down.
+   * Anyone with write access can forge an outcome, so outcomes may stop a sync but must never start one.
    *
-   * @param sha from `checkedSha`
+   * @param sha the result of `checkedSha`
    */
   listOutcomes(sha: string): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
-  /** The state that the push's check shows now. Any writer can add a check, so use it only for what people are told. */
+  /** Returns the current state of the push's check. The state can be forged, so use it only for messages. */
   readShown(push: Push): Promise<{ readonly state: string; readonly at: number } | undefined>;
-  /** The summaries of the plans' check runs on the last commit. A real one ends with a receipt. */
+  /** Lists the summaries of the plan check runs on the last commit. An authentic summary ends with a `Receipt`. */
   listPlans(pull: MergedPull): Promise<readonly string[]>;
   /** The reviews that approve the last commit. */
   listReviews(pull: MergedPull): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
-  /** Who has pushed to the branch. Undefined stands for anyone, such as for a workflow's token. Its author says nothing. */
+  /** Lists who pushed to the branch, regardless of authorship. Undefined means anyone, as with a workflow token. */
   listPushers(pull: MergedPull): Promise<readonly (Identity | undefined)[]>;
-  /** Undefined if the environment is missing. */
+  /** Returns the environment's required reviewers, or undefined if the environment doesn't exist. */
   readReviewers(): Promise<Reviewers | undefined>;
-  /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
+  /** Returns the head of an open pull request, or else of the default branch. Undefined if closed without a merge. */
   readHead(pullRequest?: number): Promise<string | undefined>;
   filesAt(sha: string): RepositoryFiles;
   mayRun(person: Identity, command: Command): Promise<boolean>;
-  /** Posting the same notice again changes nothing. */
+  /** Posts a notice. Posting the same notice again has no effect. */
   notify(recipient: Recipient, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
 }
 
@@ -88,7 +98,7 @@ export interface Branch {
   readonly history: MergeHistory;
 }
 
-/** A branch with the state that its cluster holds. Nothing in here can change a node. */
+/** A `Branch` with access to the state stored in the cluster, but without any way to change a node. */
 export interface StoredBranch extends Branch {
   readonly lock: Pick<ClusterLock, "read" | "readMerges" | "saveMerges">;
   readonly signal: AbortSignal;
@@ -102,19 +112,19 @@ export interface OnMergeContext extends StoredBranch {
 }
 
 export interface Pushes {
-  /** Undefined while the Kubernetes API is down. */
+  /** The state stored in the cluster. Undefined while the Kubernetes API is down. */
   readonly stored: MergeState | undefined;
-  /** Newest first: the pushes that no run has seen, then the one that the cluster remembers. */
+  /** The pushes that no run has handled, newest first, followed by the last handled push. */
   readonly recent: readonly Push[];
-  /** The latest push, unless it has its outcome. */
+  /** The latest push, unless it has a final outcome. */
   readonly open: Push | undefined;
 }
 
-/** What a decision has read. Times are Unix milliseconds. */
+/** The input for a sync decision. Times are Unix milliseconds. */
 export interface SyncContext extends OnMergeContext, Pushes {
   readonly startedAt: number;
   readonly journal?: OperationRecord;
   readonly abortedAt?: number;
-  /** From `recordStops`. */
+  /** The time of the abort that has suspended automatic sync, if any. See `recordStops`. */
   readonly suspendedAt?: number;
 }

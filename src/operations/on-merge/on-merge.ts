@@ -1,4 +1,4 @@
-/** The on-merge journey: finds the sync that is approved and due, and tells people what happened. */
+/** Handles pushes to the default branch: finds the sync that is approved and due, and reports its outcome. */
 
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
@@ -28,7 +28,7 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   unchanged: "succeeded",
 };
 
-/** Decides what the default branch or an unfinished sync needs, and tells people. */
+/** Decides whether a sync should start or resume, and posts any notice. The caller executes the sync. */
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
   const { history } = context;
   const decision = await decidePatiently(context).catch(async (thrown: unknown) => {
@@ -51,7 +51,7 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
 
 const hiccupPausesMs = [5_000, 10_000, 15_000, 30_000, 30_000];
 
-/** Waits out a hiccup, such as a restart of the API server, because the next run may be a day away. */
+/** Decides with retries for transient problems, such as an API server restart. The next run may be a day away. */
 async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
   const decide = () => retryOutage(() => decideNow(context), { clock: context.ports.clock, signal: context.signal });
   for (const pauseMs of hiccupPausesMs) {
@@ -66,7 +66,7 @@ async function decidePatiently(context: OnMergeContext): Promise<SyncDecision> {
   return decide();
 }
 
-/** Checks whether the cause of an error or a refusal may be gone a moment later. */
+/** Checks whether an error or a refusal may go away on a retry. */
 export function isTransient({ code, isOutage }: { readonly code: string; readonly isOutage?: boolean }): boolean {
   return (
     isOutage || /^(lock_held|gate_refused|plan_changed|github_failed|secret_store_failed)$|unreachable$/.test(code)
@@ -79,7 +79,7 @@ async function decideNow(context: OnMergeContext): Promise<SyncDecision> {
   return decideSync({ ...context, ...pushes, startedAt });
 }
 
-/** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
+/** Creates the ports that store a sync's approval, refuse an aborted sync, and pause when the branch moves. */
 export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
     isUnattended: true,
@@ -99,7 +99,7 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
   };
   if (!isFromGit(origin)) return ports;
 
-  // After another operation, the decision is out of date. A later run decides again.
+  // Don't queue behind another operation, which would make the decision stale. A later run decides again.
   const refuseToQueue = async () => {
     throw new UserError("Another operation started first", { code: "lock_held" });
   };
@@ -109,8 +109,8 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
 /**
  * Returns a reason to pause if a newer push has changed the cluster's files, or the default branch can't be read.
  *
- * It is for a sync of the default branch that a command started. Other commits don't pause it: no run may follow for a
- * while.
+ * Used when a command syncs the default branch. Unrelated commits don't pause the sync, because they may not trigger a
+ * run that resumes it.
  */
 export async function reasonToYield(branch: Branch): Promise<Reason | undefined> {
   const hint = "The sync workflow continues if the latest state is approved too.";
@@ -150,11 +150,11 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
 
   const sha = (await history.readHead()) ?? branch.sha;
   const { open } = await readPushes({ ...branch, sha });
-  // A newer push may be the revert. If it still has the failed change, it asks.
+  // Run again for a newer push, which may be the revert. If the failed change remains, it requires confirmation.
   if (notice?.kind === "failed") return open !== undefined;
   if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
 
-  // A push with the same desired state has no comment of its own yet, and the pause can last for days.
+  // Notify a newer push with the same desired state. It has no comment yet, and the pause can last for days.
   if (end.reason?.code === waitingCode && open && !isFor(origin, open)) {
     await history.notify(open, { kind: "waiting", reason: `An earlier sync is paused. ${end.reason.message}` });
   }
@@ -167,7 +167,7 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   return end.state === "succeeded" && open !== undefined && !waitsForWorkers;
 }
 
-/** Gives the open push its outcome after a command, if that has left nothing to sync. */
+/** Marks the open push as succeeded if a command has left nothing to sync. */
 export async function concludeCommand(context: OnMergeContext): Promise<void> {
   const { open: push } = await readPushes(context);
   const decision = push && (await decideNow(context));
@@ -181,7 +181,7 @@ function noticeOf(
   { origin, resumes }: EndedSync,
   { state, reason, nodes, findings }: SyncEnd,
 ): MergeNotice | undefined {
-  // A command may be for some nodes, or for an open pull request.
+  // A successful command doesn't complete a push: it may cover only some nodes, or an open pull request.
   if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
 
   const { code = "", message = "" } = reason ?? {};
@@ -202,9 +202,9 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
 }
 
 /**
- * Stops the sync of the latest push, also while the Kubernetes API is down.
+ * Cancels the sync of the open push. This also works while the Kubernetes API is down.
  *
- * @returns its name, if it was waiting
+ * @returns the push's name, or undefined if no push was open
  */
 export async function cancelOpenPush(requester: string, branch: StoredBranch): Promise<string | undefined> {
   const { open: push } = await readPushes(branch);
@@ -213,9 +213,9 @@ export async function cancelOpenPush(requester: string, branch: StoredBranch): P
 }
 
 /**
- * Posts a notice. If it is final, the push gets its outcome, except for the workers that are off.
+ * Posts a notice, and records the push's outcome if the notice is final. Powered-off workers keep the push open.
  *
- * The cluster is told last, so that a kill can't lose a notice.
+ * The state in the cluster is saved last, so that an interrupted run can't lose a notice.
  */
 async function report(push: Push, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
   const { history, lock } = branch;
@@ -223,7 +223,7 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
   const outcome = outcomes[notice.kind];
   if (outcome === undefined) return history.notify(push, notice, plan);
 
-  // A worker that has got the push doesn't wait for it again.
+  // Don't wait again for a worker that was synced and has been powered off since.
   const awaited = before?.status.kind === "waiting-for-workers" ? before.status.workers : [];
   const isFirstOutcome = before === undefined || before.status.kind === "open";
   const off = listOff(notice, branch).filter((name) => isFirstOutcome || awaited.includes(name));
@@ -235,23 +235,23 @@ async function report(push: Push, notice: MergeNotice, branch: StoredBranch, pla
 
   const refusedAt = ["asked", "failed", "cancelled", "suspended"].includes(outcome) ? push.at : before.refusedAt;
   const suspendedAt = outcome === "suspended" ? push.at : before.suspendedAt;
-  // A push that has changed the nodes starts the soak again, even if a later one reverts it.
+  // A push that changed the nodes restarts the soak, even if a later push reverts it.
   const endsSoak = isFirstOutcome && plan?.nodes.every(({ unchanged }) => unchanged) !== true;
   const status = off.length > 0 ? { kind: "waiting-for-workers" as const, workers: off } : { kind: "ended" as const };
   const handled = { push, status, refusedAt, suspendedAt };
   await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
 }
 
-/** Names the workers that scheduled runs may still sync under the push's approval. */
+/** Lists the powered-off workers that scheduled runs may still sync under the push's approval. */
 function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {
   if (notice.kind !== "partial" || cluster.onMerge !== "sync") return [];
   return notice.findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
 }
 
 /**
- * Lets the cluster remember a push, and tells the earlier ones that still wait where to find their result.
+ * Stores a push as the cluster's current push, and marks earlier open pushes as superseded.
  *
- * @returns what is stored of it. Undefined while the Kubernetes API is down, or if a later push has replaced it.
+ * @returns the stored entry. Undefined while the Kubernetes API is down, or if a later push has replaced this push.
  */
 async function takeUp(push: Push, branch: StoredBranch): Promise<MergeState["handled"]> {
   const { stored, recent } = await readPushes(branch);

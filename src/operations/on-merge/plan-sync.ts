@@ -8,7 +8,7 @@ import { requireLookups } from "../engine/planning/require-lookups.ts";
 import { prepareOperation } from "../operate.ts";
 import type { OnMergeContext } from "./merge-ports.ts";
 
-/** Plans a sync at the context's commit. Read-only. A change by hand is only a warning, because the sync then asks. */
+/** Plans a sync at the context's commit. Manual changes are only warnings, because callers require confirmation. */
 export async function planSync(
   { cluster, history, ports, sha, signal }: OnMergeContext,
   commandText = "sync",
@@ -22,15 +22,15 @@ export async function planSync(
   return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
 }
 
-/** Only a person who has read the warning may upgrade beside another upgrader. */
+/** Turns a conflict with another upgrade tool into an error, because no user is there to read the warning. */
 function asUnattended(finding: GateFinding): GateFinding {
   return isUpgraderConflict(finding) ? { ...finding, severity: "error" } : finding;
 }
 
 /**
- * Plans a sync, and returns undefined after any UserError but an outage or a failure of GitHub.
+ * Like `planSync`, but returns undefined for a UserError other than an outage or a GitHub failure.
  *
- * Use it for commits other than the default branch's head. They may not render with today's settings.
+ * Use this for commits other than the default branch's head, which may not render with the current settings.
  */
 export async function tryPlanSync(context: OnMergeContext, commandText?: string): Promise<OperationPlan | undefined> {
   return planSync(context, commandText).catch((error: unknown) => {

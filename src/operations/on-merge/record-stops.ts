@@ -1,4 +1,4 @@
-/** Brings the cluster's record up to date with the stops that no operation could record, and ends a suspension. */
+/** Adds missed failures and aborts ("stops") to the last-applied record, and resumes automatic sync after an abort. */
 
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../diff/keyed-hash.ts";
@@ -22,19 +22,19 @@ interface Stop {
   readonly state: "failed" | "cancelled";
   readonly at: number;
   readonly sha: string;
-  /** A command has started it, perhaps on a pull request. */
+  /** The operation was started by a command, possibly on a pull request. */
   readonly isTrial?: boolean;
 }
 
 /**
- * Records a run that was cancelled or killed, and a failure or an `abort` while the Kubernetes API was down.
+ * Records canceled or killed runs, and failures or aborts that happened during a Kubernetes API outage.
  *
- * @returns the time of the abort that still suspends the cluster, if there is one
+ * @returns the time of the abort that still suspends automatic sync, if any
  */
 export async function recordStops(context: SyncContext): Promise<number | undefined> {
   const { abortedAt = 0, ports, stored } = context;
   const { failedAt = 0, cancelledAt = 0 } = stored?.applied ?? {};
-  // Others can forge a check's time. One in the future must not hide the next stop.
+  // A check run's time can be forged. Cap it, so that a time in the future can't hide the next stop.
   const stops = (await listAllStops(context)).map((stop) => ({ ...stop, at: Math.min(stop.at, ports.clock.now()) }));
 
   const failures = stops.filter(({ state, at }) => state === "failed" && at > failedAt);
@@ -49,14 +49,14 @@ export async function recordStops(context: SyncContext): Promise<number | undefi
 
 async function listAllStops(context: SyncContext): Promise<readonly Stop[]> {
   const { abortedAt, journal, recent } = context;
-  // The check of an abort that the lock knows can be written much later, even after the next command.
+  // Skip aborts that the Lease already has. Their check runs can be written late, even after the next command.
   const listNews = async (push: Push) =>
     (await listStops(push, context)).filter(({ state }) => state === "failed" || !isAborted(push.at, abortedAt));
   const shown = (await Promise.all(recent.map(listNews))).flat();
   if (!journal?.approval || !isStopped(journal) || !definitionOf(recordedCommand(journal)).traits.setsParts)
     return shown;
 
-  // The journal doesn't say when it has stopped, only that this was after its approval.
+  // The journal has no stop time, so use the earliest possible time, just after the approval.
   const { revision: sha, approval } = journal;
   const state = stateOf(journal) === "failed" ? "failed" : "cancelled";
   return [...shown, { state, at: approval.at + 1, sha, isTrial: approval.kind === "command" }];
@@ -69,10 +69,10 @@ export async function listStops(push: Push, context: SyncContext): Promise<reado
   );
 }
 
-/** Records what the nodes lack of a commit as failed, so that no sync starts it by itself. */
+/** Records a commit's unapplied changes as failed, so that they aren't retried automatically. */
 async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): Promise<void> {
   const { lock } = context;
-  // If that commit can't be rendered although the head can, everything that waits counts as failed.
+  // If the failed commit can't be rendered, all unapplied changes of the head count as failed.
   const head = await planSync(context);
   const old = sha === context.sha ? head : await tryPlanSync({ ...context, sha });
   const { configs } = old && openKeyedHash(old.configs) ? old : head;
@@ -82,22 +82,22 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
   const applied = recordFor((await lock.readMerges(context)).applied, hash);
   const nodes = compareFields(configs, hash);
   const hasFailed = matchFailures(applied.failures, nodes);
-  // An operation that has recorded its failure knows better what has failed.
+  // If the operation recorded its own failure, keep that record, which is more precise.
   const isKnown = nodes.some(({ fields }) => fields.filter(isChange).some(hasFailed));
   const failures = withFailed(applied.failures, isKnown ? [] : nodes, { wasInGit: !isTrial });
   await lock.saveMerges({ applied: { ...applied, failures, failedAt: at, syncedCommit: undefined } }, context);
 }
 
 /**
- * Ends a suspension if the nodes equal a commit that has been the head since the abort.
+ * Resumes automatic sync, and returns true, if the nodes match a commit that has been the head since the abort.
  *
- * For example, Alice aborts a `reboot`, and pushes a sysctl an hour later. No run has seen that nothing was left
- * behind, but the commit before her push shows it.
+ * For example, Alice aborts a `reboot`, and pushes a sysctl an hour later. No run checked the nodes in between, but
+ * they match the commit before her push, so the abort left nothing unfinished.
  */
 async function resumeIfEqual(since: number, context: SyncContext): Promise<boolean> {
   const { history, lock, open, ports, recent } = context;
   const earlier = open ? recent.flatMap(({ at, before }) => (at > since && before ? before : [])) : [];
-  // This run may be older than both the aborted push and the abort.
+  // Only use this run's commit if it is still the head. The run may predate both the aborted push and the abort.
   const isHead = (await history.readHead()) === context.sha;
 
   for (const sha of isHead ? [...earlier, context.sha] : earlier) {
@@ -121,7 +121,11 @@ function isEqual(plan: OperationPlan): boolean {
   );
 }
 
-/** Nobody knows what an aborted push has for a worker that is off. Without its record, the sync of that worker asks. */
+/**
+ * Removes unreachable workers from the record after an aborted push, so that their sync requires confirmation.
+ *
+ * These workers can't be compared, so the aborted push may still contain changes for them.
+ */
 function withoutUnread(
   applied: LastApplied,
   { configs }: OperationPlan,
@@ -138,7 +142,7 @@ function withoutUnread(
   };
 }
 
-/** Without a record, every sync asks anyway. */
+/** Updates the last-applied record if it exists. Without a record, every sync requires confirmation anyway. */
 async function update(context: SyncContext, change: (applied: LastApplied) => LastApplied): Promise<void> {
   const { applied } = await context.lock.readMerges(context);
   if (applied) await context.lock.saveMerges({ applied: change(applied) }, context);

@@ -32,7 +32,7 @@ const broken = (reason: string): Obstacle => ({ kind: "broken", reason });
 const held = (reason: string): SoakStatus => ({ kind: "held", reason });
 const failedSync = broken("failed to sync this commit");
 
-/** Reports on the cluster, and starts or ends its soak. Until a soak is `soakMs` old, no node or secret is read. */
+/** Reports on the cluster, and starts or ends its soak. No node or secret is read during a soak's first `soakMs`. */
 export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<FleetReport> {
   const soakStatus = await updateSoakStatus(context, soakMs);
   return { ...soakStatus, cluster: context.cluster.name, sha: context.sha, at: context.ports.clock.now() };
@@ -92,7 +92,7 @@ function checkLock(lock: LockState): Obstacle | undefined {
   return isRunning || (lock.record && !isStopped(lock.record)) ? busy("has an unfinished operation") : undefined;
 }
 
-/** Finds what only the journal shows. For example, check Jobs run only during an operation. */
+/** Finds obstacles that only the journal shows, such as failed check Jobs, which only run during an operation. */
 function checkLastOperation(record: OperationRecord, push: Push | undefined, { cluster, sha }: OnMergeContext) {
   if (push && isFor(approvalOfFailedSync(record), push)) return failedSync;
   if (stateOf(record) === "failed" && [sha, push?.sha].includes(record.revision)) return failedSync;
@@ -107,7 +107,7 @@ function checkLastOperation(record: OperationRecord, push: Push | undefined, { c
 const approvalOfFailedSync = (record: OperationRecord | undefined) =>
   record && stateOf(record) === "failed" && isScheduled(record) ? record.approval : undefined;
 
-/** Lists the absent workers, except those that went off after their sync: the commit may have broken them. */
+/** Lists the absent workers to ignore. A worker that went down after its sync counts: the commit may be at fault. */
 function listIgnoredWorkers({ findings }: OperationPlan, offDuringSync: readonly string[]): readonly string[] {
   const absences = findings.filter(isAbsence);
   return absences.flatMap(({ code, node = "" }) => (code !== "node_off" || offDuringSync.includes(node) ? node : []));

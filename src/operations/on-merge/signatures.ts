@@ -8,7 +8,7 @@ import { formatVersions } from "../../shared/stored-format.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
 
 export interface Signer {
-  /** See `JournalApproval.desired`. */
+  /** The keyed hash of the desired state. See `JournalApproval.desiredStateHash`. */
   readonly desired: string;
   readonly sign: KeyedHash;
 }
@@ -47,25 +47,24 @@ interface PlanSubject {
 }
 
 /**
- * Says that a plan has shown every change of a commit. A merge approves only a desired state that has one.
+ * Proof that a plan showed every change of a commit. A merge only approves a desired state that has a receipt.
  *
- * It is signed, because a writer could cancel the real plan and post a harmless one. It names no text: the plan is in
- * the job summary, which nobody can edit.
+ * The receipt is signed, because a user with write access could cancel the real plan and post a harmless-looking plan.
+ * The plan's text isn't signed, because it is in the job summary, which nobody can edit.
  */
 export interface Receipt {
-  /** Unix milliseconds, in whole seconds like GitHub's times. */
+  /** When the plan was made, in Unix milliseconds. Rounded down to seconds, like GitHub's timestamps. */
   readonly at: number;
-  /** What the plan shows: from `listShown`, and the ids of the writes to Kubernetes objects. */
+  /** The IDs of what the plan shows, from `listShown`, `jobsId` and `writeIds`. */
   readonly ids: readonly string[];
 }
 
 /**
- * Lists the ids of the changes that a merge of this pull request approves: its own, but not the pending ones.
+ * Lists the IDs of the changes that merging the pull request approves, excluding those pending on the default branch.
  *
- * For example, the default branch sets `vm.swappiness` to 20, but a reviewer has rejected that sync. The plan of the
- * next pull request folds that change away as pending, so its merge must not approve it. If the pull request itself
- * sets 30, the change is its own. That doesn't hold for a list or a text, whose new value may still contain the
- * rejected part.
+ * For example, the default branch sets `vm.swappiness` to 20, but a reviewer rejected that sync. The next pull
+ * request's plan collapses the change as pending, so its merge must not approve it. If the pull request itself sets 30,
+ * the change is its own. A list or text field stays pending, because its new value may contain the rejected part.
  */
 export function listShown(configs: readonly NodeConfigs[], signer: Signer): readonly string[] {
   const changesOf = (node: NodeConfigs) => compareFields([node], signer.sign)[0]?.fields.filter(isChange) ?? [];
@@ -83,12 +82,12 @@ export function listShown(configs: readonly NodeConfigs[], signer: Signer): read
   return [...new Set(changes.filter(({ field }) => !pending.has(field)).flatMap((own) => shownIds(own, signer)))];
 }
 
-/** Returns the id that a receipt needs for the cluster's Kubernetes Jobs, with their manifests. */
+/** Returns the receipt ID that covers the cluster's Kubernetes Jobs, including their manifests. */
 export function jobsId(jobs: readonly JobSetting[] | undefined, { sign }: Signer): string {
   return sign("jobs", jobs ?? []).slice(0, 24);
 }
 
-/** Returns the ids that a receipt needs for one change. The value needs none, because the desired state is signed. */
+/** Returns the receipt IDs for a change's node and field. The signed desired state already covers the value. */
 export function shownIds({ node, field }: Readonly<Record<"node" | "field", string>>, { sign }: Signer) {
   return [sign("shown node", node).slice(0, 12), sign("shown field", field).slice(0, 12)];
 }
@@ -103,7 +102,7 @@ export function formatReceipt(given: Receipt, subject: PlanSubject, signer: Sign
   return `<!-- talos-chatops ${receiptName} ${fields.join(" ").trim()} -->`;
 }
 
-/** Reads the receipt that a text ends with. It `matches` if it is authentic, and for the signer's desired state. */
+/** Parses the receipt at the end of a text. `matches` is true if it is authentic and covers this desired state. */
 export function readReceipt(text: string, subject: PlanSubject, signer: Signer) {
   const [, at, signature, ids] = receiptLine.exec(text) ?? [];
   if (signature === undefined) return undefined;
@@ -113,7 +112,7 @@ export function readReceipt(text: string, subject: PlanSubject, signer: Signer) 
   return { ...receipt, matches };
 }
 
-/** It depends on the commit, so that two pushes can't compare a guessed secret. */
+/** Signs a receipt. The commit is included, so that comparing two pushes can't confirm a guessed secret. */
 function signatureOf({ at, ids }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
   return sign(receiptName, subject.cluster, subject.pullRequest, subject.headSha, desired, at, ids);
 }

@@ -1,4 +1,4 @@
-/** With a reviewer, a merge approves the plan that the reviewer saw, and nothing else. */
+/** Verifies that the sync after a reviewed merge contains only the changes that the reviewer saw in the plan. */
 
 import { compareFields, isChange } from "../../diff/compare-fields.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
@@ -11,9 +11,9 @@ import type { SyncContext } from "./merge-ports.ts";
 import { jobsId, openSigner, readReceipt, shownIds } from "./signatures.ts";
 
 /**
- * Compares a sync with the receipt of the pull request's plan, and finds who has approved that plan.
+ * Compares a sync with the `Receipt` of the pull request's plan, and finds who approved that plan.
  *
- * @returns the people, or why the sync has to ask
+ * @returns the requester and approver, or the reason why the sync requires confirmation
  */
 export async function verifyMerge(push: Push, plan: OperationPlan, context: SyncContext): Promise<People | string> {
   const { cluster, history, stored } = context;

@@ -6,5 +6,5 @@ export interface Clock {
   sleep(ms: number, signal: AbortSignal): Promise<void>;
 }
 
-/** Repeats an idempotent call during an outage. An adapter gets it from a caller that is willing to wait. */
+/** Retries an idempotent call during an outage. Callers that can afford to wait pass this function to an adapter. */
 export type Retry = <T>(call: () => Promise<T>) => Promise<T>;

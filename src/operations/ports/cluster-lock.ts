@@ -10,18 +10,18 @@ import type { OperationRecord } from "../state/operation-record.ts";
 export type LockHolder = Stored<typeof holderSchema>;
 
 interface StoredState {
-  /** The journal. It is authentic, and the latest one that was saved. */
+  /** The latest saved journal, if its signature is valid. */
   readonly record?: OperationRecord;
   /** The Lease has a journal that failed verification, which is ignored, or a failed operation's journal was deleted. */
   readonly hasInvalidJournal?: boolean;
   /** When `abort` last ran, in Unix milliseconds. */
   readonly abortedAt?: number;
-  /** As they were stored. A node may have changed since. */
+  /** The failed changes that nodes still had when the record was written. A node may have changed since. */
   readonly badChanges?: readonly BadChange[];
 }
 
 export type LockState =
-  /** `unlockedAt`: when `unlock` has freed it, in Unix milliseconds. It isn't signed, and the next holder clears it. */
+  /** `unlockedAt` is when `unlock` last ran, in Unix milliseconds. It isn't signed, and the next holder clears it. */
   | (StoredState & { readonly kind: "free"; readonly unlockedAt?: number })
   /** `expired`: the operation has stopped renewing the lock. */
   | (StoredState & {
@@ -29,18 +29,18 @@ export type LockState =
       readonly holder: LockHolder;
       readonly since: string;
       readonly expired: boolean;
-      /** If no further heartbeat arrives. */
+      /** The time until the lock expires if no further heartbeat arrives. */
       readonly expiresInMs: number;
       /** Changes with every heartbeat. It comes from another clock, so don't compare it with ours. */
       readonly renewedAt: number | undefined;
     })
-  /** Set by `/talos lock`. It never expires. */
+  /** A manual lock, set by `/talos lock`. It never expires. */
   | (Pick<StoredState, "abortedAt" | "badChanges"> & {
       readonly kind: "person";
       readonly holder: LockHolder;
       readonly since: string;
       readonly reason?: string;
-      /** The journal that waits behind the lock. It is only for reports. */
+      /** The journal of an unfinished operation that the manual lock blocks. Only use it for reports. */
       readonly suspended?: OperationRecord;
     });
 
@@ -53,9 +53,12 @@ export interface HeldLock {
   readonly previous?: OperationRecord;
   /** Stores the journal. @throws UserError `lock_held`, `kubernetes_unreachable`, `kubernetes_failed` */
   save(record: OperationRecord, abortable: Abortable): Promise<void>;
-  /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
+  /**
+   * Checks by the clock that the lock hasn't expired. A suspended process can lose the lock before any timer fires.
+   * @throws UserError `lock_held`
+   */
   check(): void;
-  /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
+  /** Releases the lock, unless another process holds it now. Pass `keep` to leave a journal for `continue`. */
   release(options: { readonly keep?: OperationRecord }): Promise<void>;
 }
 
@@ -63,23 +66,26 @@ export interface HeldLock {
 export interface ClusterLock {
   /** @throws UserError `kubernetes_unreachable` */
   read(abortable: Abortable): Promise<LockState>;
-  /** It is authentic, or else empty. @throws UserError `kubernetes_unreachable` */
+  /**
+   * Reads the state of automatic sync, omitting parts that aren't authentic.
+   * @throws UserError `kubernetes_unreachable`
+   */
   readMerges(abortable: Abortable): Promise<MergeState>;
-  /** It needs no lock. @throws UserError `kubernetes_unreachable` */
+  /** Updates the state of automatic sync. Doesn't require the lock. @throws UserError `kubernetes_unreachable` */
   saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void>;
-  /** Replaces all of them. It needs no lock. @throws UserError `kubernetes_unreachable` */
+  /** Replaces the list of bad changes. Doesn't require the lock. @throws UserError `kubernetes_unreachable` */
   saveBadChanges(changes: readonly BadChange[], abortable: Abortable): Promise<void>;
   /**
    * Acquires a lock that is free, expired or held by the same identity. Renews it until it is released.
    * @throws UserError `lock_held`, `kubernetes_unreachable`
    */
   acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock>;
-  /** `/talos lock`. @throws UserError `lock_held` */
+  /** Sets a manual lock, for `/talos lock`. @throws UserError `lock_held` */
   lockFor(holder: LockHolder, reason: string | undefined, abortable: Abortable): Promise<void>;
-  /** `/talos unlock`: releases a person's lock or an expired one. @throws UserError `lock_held` */
+  /** Releases a manual or expired lock, for `/talos unlock`. @throws UserError `lock_held` */
   unlock(abortable: Abortable): Promise<void>;
   /**
-   * `/talos abort`: asks the holder to stop after the current nodes, and cancels a journal that waits.
+   * Asks the holder to stop after the current nodes, and cancels a paused operation. Implements `/talos abort`.
    * @returns false if no operation is running
    */
   requestAbort(by: string, abortable: Abortable): Promise<boolean>;

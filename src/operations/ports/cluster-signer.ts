@@ -1,10 +1,10 @@
-/** The port that signs what is stored where others can write. It needs no node and no secret store. */
+/** The port that signs records that are stored where others can write. It needs no node and no secret store. */
 
 export interface Statement {
   /** A signature for one purpose is invalid for the others. */
   readonly purpose: "bad-changes" | "journal" | "merges" | "snapshot";
   readonly fields: readonly (string | number)[];
-  /** The time that the statement claims, in Unix milliseconds. A credential that had expired by then can't sign it. */
+  /** The claimed signing time, in Unix milliseconds. The credential must not have expired by that time. */
   readonly at: number;
 }
 

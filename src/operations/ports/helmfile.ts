@@ -1,4 +1,4 @@
-/** The ports for helmfile. It executes templates and hooks, so a plan gets only `HelmVersions`. */
+/** The ports for helmfile. Planning may only use `HelmVersions`, because helmfile executes templates and hooks. */
 import type { Abortable } from "../../health/probes.ts";
 
 /** Returns a version such as `1.5.2`, or undefined if the program doesn't start or prints none. */
@@ -6,13 +6,13 @@ export type HelmVersions = (program: "helm" | "helmfile", abortable: Abortable) 
 
 export interface HelmRelease {
   readonly name: string;
-  /** Empty if the helmfile names none. */
+  /** Empty if the helmfile doesn't set a namespace. */
   readonly namespace: string;
 }
 
 export interface HelmfileCall extends Abortable {
   readonly file: string;
-  /** Text by path. helmfile runs in a folder that has only these files. */
+  /** The file contents by path. helmfile runs in a folder that only contains these files. */
   readonly inputs: ReadonlyMap<string, string>;
   readonly variables: Readonly<Record<string, string>>;
   readonly kubeconfig: string;
@@ -22,9 +22,9 @@ export interface HelmfileCall extends Abortable {
 
 /** All methods throw UserError `helmfile_failed`. */
 export interface Helmfile {
-  /** The releases that are enabled after the templates are evaluated. */
+  /** Lists the releases that are enabled after the templates are evaluated. */
   list(call: HelmfileCall): Promise<readonly HelmRelease[]>;
-  /** The manifests of all releases, including CRDs. They can contain secrets. */
+  /** Renders the manifests of all releases, including CRDs. The result can contain secrets. */
   template(call: HelmfileCall): Promise<string>;
   sync(release: HelmRelease, call: HelmfileCall): Promise<void>;
 }

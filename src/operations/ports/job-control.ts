@@ -14,13 +14,13 @@ export type JobState =
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface JobControl {
-  /** The name must be unique, because it succeeds if a Job has that name already. */
+  /** Creates a Job. The name must be unique, because the call also succeeds if a Job with that name already exists. */
   createJob(manifest: ManifestObject & { readonly metadata: JobName }, abortable: Abortable): Promise<void>;
   readJob(job: JobName, abortable: Abortable): Promise<JobState>;
-  /** The last lines of the newest pod, from the container that has failed, if one has. They can contain secrets. */
+  /** Reads the last log lines of the newest pod, preferring a failed container. The lines can contain secrets. */
   readJobLog(job: JobName, options: Abortable & { readonly lines: number }): Promise<readonly string[]>;
-  /** Checks whether a Job is there, or a pod of it still runs after its deletion. */
+  /** Checks whether the Job exists, or one of its pods is still running after the Job was deleted. */
   hasJob(job: JobName, abortable: Abortable): Promise<boolean>;
-  /** Also deletes its pods, but doesn't wait for them. Succeeds if the Job is already gone. */
+  /** Deletes the Job and its pods, without waiting for the pods. Succeeds if the Job is already gone. */
   deleteJob(job: JobName, abortable: Abortable): Promise<void>;
 }

@@ -10,7 +10,7 @@ export type Eviction =
   | {
       readonly kind: "blocked";
       readonly budget?: string;
-      /** Kubernetes evicts no pod that has more than one budget. */
+      /** The pod matches more than one disruption budget, so Kubernetes refuses to evict it. */
       readonly hasSeveralBudgets?: boolean;
       readonly retryAfterSeconds?: number;
     };
@@ -25,35 +25,38 @@ export interface AdminKubeconfig {
 
 /** Changes the objects of the bootstrap manifests. It throws the same errors as `KubernetesControl`. */
 export interface ManifestControl extends ObjectProbe {
-  /** Forced server-side apply. The default field manager is `talos`, the one that Talos uses. */
+  /**
+   * Applies an object with forced server-side apply. The field manager defaults to `talos`, as in Talos itself.
+   * See `KubernetesFieldManagerName` in Talos v1.13.9, pkg/machinery/constants/constants.go.
+   */
   applyObject(
     object: ManifestObject,
     options: Abortable & { readonly manager?: string },
   ): Promise<"changed" | "unchanged" | "unknown-kind">;
   /** Creates or replaces the object. */
   putObject(object: ManifestObject, abortable: Abortable): Promise<"changed" | "unchanged" | "unknown-kind">;
-  /** Succeeds if the object is already gone. */
+  /** Deletes an object. Succeeds if the object is already gone. */
   removeObject(name: ObjectName, abortable: Abortable): Promise<void>;
 }
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface KubernetesControl extends ManifestControl, JobControl, TestPodControl {
-  /** An admin's kubeconfig. Its server is the cluster's endpoint if that answers, and else a control plane node. */
+  /** Returns an admin kubeconfig for the cluster endpoint or, if that is unreachable, for a control plane node. */
   kubeconfig(abortable: Abortable): Promise<AdminKubeconfig>;
   /** Cordons the node and adds our mark. An existing cordon without our mark isn't changed. */
   cordon(nodeName: string, mark: CordonMark, abortable: Abortable): Promise<"cordoned" | "cordoned-by-other">;
-  /** Does nothing without our mark. */
+  /** Uncordons the node, but only if the cordon has our mark. */
   uncordon(nodeName: string, abortable: Abortable): Promise<void>;
   /**
-   * Starts a new election, by putting our name into the component's Lease. We never renew it.
+   * Forces a leader election by writing our name into the component's Lease, without ever renewing it.
    *
-   * The leader exits after 10 seconds, and another instance takes the Lease after 15. So two never lead at once.
+   * The leader exits after 10 seconds, and another instance acquires the Lease after 15, so two never lead at once.
    */
   startElection(component: ElectedComponent, abortable: Abortable): Promise<void>;
   podsOn(nodeName: string, abortable: Abortable): Promise<readonly KubernetesPod[]>;
-  /** The volumes in the Node's status. `inUse` are those that the kubelet hasn't unmounted. */
+  /** Lists the volumes in the Node's status. `inUse` holds the volumes that the kubelet hasn't unmounted. */
   volumesOn(nodeName: string, abortable: Abortable): Promise<Readonly<Record<"attached" | "inUse", readonly string[]>>>;
-  /** Doesn't evict a newer pod with the same name. */
+  /** Requests a pod's eviction. A newer pod with the same name isn't evicted. */
   evict(pod: Pick<KubernetesPod, "namespace" | "name" | "uid">, abortable: Abortable): Promise<Eviction>;
   /** Deletes a pod with its own grace period, regardless of budgets. Leaves a newer pod with the same name alone. */
   deletePod(pod: Pick<KubernetesPod, "namespace" | "name" | "uid">, abortable: Abortable): Promise<void>;

@@ -2,8 +2,8 @@
 import type { Abortable } from "../../health/probes.ts";
 
 /**
- * Builds the kustomization in `folder`, from only these files (text by path).
- * They must come from `readKustomization`, because kustomize would download a remote path.
+ * Builds the kustomization in `folder`, using only `inputs` (file contents by path).
+ * The inputs must come from `readKustomization`, because kustomize would download a remote path.
  * @returns the manifests, or undefined if neither kustomize nor kubectl is installed
  * @throws UserError `config_invalid`
  */

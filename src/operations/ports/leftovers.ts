@@ -1,18 +1,18 @@
-/** The port with which `uninstall` finds what talos-chatops has created in Kubernetes for itself. */
+/** The port that `uninstall` uses to find and remove talos-chatops' own Kubernetes objects. */
 import type { Abortable, ObjectName } from "../../health/probes.ts";
 
 export interface OwnNamespace {
   readonly name: string;
-  /** What isn't ours in it, such as `Secret backup`, and the kinds that can't be listed. */
+  /** The foreign objects in the namespace, such as `Secret backup`, and the kinds that couldn't be listed. */
   readonly others: readonly string[];
 }
 
 export interface FoundLeftovers {
   /** The objects with our label in all namespaces, except those of the lock. */
   readonly objects: readonly ObjectName[];
-  /** The Lease, the permit or our annotations on their namespace exist. */
+  /** Some part of the lock exists: the Lease, the permit, or our annotations on their namespace. */
   readonly hasLock: boolean;
-  /** If it is missing, acquiring the lock creates it. */
+  /** The lock's namespace exists. If it doesn't, acquiring the lock creates it. */
   readonly hasLockNamespace: boolean;
   /** The namespaces with our label. */
   readonly namespaces: readonly OwnNamespace[];

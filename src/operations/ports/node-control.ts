@@ -8,7 +8,7 @@ export interface ApplyRequest {
   readonly config: Uint8Array;
   readonly mode: "auto" | "no-reboot" | "staged" | "try";
   readonly dryRun?: boolean;
-  /** For mode try. */
+  /** In try mode, the time until Talos restores the previous config. */
   readonly revertAfterSeconds?: number;
 }
 
@@ -21,7 +21,7 @@ export interface ApplyAnswer {
 
 export interface FirstConfig {
   readonly config: Uint8Array;
-  /** From the approved plan. The config has the CA keys, so no other machine may get it. */
+  /** The machine's key fingerprint from the approved plan. No other machine may receive the config's CA keys. */
   readonly fingerprint: string;
 }
 
@@ -38,51 +38,69 @@ export interface PullOptions extends Abortable {
 }
 
 /**
- * A call returns when the node has accepted it, which can be before the work is done.
+ * Writes to nodes. A call returns when the node has accepted the request, which can be before the work is done.
+ *
+ * For the behavior of `apply`, `bootstrap`, `rollback` and the etcd calls, see
+ * Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  * @throws UserError `node_busy`, `config_rejected`, `operation_refused`, `operation_unsupported`, or a connection error
  */
 export interface NodeControl {
-  /** A dry run cancels the revert of a running try. */
+  /** Applies a config. Any mode but `try` cancels a pending try mode rollback, even in a dry run or if rejected. */
   apply(node: Node, request: ApplyRequest, abortable: Abortable): Promise<ApplyAnswer>;
-  /** For a machine in maintenance mode, which then installs Talos. @throws UserError `plan_changed` for another key */
+  /**
+   * Applies a config to a machine in maintenance mode, which then installs Talos.
+   * @throws UserError `plan_changed` if the machine's key doesn't match the fingerprint
+   */
   applyFirstConfig(node: Node, request: FirstConfig, abortable: Abortable): Promise<void>;
   /**
-   * Starts a new etcd cluster, even if another one runs. Repeat it only after `node_busy`.
-   * After `unreachable` or `timeout`, the node may have received it.
+   * Starts a new etcd cluster, even if other nodes already run etcd.
+   * Only retry after `node_busy`. After `unreachable` or `timeout`, the node may have received the request.
    */
   bootstrap(node: Node, options: { readonly recover: boolean }, abortable: Abortable): Promise<void>;
-  /** Stores the snapshot for a bootstrap with `recover`. Verify it first, because Talos accepts a broken one. */
+  /** Uploads a snapshot for a bootstrap with `recover`. Verify it first, because Talos doesn't check the upload. */
   uploadSnapshot(node: Node, read: () => AsyncIterable<Uint8Array>, abortable: Abortable): Promise<void>;
-  /** Resolves when an event or a closed connection shows that the sequence has started. */
+  /** Reboots the node. Resolves when an event or a closed connection shows that the reboot has started. */
   reboot(node: Node, mode: RebootMode, abortable: Abortable): Promise<void>;
   shutdown(node: Node, options: { readonly force: boolean }, abortable: Abortable): Promise<void>;
   reset(node: Node, request: ResetRequest, abortable: Abortable): Promise<void>;
-  /** Makes the entry that isn't the default one the default, and reboots. It sets no fallback. */
+  /** Switches the default to the other boot entry and reboots, without setting a fallback. */
   rollback(node: Node, abortable: Abortable): Promise<void>;
-  /** Stores the record in META. That erases the fallback of an installer in this boot, unless `setFallback` came first. */
+  /**
+   * Stores the install record in the META partition.
+   *
+   * Talos rewrites META from memory. That erases a fallback that an installer wrote during this boot, unless
+   * `setFallback` was called first. See Talos v1.13.9, internal/pkg/meta/meta.go.
+   */
   recordInstall(node: Node, record: InstallRecord, abortable: Abortable): Promise<void>;
-  /** Deletes the record from META, if there is one. Like `recordInstall`, that can erase a fallback. */
+  /** Deletes the install record from META, if it exists. Like `recordInstall`, this call can erase a fallback. */
   removeInstallRecord(node: Node, abortable: Abortable): Promise<void>;
-  /** Decides whether Talos switches to the other boot entry if the next boot fails. */
+  /** Enables or disables the fallback, with which Talos switches to the other boot entry if the next boot fails. */
   setFallback(node: Node, isOn: boolean, abortable: Abortable): Promise<void>;
-  /** @returns the image reference, pinned by digest if the node reports one */
+  /** Pulls an image, and returns its reference, pinned by digest if the node reports one. */
   pullImage(node: Node, image: string, options: PullOptions): Promise<string>;
-  /** Talos 1.13 and later: adds a default boot entry while the node runs. Only the previous default stays. */
+  /**
+   * Installs an image as the default boot entry, without a reboot. Requires Talos 1.13 or later.
+   * Of the older entries, only the previous default is kept.
+   * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+   */
   installImage(node: Node, image: string, options: Abortable & { onMessage?(line: string): void }): Promise<void>;
-  /** Before Talos 1.13: installs and reboots in one call. */
+  /** Installs an image and reboots in one call, for Talos before 1.13. */
   upgradeAtOnce(
     node: Node,
     image: string,
     options: Abortable & { readonly stage: boolean; readonly mode: RebootMode },
   ): Promise<void>;
-  /** Does nothing when the node does not lead. */
+  /**
+   * Moves etcd leadership to another member. Does nothing if the node isn't the leader, and fails for the only member.
+   * See Talos v1.13.9, internal/pkg/etcd/etcd.go.
+   */
   forfeitLeadership(node: Node, abortable: Abortable): Promise<void>;
-  /** Returns when the node's etcd member has rewritten its database. The member answers no request until then. */
+  /** Defragments the node's etcd member, and returns when it is done. The member serves no requests meanwhile. */
   defragment(node: Node, abortable: Abortable): Promise<void>;
   /** Disarms every alarm of every member. */
   disarmAlarms(via: Node, abortable: Abortable): Promise<void>;
   /** Asks `via` to remove another member. */
   removeMember(via: Node, memberId: string, abortable: Abortable): Promise<void>;
-  /** The stream can end early without an error. Verify its length and hash. */
+  /** Streams an etcd snapshot. The stream can end early without an error, so verify its length and hash. */
   snapshot(node: Node, abortable: Abortable): AsyncIterable<Uint8Array>;
 }

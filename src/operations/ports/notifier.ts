@@ -4,15 +4,15 @@ import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Retry } from "./clock.ts";
 
-/** A message for a person. Its texts are redacted, and plain apart from backticks around commands. */
+/** A notification for users. The texts are redacted plain text, with backticks around commands. */
 export interface Notice {
   /**
-   * `warning`: the operation is done, but it has left something that a person should look at.
-   * `blocked`: nothing has started, and it won't without a person.
-   * `resolved`: what an earlier notice has reported is over.
+   * - `warning`: the operation finished, but left something that a user should check.
+   * - `blocked`: the operation can't start without user action.
+   * - `resolved`: the problem from an earlier notice is gone.
    */
   readonly event: "started" | "succeeded" | "warning" | "failed" | "paused" | "blocked" | "resolved" | "test";
-  /** A notice replaces the alert and the issue of the previous one with its topic and cluster. */
+  /** A notice replaces the alert and the issue of the previous notice with the same topic and cluster. */
   readonly topic: "operation" | "backup" | "drift" | "sync" | "nodes";
   /** Missing for a scheduled run, which covers all clusters. */
   readonly cluster?: string;
@@ -24,27 +24,27 @@ export interface Notice {
   /** The error code, if something went wrong. */
   readonly code?: string;
   readonly operation?: string;
-  /** The workflow run. */
+  /** The URL of the workflow run. */
   readonly url?: string;
-  /** The pull request or issue that takes commands. A tap opens it, or else the run. */
+  /** The pull request or issue that accepts commands. The notification links to this URL, or else to `url`. */
   readonly threadUrl?: string;
-  /** People have got it already. It only renews the alert, which Alertmanager forgets when it restarts. */
+  /** Users were already notified. The notice only renews the alert, which Alertmanager loses when it restarts. */
   readonly isRepeat?: boolean;
 }
 
 export interface NoticeDelivery {
   readonly target: NotificationTarget;
-  /** Why it failed. It never has the URL. */
+  /** Why the delivery failed. Never includes the target's URL. */
   readonly problem?: string;
 }
 
-/** Every method ends within seconds, and returns its failures. */
+/** Every method returns within seconds, and reports failures in its result. */
 export interface Notifier {
   /** Sends the notice to each target that wants its event. `retry` applies to each target separately. */
   send(notice: Notice, retry?: Retry): Promise<readonly NoticeDelivery[]>;
-  /** Creates or extends the silences in the settings. They end by themselves after `seconds`. */
+  /** Creates or extends the configured silences, which expire after `seconds`. */
   holdSilences(seconds: number): Promise<readonly NoticeDelivery[]>;
-  /** Ends the cluster's silences, also those of another process. */
+  /** Ends the cluster's silences, including those that another process created. */
   endSilences(): Promise<readonly NoticeDelivery[]>;
 }
 
@@ -54,16 +54,17 @@ export interface ServiceRequest {
   readonly body?: object;
 }
 
-/** Returns the response, whatever its status. @throws UserError if there is none */
+/** Sends a request, and returns the response regardless of its status. @throws UserError if there is no response */
 export type CallService = (
   request: ServiceRequest,
   abortable: Abortable,
 ) => Promise<{ readonly status: number; readonly text: string }>;
 
 /**
- * Finds the ready pods of a Service, given as `namespace/name`, and calls them through the Kubernetes API.
+ * Returns a function for each ready pod of a Service, which calls the pod through the Kubernetes API.
  *
- * @param port preferred if the Service has several
+ * @param service `namespace/name`
+ * @param port the preferred port, if the Service has several
  * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
  */
 export type ReachService = (service: string, port: number, abortable: Abortable) => Promise<readonly CallService[]>;

@@ -5,12 +5,12 @@ import type { UserError } from "../../shared/errors.ts";
 import type { Retry } from "./clock.ts";
 
 export interface SnapshotRequest {
-  /** `main-20261123T084026Z`, without extension. If it ends in `-before-restore`, it is never `latest`. */
+  /** The name without extension, such as `main-20261123T084026Z`. `latest` skips names ending in `-before-restore`. */
   readonly name: string;
   readonly chunks: AsyncIterable<Uint8Array>;
   /** Skips the retention, which could delete the snapshot that is about to be restored. */
   readonly keepsOld?: boolean;
-  /** For each upload, and for the retention. */
+  /** Retries each upload, and the deletion of old snapshots. */
   readonly retry?: Retry;
 }
 
@@ -34,7 +34,7 @@ export interface KeptSnapshot {
 }
 
 export interface SnapshotStore {
-  /** Stores nothing if the snapshot is truncated or damaged. @throws UserError `snapshot_invalid` */
+  /** Stores a snapshot, unless it is truncated or damaged. @throws UserError `snapshot_invalid` */
   keep(request: SnapshotRequest, abortable: Abortable): Promise<KeptSnapshot>;
   /** Deletes a temporary snapshot. */
   discard(snapshot: KeptSnapshot): Promise<void>;
@@ -46,9 +46,9 @@ export interface StoredSnapshot {
   readonly location: string;
   /** ISO 8601. Undefined if the file's name has no time. */
   readonly takenAt: string | undefined;
-  /** Whether a credential of this cluster has signed it. `find` and `fetch` also compare the content. */
+  /** A credential of this cluster signed the snapshot. `find` and `fetch` also verify the content. */
   readonly signed: boolean;
-  /** Only for `latest`: how many newer files it skipped, because their signature is missing, invalid or unreadable. */
+  /** For `latest`: the number of newer files that were skipped for a missing, invalid or unreadable signature. */
   readonly newerUnsigned?: number;
   /** Size of the stored file. */
   readonly bytes: number;
@@ -56,27 +56,27 @@ export interface StoredSnapshot {
 }
 
 export interface HashedSnapshot extends StoredSnapshot {
-  /** SHA-256 of the stored file. Anyone can encrypt another database to the public key. */
+  /** The SHA-256 of the stored file. Encryption doesn't identify a file, because anyone can use the public key. */
   readonly fileHash: string;
 }
 
 export interface VerifiedSnapshot extends HashedSnapshot {
   readonly sha256: string;
-  /** Reads the plaintext again. Throws instead of ending if it is no longer the verified one. */
+  /** Streams the plaintext again. Throws at the end of the stream if the content differs from what was verified. */
   chunks(abortable: Abortable): AsyncIterable<Uint8Array>;
 }
 
-/** `name` is from the list, or `latest`. In the CLI, it can also be a path. */
+/** Reads stored snapshots. `name` is a name from `list`, or `latest`. In the CLI, it can also be a path. */
 export interface SnapshotSource {
   /** This cluster's snapshots, newest first. */
   list(abortable: Abortable): Promise<readonly StoredSnapshot[]>;
-  /** Reads the whole file, but needs no private key. @throws UserError `snapshot_unknown` */
+  /** Finds a snapshot and hashes the whole file, without the private key. @throws UserError `snapshot_unknown` */
   find(name: string, abortable: Abortable): Promise<HashedSnapshot>;
   /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
   fetch(name: string, abortable: Abortable): Promise<VerifiedSnapshot>;
 }
 
-/** Lets a plan find what would stop the operation later. */
+/** Checks during planning whether saving or restoring a snapshot would fail. */
 export interface SnapshotChecks {
   whyNotSaved(): Promise<SnapshotProblem | undefined>;
   whyNotRestored(snapshot: StoredSnapshot, abortable: Abortable): Promise<SnapshotProblem | undefined>;
@@ -84,16 +84,16 @@ export interface SnapshotChecks {
 
 export interface SnapshotProblem {
   readonly error: UserError;
-  /** False for a missing secret that the approved job may get. */
+  /** False if only a secret is missing, which the approved job may have access to. */
   readonly isCertain: boolean;
 }
 
 /** A place that holds snapshot files: a folder, a bucket, or a repository's artifacts. */
 export interface Destination {
-  /** For messages. */
+  /** The destination as it is shown in messages. */
   readonly location: string;
   list(abortable: Abortable): Promise<readonly StoredFile[]>;
-  /** Stores a local file under its own name, and returns its URL. A folder doesn't need it. @throws StoreFullError */
+  /** Uploads a local file under its own name, and returns its URL. Undefined for a folder. @throws StoreFullError */
   upload?(path: string, abortable: Abortable): Promise<string>;
 }
 

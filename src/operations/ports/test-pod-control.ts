@@ -1,27 +1,27 @@
-/** The port that runs test pods. */
+/** The port that runs test pods: short-lived pods that check whether new pods work on a node. */
 import type { TestPodRequest, TestPodResult } from "../../health/node-probes/test-pod.ts";
 import type { Abortable } from "../../health/probes.ts";
 
 export interface TestPod extends TestPodRequest {
   readonly namespace: string;
-  /** Unique. It starts with `testPodPrefix`. */
+  /** A unique name that starts with `testPodPrefix`. */
   readonly name: string;
   readonly image: string;
-  /** After this time, Kubernetes deletes the pod by itself. */
+  /** The time after which Kubernetes deletes the pod automatically. */
   readonly lifeSeconds: number;
 }
 
 export const testPodPrefix = "talos-chatops-test-";
 
-/** As long as the lock outlasts a killed process, so the next operation finds no test pod. */
+/** A test pod's lifetime. It matches the lock's expiry, so the next operation finds no pod from a killed process. */
 export const testPodSeconds = 60;
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface TestPodControl {
-  /** Creates the pod on its node, even if that is cordoned. Call `deleteTestPod` afterwards, whatever the result is. */
+  /** Creates the pod, even on a cordoned node. Always call `deleteTestPod` afterward, regardless of the result. */
   createTestPod(pod: TestPod, abortable: Abortable): Promise<"created" | "refused">;
-  /** @returns undefined as long as the pod may still start or end */
+  /** Returns the pod's result, or undefined while the pod may still start or finish. */
   readTestPod(pod: TestPod, abortable: Abortable): Promise<TestPodResult | undefined>;
-  /** Succeeds if the pod is already gone. */
+  /** Deletes the pod. Succeeds if the pod is already gone. */
   deleteTestPod(pod: TestPod, abortable: Abortable): Promise<void>;
 }

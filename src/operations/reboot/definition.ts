@@ -19,7 +19,7 @@ export const rebootOperation: OperationDefinition<OperationCommandOf<"reboot">> 
     }),
 };
 
-/** Names what becomes active with the reboot. */
+/** Lists the staged changes that the reboot activates: a config, an installed image, or both. */
 function listStaged(facts: NodeFacts): readonly string[] {
   const install = pendingInstall(facts);
   const config = facts.stagedConfig ? ["config"] : [];

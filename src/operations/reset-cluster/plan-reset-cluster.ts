@@ -18,7 +18,7 @@ import { resetCluster } from "./reset-cluster.ts";
  */
 export async function planResetCluster(source: RecoverySource): Promise<RecoveryPlan> {
   const { observation, access, revision, previous } = source;
-  // Its own snapshot has its journal, so a restore brings that back.
+  // The snapshot taken before the wipe contains this operation's journal, so a restore makes it look unfinished.
   if (previous !== undefined) {
     const hint = "Run `reset-cluster` again if you still want to wipe the cluster.";
     throw new UserError("Cannot resume reset-cluster: the cluster may have been restored since", {

@@ -10,7 +10,7 @@ import { openNodeContext, stopIfAsked, type Wipe, wipe } from "../steps/recovery
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 
-/** Wipes the workers, then the control plane nodes. The snapshot step comes first, if an etcd member answers. */
+/** Wipes the workers, then the control plane nodes. Runs the snapshot step first if an etcd member is reachable. */
 export async function resetCluster(
   wipes: readonly Wipe[],
   observation: ClusterObservation,
@@ -29,7 +29,7 @@ export async function resetCluster(
 
   stopIfAsked(execution);
   await execution.journal.hold(execution);
-  // The lock is held until it goes down with etcd, so the journal can't record these steps.
+  // The Lease goes down with etcd, so these steps can't be recorded in the journal.
   for (const controlPlane of controlPlanes) {
     const context = contextFor(controlPlane);
     await context.step("reset", () => startWipe(context, controlPlane));
@@ -42,10 +42,10 @@ export async function resetCluster(
 const retrySeconds = 120;
 
 /**
- * Starts a node's wipe unless it has begun, and retries after errors.
+ * Starts a node's wipe unless it is already running, and retries after errors.
  *
- * The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. Then any
- * error, and even "maintenance mode", can be about the endpoint.
+ * The endpoint that proxies the call may already be going down, if the talosconfig lists it under another name. Any
+ * error, even "maintenance mode", may then refer to the endpoint instead of the node.
  */
 function startWipe(context: StepContext, { partitions }: Wipe): Promise<void> {
   const attempt = async () => {

@@ -11,7 +11,7 @@ export const resetOperation: OperationDefinition<OperationCommandOf<"reset">> = 
   async plan(spec, inputs, ports, abortable) {
     const [selected] = inputs.ordered;
     const wipe = selected && (await planWipe(selected, spec.command.partitions, ports.access.machines, abortable));
-    // The plan names the partitions that are really wiped, which depend on the node.
+    // Show the partitions that will actually be wiped, which depend on the node.
     const command = { ...spec.command, partitions: wipe?.partitions ?? spec.command.partitions };
 
     return planNodes({ ...spec, command }, inputs, ports, abortable, {

@@ -40,10 +40,10 @@ export function resetNode(node: Node, requested: ResetRequest, facts: NodeFacts 
 }
 
 /**
- * Decides whether the reset is graceful.
+ * Checks whether the reset can be graceful. On a control plane node, that requires a healthy etcd service.
  *
- * Talos knows its member's ID only while etcd is healthy, and a graceful reset can fail without that ID.
- * See `LeaveEtcd` in v1alpha1_sequencer_tasks.go, and controllers/etcd/member.go (Talos 1.14).
+ * Talos only knows its member ID while etcd is healthy, and leaving etcd can fail without the ID.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/etcd/member.go.
  */
 function isGraceful({ role }: Node, { graceful }: ResetRequest, { services }: NodeFacts): boolean {
   return graceful && (role !== "controlplane" || services.some(({ id, healthy }) => id === "etcd" && healthy));
@@ -60,11 +60,11 @@ function summarize({ role }: Node, { partitions, graceful, reboot }: ResetReques
   return steps.join(", ");
 }
 
-/** Tells how far the reset has come. Relies on the journal, because a node that is off shows nothing. */
+/** Returns the reset's status based on the journal, because a powered-off node can't be inspected. */
 function status(view: NodeView, comesBack: boolean): TaskStatus {
   const { reading, entry } = view;
   if (entry?.attempt?.disruption?.by !== "reset") return "pending";
-  // Includes a node that was switched on or set up again since: it must not be wiped twice.
+  // This includes a node that has been powered on or reinstalled since, which must not be wiped again.
   if (rebootedSince(view)) return "done";
   return comesBack || reading.kind === "read" ? "pending" : "started";
 }
@@ -89,7 +89,7 @@ async function reset(context: NodeContext, request: ResetRequest, comesBack: boo
 
   await disruptNode(context, {
     act: async () => {
-      // A node with an empty database can't join while its old member is listed.
+      // Remove the old member first, so that the node can rejoin with an empty database.
       if (isMember && !graceful && comesBack) {
         await removeMember(context, member);
         await context.gate();

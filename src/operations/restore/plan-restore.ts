@@ -14,7 +14,7 @@ import type { OperationRecord } from "../state/operation-record.ts";
 import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
 
-/** Plans the restore of the named snapshot. The plan has only an error while etcd has a quorum. */
+/** Plans the restore of the named snapshot. While etcd has a quorum, the plan contains only an error. */
 export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
   const { access, observation, revision, redactor, previous } = source;
   if (previous?.nodes.some(({ attempt }) => attempt?.etcd === "restored")) return planRest(previous, source);
@@ -79,7 +79,7 @@ async function refused(): Promise<never> {
   throw new Error("a refused plan was executed");
 }
 
-/** Plans the rest of an interrupted restore. The journal is stored in the restored etcd, so only waiting is left. */
+/** Plans the rest of an interrupted restore. etcd is already restored, so the plan only waits for the nodes. */
 function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
   const planned = observation.nodes.filter(({ node }) => nodes.some(({ name }) => name === node.name));
   const tasks = planned.map(({ node }) => plannedTask(node, ["joins"]));
@@ -114,9 +114,9 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
 }
 
 /**
- * Adds a hint for a missing machine, and makes a missing worker a warning.
+ * Adds a hint to the finding for a missing machine, and lowers it to a warning for a worker.
  *
- * Control plane nodes that don't answer could come back as a second cluster.
+ * A missing control plane node remains an error, because it could come back as a second cluster.
  */
 function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): GateFinding {
   if (!controlPlanes.some(({ name }) => name === finding.node))

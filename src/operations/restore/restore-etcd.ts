@@ -1,6 +1,8 @@
 /**
- * Restores etcd from a snapshot. There is no lock and no journal until that is done, so an observation decides each
- * step, and a second run resumes the first. The old data is wiped as late as possible.
+ * Restores etcd from a snapshot. The old data is wiped as late as possible.
+ *
+ * There is no lock or journal until etcd is restored. Each step therefore depends on the nodes' observed state, and
+ * running the command again resumes the restore.
  */
 
 import { etcdOf, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
@@ -39,7 +41,7 @@ export interface RestorePlan {
 export async function restoreEtcd(plan: RestorePlan, execution: Execution): Promise<void> {
   const { observation } = plan;
   const snapshot = await execution.progress.step(undefined, "verify", () => retryOutage(plan.fetchSnapshot, execution));
-  // A survivor's data is newer than any snapshot, and it can give that data only until it restarts.
+  // Save the survivors' data first. It is newer than any snapshot, and only available until their etcd restarts.
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
 
   await setUpMachines(plan, execution);
@@ -83,7 +85,7 @@ async function setUpMachines({ installs, observation }: RestorePlan, execution: 
   for (const context of contexts) await waitUntilEmpty(context, "install");
 }
 
-/** After a power cut, or right after an earlier restore, etcd may need this long to show a leader. */
+/** How long etcd may need to elect a leader after a power failure or an earlier restore. */
 const electionSeconds = 60;
 
 /** Wipes the old etcd data node by node. Before each wipe, it checks again that etcd has no quorum. */
@@ -106,14 +108,14 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
     );
 
     const facts = factsIn(checked, node.name);
-    // After a reboot, its data may be that of another restore.
+    // Don't wipe a node that has rebooted since the plan, because its data may come from another restore.
     const needsWipe = facts && facts.stage !== "resetting" && isSameBoot(context, facts.bootTime);
     if (needsWipe) await context.write("reset", () => wipe(context, partitions));
     await waitUntilEmpty(context, "reboot");
   }
 }
 
-/** Refuses if a control plane node doesn't answer. Nodes that are only cut off from us could have a quorum. */
+/** Refuses if a control plane node is unreachable. Nodes that only the runner can't reach could have a quorum. */
 function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
   return nodes
     .filter(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read")
@@ -177,7 +179,7 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
   });
 }
 
-/** Waits until etcd and Kubernetes answer. Talos has only accepted the snapshot so far. */
+/** Waits until etcd and Kubernetes are available. The restore can still fail after the bootstrap call returns. */
 function waitForApi(context: WaitContext): Promise<void> {
   return waitFor(context, "verify", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {
@@ -219,13 +221,13 @@ async function takeLock({ journal, signal }: Execution, detail: Detail): Promise
     await journal.acquire({ signal, takesOver: true });
     detail("acquired");
   } catch (error) {
-    // The snapshot can have a user's lock, or a newer release's records. Only waiting is left, which needs no lock.
+    // The snapshot may contain a manual lock or a newer release's records. The remaining wait needs no lock.
     if (!(error instanceof UserError) || !["lock_held", "format_newer"].includes(error.code)) throw error;
     detail(error.message);
   }
 }
 
-/** Waits until all planned nodes have joined, which they do by themselves. */
+/** Waits until all planned nodes have joined, which happens automatically. */
 export async function waitForNodes(observation: ClusterObservation, execution: Execution): Promise<void> {
   for (const { node } of execution.intent.nodes) {
     await waitUntilJoined(openNodeContext(node, observation, execution));

@@ -1,9 +1,9 @@
 /**
- * Finds the affected nodes, which were verified with a config that has then harmed another node.
+ * Finds the *affected nodes*: nodes that passed verification with a config that later failed on another node.
  *
- * The other nodes can hide a bad config until the last one has it. For example, a flag makes an API server refuse some
- * client, which then uses another API server. m01 and m02 pass, and the harm shows only with m03. A revert of m03 alone
- * would leave the cluster with one good API server, so the config comes off m02 and m01 too.
+ * A faulty config can go unnoticed until the last node has it. For example, a flag makes an API server reject some
+ * client, which then uses another API server. m01 and m02 pass, and the failure only shows with m03. Reverting only m03
+ * would leave the cluster with one working API server, so m02 and m01 are reverted too.
  */
 
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -17,20 +17,20 @@ import type { RolloutNode, RolloutScope } from "./rollout-scope.ts";
 
 type Failures = ReadonlyMap<string, Failure>;
 
-/** Keeps the journal small. Nodes with the same change have the same first fields. */
+/** The most fields to store per node, to keep the journal small. The same change always has the same first fields. */
 const maxFields = 40;
 
-/** Returns `NodeRecord.changedFields` for a task. */
+/** Hashes the config fields that a task changes, for `NodeRecord.changedFields`. */
 export function hashFields({ effects, changes }: PlannedTask): readonly string[] | undefined {
   return effects && changes?.slice(0, maxFields).map((field) => sha256(field).slice(0, 6));
 }
 
-/** Finds the nodes that were verified with a config that has harmed another node, in the order of the plan. */
+/** Lists the affected nodes in the order of the plan. */
 function findAffectedNodes(failures: Failures, { nodes }: RolloutScope): readonly RolloutNode[] {
-  // A revert that an earlier process has begun no longer has its symptoms.
+  // A revert that was resumed from an earlier run has no symptoms, but still counts.
   const isHarm = ({ symptoms, action }: Failure) => symptoms !== undefined || action === "revert";
   const harmed = [...failures].flatMap(([name, failure]) => (isHarm(failure) ? (nodes.get(name) ?? []) : []));
-  // A new Talos may fail on one machine only, which says nothing about the config that came with it.
+  // Ignore upgrades. A new Talos may fail on one machine only, which says nothing about the config applied with it.
   const badFields = new Set(
     harmed.flatMap(({ entry, task }) => (task?.intent.target || entry.attempt?.image ? [] : entry.changedFields)),
   );
@@ -42,12 +42,11 @@ function findAffectedNodes(failures: Failures, { nodes }: RolloutScope): readonl
 }
 
 /**
- * Names the next affected node to take the config off: the last one in the plan that needs no reboot for that.
+ * Returns the name of the next affected node to revert: the last node in the plan whose revert needs no reboot.
  *
- * If m03 has recovered after its revert, the config is the cause, and comes off every such node. If m03 hasn't
- * recovered, the config comes off only the affected nodes that are unhealthy themselves, because they may be keeping m03
- * down.
- * @param isProven the failed nodes have recovered after their reverts
+ * If the failed node recovered after its revert, the config is the cause, and is reverted on every such node.
+ * Otherwise, only the unhealthy affected nodes are reverted, because they may be keeping the failed node down.
+ * @param isProven the failed nodes recovered after their reverts
  */
 export function nextToUndo(failures: Failures, scope: RolloutScope, isProven: boolean): string | undefined {
   const { plan } = scope;
@@ -61,14 +60,14 @@ function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
   return revertible !== undefined && !revertible.hasRebooted && !revertible.before.keptUntilReboot;
 }
 
-/** Gives a reason for each node that keeps the config. */
+/** Returns a reason for each node that still has the failed config, by node name. */
 export function describeAffectedNodes(failures: Failures, scope: RolloutScope): ReadonlyMap<string, Reason> {
   const [failed] = failures.keys();
   const reasonFor = (name: string): Reason => ({ code: "node_failed", ...describeAffectedNode(name, failed) });
   return new Map(findAffectedNodes(failures, scope).map(({ name }) => [name, reasonFor(name)]));
 }
 
-/** Says what has become of the earlier nodes, as sentences without their full stops. */
+/** Describes which affected nodes were reverted and which weren't, as sentences without periods. */
 export function summarizeAffectedNodes(failures: Failures, scope: RolloutScope): readonly string[] {
   const isUndone = ({ entry }: RolloutNode) => entry.phase.kind === "reverted";
   const undone = [...scope.nodes.values()].filter(isUndone).map(({ name }) => name);

@@ -1,4 +1,7 @@
-/** One rule for every probe: compare the changed node with itself before, and with the other nodes now. */
+/**
+ * Decides whether a change caused a failed probe. The changed node is compared with its own baseline, and with
+ * *reference nodes*: other nodes that run the same probe now.
+ */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { causesFirst, isNetworkAgent } from "../../health/daemon-pods.ts";
@@ -19,7 +22,7 @@ export function mustStillPass({ probe }: ProbeTarget, { allow = [] }: Pick<Conse
   return !acceptsAll(["ability_lost"], { allow }) && !probe.consents?.some((name) => allow.includes(name));
 }
 
-/** While a probe fails, it explains these others. */
+/** Maps a probe to the other probes whose failure it would explain. */
 const effectsByCause = new Map<Probe, readonly Probe[]>([
   [names, [outsideNames, searchList]],
   [registries, [daemonSets]],
@@ -45,7 +48,7 @@ function explains(cause: ProbeResult, effect: ProbeResult): boolean {
   return isAsSure && effectsByCause.get(cause.probe)?.includes(effect.probe) === true;
 }
 
-/** Leaves out the regressions that another one explains, so that the blame follows the cause. */
+/** Removes the failures that another failure explains, leaving only the root causes. */
 export function withoutEffects(failed: readonly ProbeResult[]): readonly ProbeResult[] {
   return failed.filter((effect) => !failed.some((cause) => explains(cause, effect)));
 }
@@ -58,10 +61,9 @@ export function needsReferenceNode({ state, otherCause, probe }: ProbeResult): b
 const maxReferenceNodes = 2;
 
 /**
- * Chooses the nodes to compare with: those without the change, and the same role first.
+ * Chooses up to two reference nodes that don't have the change, preferring nodes with the same role.
  *
- * For the last node there are none. Then it takes nodes that have passed these probes with the change, and never one
- * that is still changing.
+ * If all other nodes have the change, chooses among the verified nodes. A node that is still changing is never chosen.
  */
 export function chooseReferenceNodes(
   changed: Node,
@@ -80,9 +82,9 @@ export function chooseReferenceNodes(
 
 /** A test that a changed node has to pass, and hasn't passed since its change. */
 export interface Regression extends Symptom {
-  /** How long that may take without progress. */
+  /** How long to wait for the test to pass if there is no progress. */
   readonly seconds: number;
-  /** The setting that gives this time. */
+  /** The setting that `seconds` comes from. */
   readonly limit?: "rebootTimeout" | "restartTimeout";
   readonly probe?: Probe;
 }
@@ -97,8 +99,8 @@ export interface Comparison {
 }
 
 /**
- * Attributes each regression to the change, or to something else. Returns the causes, the likeliest first, each with
- * its consequences.
+ * Attributes each regression to the change (kind `ability`) or to another cause (kind `elsewhere`).
+ * Returns the root causes, most likely first, each with its consequences.
  */
 export function attributeRegressions(failed: readonly ProbeResult[], comparison: Comparison): readonly Regression[] {
   // Without DNS, a lookup through the search list fails too, but not because of a search domain.
@@ -141,8 +143,8 @@ function findOtherCause(failed: ProbeResult, { elsewhere, changedAt }: Compariso
   const mayBeOutage = probe.needsOtherHost && !failed.hasOtherHostAnswered;
   const same = elsewhere.filter((other) => other.key === key);
   const worksElsewhere = same.some(({ state }) => state === "works");
-  // A reference node may have been broken for days, and a test pod can't tell. If the cluster were broken, none would
-  // pass.
+  // For a test pod, one passing reference node rules out a cluster-wide problem. A failing reference node proves
+  // nothing, because a test pod can't tell whether that node has been broken for days.
   if (worksElsewhere && probe.podChecks && !mayBeOutage) return undefined;
 
   const isNewlyBroken = ({ state, since = changedAt }: ProbeResult) => state === "fails" && since >= changedAt;
@@ -154,14 +156,15 @@ function findOtherCause(failed: ProbeResult, { elsewhere, changedAt }: Compariso
   return isAlone ? "and the probe couldn't be confirmed to pass on another node" : undefined;
 }
 
-/** What needs no start of a program is back within seconds, or not at all. */
+/** The timeout for a probe that doesn't wait for a program to start, and so recovers within seconds or never. */
 export const quickSeconds = 30;
 
 /**
- * Chooses how long a regression is waited for.
+ * Chooses how long to wait for a regression to clear.
  *
- * The reference nodes haven't rebooted, so they can't show what any reboot does. For example, a storage agent that crashes
- * five times after each boot sits out 310 seconds of the kubelet's back-off, with the old Talos as with the new one.
+ * A rebooted node gets the full `rebootTimeout`, because the reference nodes can't show the normal effects of a reboot.
+ * For example, a storage agent that crashes five times after each boot spends 310 seconds in the kubelet's back-off,
+ * with either Talos version.
  */
 function chooseLimit(
   kind: Regression["kind"],
@@ -175,7 +178,7 @@ function chooseLimit(
 }
 
 /**
- * Checks whether another node has rebooted since a change began. That explains a problem, and also its end.
+ * Checks whether another node has rebooted since a change began, which could explain both a failure and its recovery.
  * @param changedAt Unix milliseconds
  */
 export function hasOtherRebooted(changed: Node, changedAt: number, { nodes }: ClusterObservation): boolean {

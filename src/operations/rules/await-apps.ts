@@ -1,4 +1,4 @@
-/** What was ready before a drain has to be ready again, on any node, before the next drain and before the end. */
+/** Waits for evicted apps. Each must be ready again, on any node, before the next drain and before the rollout ends. */
 
 import { describeMissingApps } from "../../health/apps/describe-missing-apps.ts";
 import { type EvictedApp, keyOfApp } from "../../health/apps/evicted-apps.ts";
@@ -8,7 +8,7 @@ import { missingAppsHint } from "../state/revert-hint.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { type ClusterAndActions, isRevertOf, type RolloutJournal, type RolloutScope } from "./rollout-scope.ts";
 
-/** Lists the apps that should be back by now. An app may need its node, so it isn't due while that node is drained. */
+/** Lists the evicted apps that should be ready by now. An app isn't due while its node, which it may need, is drained. */
 export function listDueApps({ journal, nodes, state }: RolloutScope<ClusterAndActions>): readonly EvictedApp[] {
   const isOver = (name: string) => !state.running.has(name) && !nodes.get(name)?.isDrained;
   return journal.carryover.evictedApps
@@ -17,10 +17,10 @@ export function listDueApps({ journal, nodes, state }: RolloutScope<ClusterAndAc
 }
 
 /**
- * Forgets the apps that are back, so that a later fault of their own isn't held against the change.
+ * Decides to stop tracking the apps that have recovered, so that a later, unrelated failure isn't blamed on the change.
  *
- * A tolerated app stays while another one is missing. For example, a database has no pod only because its operator is
- * missing too.
+ * A tolerated app (see `AppStatus`) stays tracked while any other app is missing. For example, a database may have no
+ * pod only because its operator is missing too.
  */
 export function settleApps({ state: { apps = [] } }: RolloutScope): Decision | undefined {
   const settled = listMissing(apps).length === 0 ? apps : apps.filter(({ state }) => state === "ready");
@@ -28,9 +28,9 @@ export function settleApps({ state: { apps = [] } }: RolloutScope): Decision | u
 }
 
 /**
- * Removes the settled apps. One that is also on a node whose work still runs stays for that node.
+ * Removes the settled apps. An app that was also evicted from a node still in progress stays listed for that node.
  *
- * If it is only tolerated, it keeps all its nodes, because one of them may be the reason why it is tolerated.
+ * If such an app is only tolerated, it keeps all its nodes, because any of them may be the reason for tolerating it.
  */
 export function withoutSettled(apps: readonly EvictedApp[], settled: readonly AppStatus[]): readonly EvictedApp[] {
   const statuses = new Map(settled.map((status) => [keyOfApp(status.app), status]));
@@ -42,13 +42,13 @@ export function withoutSettled(apps: readonly EvictedApp[], settled: readonly Ap
   });
 }
 
-/** Checks whether a decision ends the wait for the missing apps: with a pause, or with a revert that goes on without them. */
+/** Checks whether a decision stops waiting for the missing apps, by pausing or by starting a revert anyway. */
 export function givesUpOnApps(next: Decision, journal: RolloutJournal): boolean {
   if (next.kind === "pause") return next.reason.code === waitingCode;
   return next.kind === "start" && next.actions.some(({ kind, node }) => kind === "change" && isRevertOf(node, journal));
 }
 
-/** Marks the missing apps as waited for in vain. */
+/** Marks the missing apps as overdue, and records the node on which each app's pod is stuck. */
 export function withOverdue(apps: readonly EvictedApp[], statuses: readonly AppStatus[] = []): readonly EvictedApp[] {
   const missing = new Map(statuses.filter(({ state }) => state === "missing").map((one) => [keyOfApp(one.app), one]));
   return apps.map((app) => {

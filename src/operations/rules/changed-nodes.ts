@@ -1,4 +1,4 @@
-/** A change can fail late, so the nodes that were verified count again at each decision. */
+/** Rechecks the verified nodes at every decision, because a change can fail after its verification. */
 
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
@@ -24,7 +24,7 @@ export function firstBroken(scope: RolloutScope): string | undefined {
   return name;
 }
 
-/** Finds the symptoms of each verified node that has any. An operation without the lock may do without Kubernetes. */
+/** Returns the symptoms of each verified node that has any. With `--without-lock`, an API outage isn't a symptom. */
 export function findDegraded(scope: RolloutScope): ReadonlyMap<RolloutNode, readonly Symptom[]> {
   const { kubernetes } = scope.state.cluster;
   const doesWithout = kubernetes.kind !== "read" && scope.plan.intent.consents.withoutLock;
@@ -43,12 +43,12 @@ function listVerified(scope: RolloutScope): readonly RolloutNode[] {
   return idleNodes(scope).filter(({ entry }) => entry.verified && openChangeOf(entry) === undefined);
 }
 
-/** Says that a node has failed after it was verified. */
+/** Builds the message for a node that failed after its verification. */
 export function describeLate(name: string, symptom: string | undefined): string {
   return `${name} became unhealthy after the change: ${symptom}`;
 }
 
-/** Waits for each verified node that doesn't answer. It may just have been switched off. */
+/** Returns a wait for each unreachable verified node, which may just be powered off. Rule out `findBroken` first. */
 export function awaitSilent(scope: RolloutScope): readonly Wait[] {
   return [...findDegraded(scope)].map(([{ name, observed }, symptoms]) => {
     const isWorker = observed.node.role === "worker";
@@ -61,7 +61,7 @@ export function awaitSilent(scope: RolloutScope): readonly Wait[] {
   });
 }
 
-/** Finds the verified nodes that have rebooted by themselves since. */
+/** Finds the nodes that rebooted unexpectedly after their verification, except for those in `mayBeOff`. */
 export function findRestarted(scope: RolloutScope): readonly RolloutNode[] {
   return listVerified(scope).filter((node) => !scope.plan.mayBeOff?.includes(node.name) && hasNewBoot(node));
 }
@@ -71,15 +71,15 @@ function hasNewBoot({ entry, observed: { reading } }: RolloutNode): boolean {
   return isUnplannedBoot(entry, boot);
 }
 
-/** Nodes that boot this close to each other have lost power together. Two changed nodes would crash further apart. */
+/** Boots within this time count as one power outage. Crashes caused by a change would be further apart. */
 const togetherSeconds = 60;
 
 /**
- * Blames the change if verified nodes reboot by themselves a second time.
+ * Blames the change for the second unexpected reboot among the verified nodes.
  *
- * For example, m01 reboots ten minutes after its upgrade. A person may have done that, so m01 is only verified again.
+ * For example, m01 reboots ten minutes after its upgrade. A user may have rebooted it, so m01 is only verified again.
  * If m01 reboots once more, or the upgraded m02 reboots later, the new Talos probably crashes. But if m01 and m02 boot
- * within a minute of each other, that counts once, as a power cut.
+ * within a minute of each other, the two boots count as one power outage.
  */
 export function blameRestart(scope: RolloutScope, now: number): Decision | undefined {
   const { firstUnplannedBootAt } = scope.journal;
@@ -92,7 +92,7 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
 
   const { name, entry, observed } = node;
   if (!isSettled(observed.reading)) {
-    // A revert needs a node that takes writes.
+    // Wait for the boot to finish, because the node must accept writes for the revert.
     const message = `${name} rebooted unexpectedly and is still booting`;
     return waitOrPause([{ obstacle: "no_answer", message }], scope, now);
   }

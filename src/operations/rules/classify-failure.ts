@@ -1,4 +1,4 @@
-/** Says which obstacle a failed action is, and whether its change can be undone. */
+/** Maps a failed action to an obstacle (see obstacles.ts), and decides whether to revert the change. */
 
 import { quorumOf } from "../../health/etcd-members.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
@@ -9,12 +9,12 @@ import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
 import type { Failure } from "./rollout.ts";
 import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
-/** Names a symptom in the journal: `service/etcd`. */
+/** Returns the key under which the journal stores a symptom, such as `service/etcd`. */
 export function keyOf({ kind, name }: Symptom): string {
   return name === undefined ? kind : `${kind}/${name}`;
 }
 
-/** Every other symptom means that the node is broken. */
+/** The obstacle for each kind of new symptom. Unlisted kinds mean `node_broken`. */
 const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
   ability: "ability_lost",
   check: "check_broken",
@@ -27,11 +27,11 @@ const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
 /**
  * Finds the obstacle behind the symptoms of a node that didn't become healthy after its change.
  *
- * A symptom counts against the change only if the node's baseline lacks it. For example, the kubelet on m02 is down
- * after a new config. If the kubelet ran before, that is `node_broken`, which means harm. If it was down already, that
- * is `damaged`, which only pauses the operation.
+ * A symptom only counts against the change if it isn't in the node's baseline. For example, the kubelet on m02 is down
+ * after a new config. If the kubelet ran before, the obstacle is `node_broken`, which is blamed on the change. If the
+ * kubelet was already down, the obstacle is `damaged`, which only pauses the operation.
  *
- * Silence is `node_lost` while the node's change is unverified, and `no_answer` afterwards.
+ * An unreachable node is `node_lost` while its change is unverified, and `no_answer` afterward.
  */
 export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
   const open = openChangeOf(entry);
@@ -54,7 +54,7 @@ function isCaused(symptom: Symptom, before: Baseline | undefined): boolean {
   return !isUndecided && !before?.symptoms.includes(keyOf(symptom));
 }
 
-/** Checks whether a failure only says that something took too long, which is a reason to pause. */
+/** Checks whether a failure is only a timeout that isn't blamed on the change, which pauses the operation. */
 export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
   if (failure.action === "undo" || failure.action === "uncordon") return false;
   if (failure.code === waitingCode) return true;
@@ -65,10 +65,10 @@ export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
 }
 
 /**
- * Checks whether a failure says nothing about the change, so that the operation pauses instead of failing.
+ * Checks whether a failure is no evidence against the change, so that the operation pauses instead of failing.
  *
- * That is so if something has only taken too long, or if other nodes have taken etcd's quorum away. For example, m01
- * and m03 lose power while m02 is being verified. m02 is then unhealthy with any config.
+ * This applies if a wait timed out, or if etcd lost its quorum because of other nodes. For example, m01 and m03 lose
+ * power while m02 is being verified. m02 would then be unhealthy with any config.
  */
 export function isTolerated(name: string, failure: Failure, { nodes, state }: RolloutScope): boolean {
   const entry = nodes.get(name)?.entry;
@@ -99,7 +99,7 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   const { plan } = scope;
   if (failure.symptoms === undefined || failure.action === "revert" || failure.action === "undo") return false;
   if (revertRebootsRunner(node, scope)) return false;
-  // A lost connection has interrupted the revert.
+  // Resume a revert that was interrupted by a lost connection.
   if (entry.phase.kind === "reverting") return true;
 
   const mayRevert = plan.settings.autoRevert && !isTolerated(name, failure, scope);
@@ -113,12 +113,12 @@ export function canRevert(node: RolloutNode, failure: Failure, scope: RolloutSco
   return mayRevert && obstacle !== "node_lost";
 }
 
-/** A resumed run can be on a node that an earlier run has rebooted for its change. The revert would reboot it again. */
+/** Checks whether a revert could reboot the runner's node, because an earlier run rebooted it for the change. */
 export function revertRebootsRunner({ name, entry }: RolloutNode, { plan }: RolloutScope): boolean {
   return name === plan.runnerNode && (mayHaveRebooted(entry) || entry.revertible?.hasRebooted === true);
 }
 
-/** A late revert must not reboot a node while another one is still down for its own change. */
+/** Checks whether a verified node can be reverted. It must not reboot while another node is down for its change. */
 function canRevertLate({ name, entry: { revertible } }: RolloutNode, { nodes }: RolloutScope): boolean {
   if (revertible === undefined) return false;
 

@@ -1,7 +1,7 @@
 /**
- * Decides what a rollout does next. It is the only place that does, and it neither waits nor writes.
+ * Decides what a rollout does next, as a pure function. No other code makes this decision.
  *
- * A first run, `continue`, a takeover, the next job and a repair differ only in the journal that they start from.
+ * A first run, `continue`, a takeover, a follow-up run and a repair differ only in the journal that they start from.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -33,16 +33,16 @@ import { startNext } from "./start-next.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 /**
- * Returns the next thing to do. The first rule that has an answer wins.
- * - `reconcileFailures`: after a failure, revert what was harmed, and end.
- * - `settle`: note the nodes that the checks have passed with.
- * - `reopenDeferred`: the harm of a failed change counts again only after its revert.
- * - If an unhealthy node is next, only a person's stop comes before its repair.
+ * Returns the rollout's next decision. The first rule that applies wins:
+ * - `reconcileFailures`: after a failure, revert the broken nodes and end the rollout.
+ * - `settle`: mark the changed nodes as done once the checks pass.
+ * - `reopenDeferred`: once a failed change is fully reverted, verify the nodes that it broke.
+ * - If an unhealthy node is next, start its repair, unless the operation was aborted.
  * - `awaitBrokenChecks`: wait for a check that the last change may have broken.
- * - `cancel`: stop if a person has asked for it.
+ * - `cancel`: stop if the operation was aborted.
  * - `watchChanged`: verify a changed node that is unhealthy, has rebooted, or was interrupted.
  * - `returnToService`: uncordon the nodes that were left drained.
- * - `settleApps`: forget the evicted apps that are back.
+ * - `settleApps`: stop tracking the evicted apps that have recovered.
  * - Start the next nodes, or finish if none is left.
  * @param now Unix milliseconds
  */
@@ -67,7 +67,7 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
   );
 }
 
-/** If the checks are no worse than before, the nodes that have changed since then are done. */
+/** Marks the verified nodes as done and updates the check baseline, if no check has become worse. */
 function settle(scope: RolloutScope): Decision | undefined {
   const { checks } = scope.state;
   if (checks === undefined || findWorseChecks(scope).length > 0) return undefined;
@@ -96,7 +96,7 @@ function awaitBrokenChecks(scope: RolloutScope, now: number): Decision | undefin
   return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
 }
 
-/** A person's stop takes effect when the current nodes are finished. Work that is done can't be cancelled. */
+/** Cancels an aborted rollout once the running actions end. A complete, healthy rollout finishes normally instead. */
 function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | undefined {
   const { stop, running } = scope.state;
   if (stop === undefined) return undefined;
@@ -112,7 +112,10 @@ function cancel(head: RolloutNode | undefined, scope: RolloutScope): Decision | 
   return { kind: "cancel", reason: { ...stop, message: [stop.message, ...problems.slice(0, 3)].join(". ") } };
 }
 
-/** Every changed node has to be healthy before the next one changes, because a change can fail late. */
+/**
+ * Verifies changed nodes that are unhealthy, rebooted or unverified, because all must be healthy before the next
+ * change.
+ */
 function watchChanged(scope: RolloutScope, now: number): Decision | undefined {
   const node = firstBroken(scope) ?? findRestarted(scope)[0]?.name ?? firstUnverified(scope);
   if (node === undefined) {
@@ -138,7 +141,7 @@ function isSkippedInThisRun({ task, takesRunnerDown }: RolloutNode): boolean {
 /** Uncordons the drained nodes that aren't next. They would count against every limit, and keep the checks from running. */
 function returnToService(head: RolloutNode | undefined, scope: RolloutScope): Decision | undefined {
   const isLeftDrained = (node: RolloutNode) => node.hasCordon && (isSkippedInThisRun(node) || isFinished(node.entry));
-  // A harmed node keeps its cordon during a revert, unless the next drain needs it.
+  // While a revert is in progress, a broken node stays cordoned, unless the next drain needs it to take pods.
   const mayTakePods = ({ entry }: RolloutNode) => !entry.deferredBaseline || head?.task?.intent.disrupts;
   const actions = idleNodes(scope)
     .filter((node) => isLeftDrained(node) && mayTakePods(node) && node.name !== head?.name && isReachable(node))
@@ -146,7 +149,7 @@ function returnToService(head: RolloutNode | undefined, scope: RolloutScope): De
   return actions.length === 0 ? undefined : { kind: "start", actions };
 }
 
-/** The rollout is over when the apps are back, and the checks are no worse with its changes than they were. */
+/** Finishes the rollout once the evicted apps have recovered, and no check is worse than before the changes. */
 function finish(scope: RolloutScope, now: number): Decision {
   if (scope.state.running.size > 0) return waitForActions;
   if (isReverting(scope)) return { kind: "finish" };

@@ -1,4 +1,4 @@
-/** Runs a node's gates, and says whether its work goes ahead, waits or is refused. */
+/** Runs a node's gates, and decides whether its work proceeds, waits or is refused. */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isApiDown } from "../../health/api-outage.ts";
@@ -21,12 +21,12 @@ export interface GateInputs {
   readonly cluster: ClusterObservation;
   readonly intent: OperationIntent;
   readonly settings: OperationSettings;
-  /** The nodes that are changing. Their own steps watch them. */
+  /** The names of the nodes that are changing. Their own steps monitor their health. */
   readonly underWay: readonly string[];
   readonly formerPodHosts: OperationIntent["formerPodHosts"];
-  /** The work takes back the change of a failed operation. */
+  /** The work reverts the change of a failed operation. */
   readonly isRevert?: boolean;
-  /** What the journal has on the node. */
+  /** The node's journal entries, which show whether the node has already left etcd. */
   readonly entries: readonly (NodeRecord | undefined)[];
 }
 
@@ -41,7 +41,7 @@ export function evaluateGates(
   return toGateResult(errorsOf(run(cluster, node, current)));
 }
 
-/** Waits if every error is an obstacle. Any other error won't go away by itself. */
+/** Converts gate errors to a result: `wait` if every error is an obstacle, which may clear, and otherwise `refuse`. */
 export function toGateResult(errors: readonly GateFinding[]): GateResult {
   if (errors.length === 0) return { kind: "go" };
 
@@ -73,7 +73,7 @@ function runGates(observation: ClusterObservation, node: Node, intent: Operation
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {
     const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
-    // A revert brings back a config that has worked. Any other one may be what broke the missing etcd member.
+    // A revert restores a config that is known to work. Any other config may be what broke the missing etcd member.
     const isRevert = intent.nodes.some(({ repairs }) => repairs);
     const quorum = isRevert ? [] : gateLastMembers(observation, node, intent);
     return [...tolerateForRepair(findings, observation, [node.name]), ...unanswered, ...quorum];
@@ -81,12 +81,12 @@ function runGates(observation: ClusterObservation, node: Node, intent: Operation
 
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 
-  // Until its work has started, the node's own damage counts too: a frozen kubelet can't be drained.
+  // Until its work starts, the node's own health counts too, because a node with a hung kubelet can't be drained.
   const idle = observation.nodes.filter(({ node: { name } }) => !intent.underWay?.includes(name));
   return [...gateSpread({ ...observation, nodes: idle }, intent), ...gateLastMembers(observation, node, intent)];
 }
 
-/** A previous value can't spread damage, so a healthy node gets it while the failed change still harms other nodes. */
+/** Runs the gates for a revert. Other unhealthy nodes are tolerated, because a previous value can't spread the failure. */
 function runRevertGates(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = tolerateForRevert(gateNode(observation, node, intent), observation);
   return errorsOf(findings).length > 0 ? findings : gateLastMembers(observation, node, intent);

@@ -1,17 +1,17 @@
 /**
- * What has failed doesn't start again by itself, until Git wants something else or a person commands it.
+ * Keeps automatic sync from retrying a failed change, until Git changes or a user runs the change manually.
  *
- * Talos, Kubernetes and the rest of the config count separately, so a new sysctl doesn't free a failed upgrade.
- * If a change of two sysctls has failed, a new value for either may be the fix, and frees both.
+ * Talos, Kubernetes and the rest of the config are tracked separately, so a new sysctl doesn't unblock a failed
+ * upgrade. If a change of two sysctls failed, a new value for either may be the fix, and unblocks both.
  */
 
 import { type ComparedField, isChange, isSchematic, type NodeFields, unset } from "../../diff/compare-fields.ts";
 import type { Failure } from "../state/merge-schema.ts";
 
-/** Pull requests that were tried and never merged would add up. */
+/** The most records to keep for pull requests, which would accumulate if they are never merged. */
 export const maxTrials = 20;
 
-/** A new release doesn't fix a bad extension, so the schematic also counts on its own. */
+/** The fields that are blocked together. The schematic has its own group, because a new release won't fix an extension. */
 const groups: readonly (readonly [Failure["part"], (field: ComparedField) => boolean])[] = [
   ["talos", ({ part }) => part === "talos"],
   ["talos", isSchematic],
@@ -19,7 +19,7 @@ const groups: readonly (readonly [Failure["part"], (field: ComparedField) => boo
   ["config", ({ part }) => part === "config"],
 ];
 
-/** Adds the changes that these nodes were to get. */
+/** Records the nodes' planned changes as failed, with one entry for each group. */
 export function withFailed(
   failures: readonly Failure[],
   nodes: readonly NodeFields[],
@@ -44,7 +44,7 @@ export function listValues(nodes: readonly NodeFields[], form: "written" | "want
   return Object.fromEntries(values);
 }
 
-/** Frees the nodes on which a person starts a failed change again. It stays stopped while it has other nodes. */
+/** Removes the nodes on which a user retries a failed change. The change stays blocked while other nodes remain. */
 export function withoutCommanded(failures: readonly Failure[], nodes: readonly NodeFields[]): readonly Failure[] {
   return failures.flatMap((failure) => {
     if (!nodes.some(({ fields }) => fields.some(({ part }) => part === failure.part))) return failure;
@@ -56,11 +56,11 @@ export function withoutCommanded(failures: readonly Failure[], nodes: readonly N
 }
 
 /**
- * Forgets the changes that the default branch has wanted, and no longer wants.
+ * Drops the failed changes that were on the default branch, and have since been replaced there.
  *
- * For example, the upgrade to v1.13.9 has failed, and its commit is reverted. The failure is forgotten, so a later commit
- * can try v1.13.9 again. But if that upgrade has failed on an open pull request, the default branch has never wanted
- * it. That failure stays, so that the merge doesn't repeat it.
+ * For example, the upgrade to v1.13.9 fails, and its commit is reverted. The failure is dropped, so a later commit can
+ * try v1.13.9 again. But if the upgrade failed on an open pull request, it was never on the default branch. That
+ * failure is kept, so that the merge doesn't repeat it.
  */
 export function followGit(failures: readonly Failure[], nodes: readonly NodeFields[]): readonly Failure[] {
   return failures.flatMap((failure) => {
@@ -70,7 +70,7 @@ export function followGit(failures: readonly Failure[], nodes: readonly NodeFiel
   });
 }
 
-/** Returns a function that checks whether a change has failed. What has failed on one node waits on all. */
+/** Returns a function that checks whether a field's new value has failed. A failure on one node blocks all nodes. */
 export function matchFailures(failures: readonly Failure[], nodes: readonly NodeFields[]) {
   const wanted = failures.filter((failure) => isWanted(failure, nodes));
   const entries = wanted.flatMap(({ values }) => Object.values(values).flatMap(Object.entries));
@@ -78,11 +78,7 @@ export function matchFailures(failures: readonly Failure[], nodes: readonly Node
   return ({ id, written }: ComparedField) => failed.has(`${id} ${written}`);
 }
 
-/**
- * Checks whether Git still wants all values of a failed change.
- *
- * If none of its nodes was read, nothing shows that Git wants something else, so the answer is yes.
- */
+/** Checks whether Git still has all values of a failed change. Assumes so if none of the change's nodes was read. */
 function isWanted({ values }: Failure, nodes: readonly NodeFields[]): boolean {
   return nodes.every(({ node, fields }) => {
     const writtenOf = (id: string) => fields.find((field) => field.id === id)?.written ?? unset;

@@ -1,4 +1,4 @@
-/** Says which of the user's checks hold up which work. */
+/** Decides which of the user's checks block which work. */
 
 import { guardsAll } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -8,14 +8,14 @@ import { type ObstacleName, obstacleOf } from "./obstacles.ts";
 import type { Action, Decision, FailedCheck, ObservedState, Rollout, Wait } from "./rollout.ts";
 import { type ClusterAndActions, idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
-/** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
+/** Checks whether the user's checks are meaningful now. Some, such as Ceph's health, fail while a node is drained. */
 export function canRunChecks({ nodes, state }: RolloutScope<ClusterAndActions>): boolean {
   const isAway = ({ name, task, isDrained }: RolloutNode) =>
     isDrained || (state.running.has(name) && task?.intent.disrupts !== false);
   return state.cluster.kubernetes.kind === "read" && ![...nodes.values()].some(isAway);
 }
 
-/** Checks whether the results of the check Jobs stop counting: the cluster is about to change, or can't be checked. */
+/** Checks whether to discard the results of the check Jobs: the cluster is about to change, or can't be checked. */
 export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: ObservedState): boolean {
   if (checks === undefined || next.kind === "run-before-jobs") return true;
 
@@ -24,13 +24,13 @@ export function outdatesChecks(next: Decision, { tasks }: Rollout, { checks }: O
   return next.kind === "start" && !next.actions.every(changesNothing);
 }
 
-/** More failing objects than this count as worse each time, so that the journal stays small. */
+/** The most failing objects to store in the journal. Failures beyond this limit always count as new. */
 const maxKnown = 200;
 
 /**
- * Hashes what is wrong: one hash for each object that fails, with the values that the check has read.
+ * Returns one hash for each failing object, including the values that the check read.
  *
- * So a check is worse if another object fails, or if `HEALTH_WARN` has become `HEALTH_ERR`.
+ * A check therefore counts as worse if another object fails, or if `HEALTH_WARN` becomes `HEALTH_ERR`.
  */
 export function hashFailures(failed: readonly FailedCheck[]): readonly string[] {
   return failed.flatMap((one) => (guardsAll(one.check) ? hashesOf(one) : [])).slice(0, maxKnown);
@@ -46,16 +46,16 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
 }
 
 /**
- * Lists the checks that are worse than when they last let the operation go on. An unreadable check counts as worse.
+ * Lists the checks with failures that aren't in the journal's `checkBaseline`. An unreadable check counts as worse.
  *
- * For example, Ceph has `HEALTH_WARN` before the operation starts. That is a known failure, and doesn't hold up a new
- * sysctl. If Ceph has `HEALTH_ERR` after m01 has got the sysctl, the check is worse, and m02 waits.
+ * For example, Ceph has `HEALTH_WARN` before the operation starts. This known failure doesn't block a new sysctl. If
+ * Ceph has `HEALTH_ERR` after the sysctl is applied to m01, the check is worse, and m02 waits.
  */
 export function findWorseChecks({ journal, state }: RolloutScope): readonly FailedCheck[] {
   return (state.checks ?? []).filter((failed) => isWorse(failed, journal.carryover.checkBaseline));
 }
 
-/** Checks whether a failing check holds up even a change that takes no node down. */
+/** Checks whether a check is unreadable or has a new failure, and so blocks even a change that needs no reboot. */
 export function isWorse(failed: CheckFailure, baseline: Carryover["checkBaseline"] | undefined): boolean {
   const isNew = (hash: string) => baseline?.kind === "recorded" && !baseline.failures.includes(hash);
   return guardsAll(failed.check) && (obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
@@ -69,7 +69,7 @@ export function findBrokenChecks(scope: RolloutScope): readonly FailedCheck[] {
   return findWorseChecks(scope).filter((failed) => failed.check.onFailure === "revert" && hasPassed(failed));
 }
 
-/** Names the nodes that the checks haven't passed with yet, although they did before the change. */
+/** Lists the nodes whose change may have broken a check: the checks passed before the change, but not yet after it. */
 export function findSuspects(scope: RolloutScope): readonly string[] {
   const isSuspect = ({ entry: { phase } }: RolloutNode) => phase.kind === "stable" && phase.before.passedChecks;
   return idleNodes(scope)
@@ -77,7 +77,7 @@ export function findSuspects(scope: RolloutScope): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** Lists what the next work has to wait for: every failing check if it disrupts, and otherwise those that are worse. */
+/** Returns the waits for the next work: all failing checks for disruptive work, and otherwise only the worse checks. */
 export function awaitChecks(
   scope: RolloutScope,
   { isDisruptive }: { readonly isDisruptive: boolean },

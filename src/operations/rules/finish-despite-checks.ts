@@ -1,4 +1,4 @@
-/** A false check holds back the next change. After the last one it has nothing to hold back, so it is only reported. */
+/** A failing check blocks the next change. After the last change, nothing is left to block, so it is only reported. */
 
 import type { GateFinding } from "../../health/gate.ts";
 import { plural } from "../../shared/plain-text.ts";
@@ -8,12 +8,12 @@ import type { Decision, FailedCheck } from "./rollout.ts";
 import type { RolloutScope } from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
-/** Storage needs a few minutes after a reboot, and that isn't worth a notice. */
+/** How long to wait before warning. Storage often needs a few minutes to recover after a reboot. */
 const graceSeconds = 300;
 
 /**
- * Waits briefly for the false checks, and then finishes with a warning. Undefined if a check can still pause or revert
- * the rollout.
+ * Waits briefly for the failing checks, and then finishes with a warning.
+ * Returns undefined if a check can still pause or revert the rollout.
  */
 export function finishDespiteChecks(scope: RolloutScope, now: number): Decision | undefined {
   const failed = findWorseChecks(scope);

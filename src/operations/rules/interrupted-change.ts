@@ -1,9 +1,9 @@
 /**
- * Tells an unfinished operation's own work on a node from what a person has done since.
+ * Distinguishes an unfinished operation's own changes on a node from later manual changes.
  *
- * For example, a runner is lost while it raises a sysctl from 10 to 20, and m01 now has 10. If the config has never
- * arrived, or Talos has ended try mode, the operation goes on. But if m01 has saved a config since, then a person has
- * put the 10 back.
+ * For example, a run is interrupted while it raises a sysctl from 10 to 20, and m01 now has 10. If the config never
+ * arrived, or try mode expired, the operation continues. But if m01 has saved a config since, a user has restored the
+ * 10.
  */
 
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
@@ -15,16 +15,17 @@ import { isDone, type NodeRecord, type OperationRecord } from "../state/operatio
 import { isOwnConfig } from "./own-config.ts";
 
 /**
- * - `own`: whatever the node has now is the operation's work, such as a version on the way.
- * - `arrived`: the node has had the new value, so any other one is a person's.
- * - `unknown`: the node may have the old value or the new one.
+ * Whether an operation's change has reached a node:
+ * - `own`: the node's current value was set by the operation, such as an intermediate version.
+ * - `arrived`: the node received the new value, so any other value is a manual change.
+ * - `unknown`: the node may have the old value or the new value.
  */
 export type Delivery = "own" | "arrived" | "unknown";
 
-/** By the name of each node that the operation has begun. `system` is the Talos version with its schematic. */
+/** The deliveries by name, for each node that the operation wrote to. `system` is the Talos version and schematic. */
 export type Deliveries = ReadonlyMap<string, Readonly<Record<"config" | "system", Delivery>>>;
 
-/** Says how far the change in a journal has got on each node. */
+/** Compares a journal with the live nodes, to find out which nodes have received the operation's change. */
 export function findDeliveries(
   journal: OperationRecord | undefined,
   configs: readonly NodeConfigs[],
@@ -45,7 +46,7 @@ export function findDeliveries(
   return new Map(deliveries);
 }
 
-/** Checks whether the node has had the latest config of the operation, and a person has replaced it since. */
+/** Checks whether the node received the operation's latest config, and a user has replaced that config since. */
 export function wasReplacedByHand(
   entry: NodeRecord,
   live: LiveNode & Pick<NodeFacts, "lastSave">,
@@ -57,7 +58,7 @@ export function wasReplacedByHand(
   );
 }
 
-/** Returns a node's `sentConfigs` for a resumed run, without a last config that the lost runner has noted but not delivered. */
+/** Returns a node's `sentConfigs` for a resumed run, without the last config if it was recorded but never arrived. */
 export function listArrived(
   { name, phase, sentConfigs }: NodeRecord,
   configs: readonly NodeConfigs[],
@@ -87,7 +88,10 @@ function configDeliveryOf(
   return !isOpen || hasSavedSince ? "arrived" : "unknown";
 }
 
-/** A node that isn't done, and runs its old system after a reboot, may have been rolled back by Talos. That is a failure. */
+/**
+ * Returns the delivery of a Talos upgrade.
+ * If an unfinished node runs its old system, Talos may have rolled it back. That is a failure, and not a manual change.
+ */
 function systemDeliveryOf(entry: NodeRecord, { version, schematicId }: LiveNode, journal: OperationRecord): Delivery {
   if (mayBeReverted(entry, journal)) return "own";
 
@@ -98,7 +102,7 @@ function systemDeliveryOf(entry: NodeRecord, { version, schematicId }: LiveNode,
   return (wasUpgraded && runsOldSystem) || areUpgradesOver ? "arrived" : "own";
 }
 
-/** Checks whether the operation itself may have taken its change back. */
+/** Checks whether the operation itself may have reverted its change. */
 function mayBeReverted(entry: NodeRecord, { carryover }: OperationRecord): boolean {
   const { kind } = entry.phase;
   return (

@@ -1,4 +1,4 @@
-/** Says whether a rebooted node stays cordoned. The cordon keeps pods from a node on which they wouldn't work. */
+/** Decides whether a rebooted node stays cordoned, to keep pods off a node where they wouldn't work. */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isNetworkAgent } from "../../health/daemon-pods.ts";
@@ -19,18 +19,18 @@ export function guardsCordon({ probe }: ProbeTarget, mayFillUp: boolean): boolea
 }
 
 export interface CordonFacts {
-  /** The pods that no node can take now. They may be tied to this one. */
+  /** The pods that can't be scheduled. They may only be able to run on this node. */
   readonly waiting: readonly KubernetesPod[];
-  /** Other causes have had a moment to go away, such as a webhook that the drain has moved. */
+  /** Unrelated causes have had time to clear, such as a restarting webhook that the drain evicted. */
   readonly hasWaited: boolean;
 }
 
 /**
- * Checks whether a regression is a reason to keep the cordon. It is, unless the cordon may have caused it.
+ * Checks whether a regression is a reason to keep the cordon. It isn't if the cordon itself may be the cause.
  *
- * For example, an admission webhook with a local volume can only run on this node. Then no node gets a new pod until
- * the cordon is gone. But if Flannel crashes on this node alone, a waiting app can't help, because it needs Flannel.
- * The verification evaluates every regression again after the uncordon.
+ * For example, an admission webhook with a local volume can only run on this node, so no pod can be created until the
+ * node is uncordoned. But if Flannel crashes on this node alone, scheduling a pending app can't help, because the app
+ * needs Flannel. Verification evaluates every regression again after the uncordon.
  */
 export function keepsCordon({ kind, pod, probe }: Regression, { waiting, hasWaited }: CordonFacts): boolean {
   const mayBeNeededByPods = probe !== daemonSets || pod?.hostNetwork;
@@ -44,18 +44,18 @@ export function keepsCordon({ kind, pod, probe }: Regression, { waiting, hasWait
 }
 
 /**
- * Returns how long the cordon stays after the last sign that the cause of a regression is on the node.
+ * Returns how long to keep the cordon after the last evidence that a regression's cause is on the node.
  *
- * The longer there were such signs, the longer it stays: at least 30 seconds, and at most half of `rebootTimeout`. For
- * example, no pod has started on m02 for five minutes. Then a webhook goes down for one minute, so no pod starts on any
- * node. That minute hides the fault of m02, and must not end its cordon.
- * @param sureMs for how long there were such signs
+ * The result is `sureMs`, limited to between 30 seconds and half of `rebootTimeout`. For example, no pod has started on
+ * m02 for five minutes. Then a webhook goes down for one minute, so no pod starts on any node. That minute hides the
+ * fault of m02, and must not end its cordon.
+ * @param sureMs how long the evidence has pointed to the node
  */
 export function graceMs(sureMs: number, { rebootSeconds }: OperationSettings): number {
   return Math.min(Math.max(quickSeconds * 1000, sureMs), (rebootSeconds * 1000) / 2);
 }
 
-/** A pod such as Cilium's operator starts without the pod network, and the network's agent may be waiting for it. */
+/** Checks whether the CNI agent may depend on a pod, such as Cilium's operator, that runs without the pod network. */
 function mayServeNetwork({ hostNetwork, namespace }: KubernetesPod): boolean {
   return hostNetwork === true && namespace === "kube-system";
 }

@@ -1,7 +1,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 
-/** Each decision may ask about every task, and a task never changes. */
+/** Caches the hashes, because tasks are immutable and every decision may look at every task. */
 const hashes = new WeakMap<PlannedTask, string>();
 
 /** Returns a hash that is the same for all nodes of one role that get the same kind of change. */

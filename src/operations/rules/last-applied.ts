@@ -1,14 +1,14 @@
 /**
- * Compares three states, as `kubectl apply` does: what Git wants, what a node runs, and what we last left there.
+ * Compares three states, as `kubectl apply` does: Git, the node, and the values that we last applied.
  *
- * A sync that starts by itself may change a field only if Git has changed it, and nobody else has. For example, we
- * have left `vm.swappiness` at 10:
+ * An automatic sync may only change a field if Git has changed it, and nobody else has. For example, we last set
+ * `vm.swappiness` to 10:
  *
  * | Git | Node | Result |
  * |---|---|---|
  * | 20 | 10 | The sync sets 20. |
- * | 10 or 20 | 7 | A person has set 7, so the sync asks. |
- * | 7 | 7 | The person has committed it, so 7 counts as ours from now on. |
+ * | 10 or 20 | 7 | A user has set 7 manually, so the sync requires confirmation. |
+ * | 7 | 7 | The user has committed 7, so it counts as applied from now on. |
  */
 
 import { type ComparedField, isChange, isOfSystem, type NodeFields, unset } from "../../diff/compare-fields.ts";
@@ -19,29 +19,32 @@ import { followGit, matchFailures } from "./failed-changes.ts";
 import type { Deliveries, Delivery } from "./interrupted-change.ts";
 import { findTrial, withoutMerged } from "./trials.ts";
 
-/** A change that a person has to ask for. `not_from_git`: a secret has changed in its store, or the CLI has set the value. */
+/**
+ * A change that requires confirmation. `not_from_git` means that a secret changed in its store, or the CLI set the
+ * value.
+ */
 export interface Conflict {
   readonly cause: "by_hand" | "failed" | "no_record" | "not_from_git" | "trial";
   readonly node: string;
-  /** As `ComparedField.name`. */
+  /** See `ComparedField.name`. */
   readonly field: string;
-  /** Identifies the field with its live value. The same value gets another id if a person sets it again after we undid it. */
+  /** Identifies the field and its live value. The ID changes if a user sets the value again after we overwrote it. */
   readonly id: string;
   readonly trial?: Trial;
 }
 
-/** Returns the stored record, or an empty one if there is none for the cluster's present key. */
+/** Returns the stored record, or an empty record if none exists for the cluster's current hash key. */
 export function recordFor(stored: LastApplied | undefined, hash: KeyedHash): LastApplied {
   const hashKeyId = hash("key").slice(0, 16);
   return stored?.hashKeyId === hashKeyId ? stored : { hashKeyId, nodes: {}, failures: [], trials: [] };
 }
 
 /**
- * Notes what the default branch says now, and which fields of the nodes are equal to it.
+ * Records the default branch's current values, and which fields of the nodes match them.
  *
  * A field is *due* from the commit that changes it until the node has the new value. For example, a commit that sets
  * `vm.swappiness` to 20 makes that field due. A token that changes in its secret store also differs from the node, but
- * Git has the same reference as before. So the token isn't due, and the sync asks.
+ * Git has the same reference as before. So the token isn't due, and the sync requires confirmation.
  */
 export function withGit(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
   const noted = updateFields(applied, nodes, (field, { gitValue, lastAppliedValues, isDue }) => {
@@ -51,7 +54,10 @@ export function withGit(applied: LastApplied, nodes: readonly NodeFields[]): Las
   return { ...noted, failures: followGit(applied.failures, nodes), trials: withoutMerged(applied.trials, nodes) };
 }
 
-/** Lists the changes that a sync must not make by itself. Only `by_hand` is reliable without `withGit` of the same nodes. */
+/**
+ * Lists the changes that an automatic sync must not make.
+ * Call `withGit` for the same nodes first. Otherwise, only the cause `by_hand` is reliable.
+ */
 export function findConflicts(
   applied: LastApplied,
   nodes: readonly NodeFields[],
@@ -88,7 +94,7 @@ function findConflictCause(
   return trial ? "trial" : "not_from_git";
 }
 
-/** Does what `withLeft` would have done, for an operation that has lost its runner. The other fields stay as they are. */
+/** Records what an interrupted run applied, because the run never called `withLeft`. Only sent fields are updated. */
 export function withDeliveries(
   applied: LastApplied,
   nodes: readonly NodeFields[],
@@ -107,7 +113,7 @@ export function withDeliveries(
   });
 }
 
-/** Takes all that was sent to these nodes as arrived. It is for a journal that is replaced before anyone has compared them. */
+/** Marks all values sent to these nodes as applied. Use this if a journal is replaced without reading its nodes. */
 export function withArrivals(applied: LastApplied, addresses: readonly string[]): LastApplied {
   const nodes = Object.entries(applied.nodes)
     .filter(([address]) => addresses.includes(address))
@@ -124,7 +130,7 @@ function deliveryOf(field: ComparedField, node: string, deliveries: Deliveries |
   return deliveries?.get(node)?.[isOfSystem(field) ? "system" : "config"];
 }
 
-/** Stands in for the record of a resumed operation's nodes that have none, so that its journal alone can show a revert. */
+/** Adds placeholder records for the nodes that have none, so that a resumed operation can detect a manual revert. */
 export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[]): LastApplied {
   const unknown = nodes.filter(({ node }) => !(node.address in applied.nodes));
   return updateFields(applied, unknown, ({ live, wanted }, known) => withValues(known, endWith(live, wanted)));
@@ -133,7 +139,7 @@ export function withUnrecorded(applied: LastApplied, nodes: readonly NodeFields[
 const withValues = (known: FieldRecord, lastAppliedValues: readonly string[]) => ({ ...known, lastAppliedValues });
 const endWith = (values: readonly string[], last: string) => [...new Set(values.filter((one) => one !== last)), last];
 
-/** Notes the values that an operation is about to send. If its runner is lost, they still count as ours. */
+/** Records the values that an operation is about to send, so that they count as ours even if the run is interrupted. */
 export function withSent(
   applied: LastApplied,
   nodes: readonly NodeFields[],
@@ -142,18 +148,18 @@ export function withSent(
   return updateFields(applied, nodes, ({ live, part, wanted }, known) => {
     if (!parts.includes(part)) return known;
 
-    // Without a record, a person has commanded the change of whatever the node has.
+    // Without a record, a user requested this change, so accept the live value as the starting point.
     const earlier = known.lastAppliedValues.length > 0 ? known.lastAppliedValues : live;
     return withValues(known, endWith(earlier, wanted));
   });
 }
 
 /**
- * Notes what an operation has left on its nodes.
+ * Records the values that the nodes have at the end of an operation.
  *
- * For example, `withSent` has noted both the old 10 and the new 20 as ours. If the node ends with 20, only 20 stays.
- * After a revert, only 10 stays. If a person has set 7 meanwhile, 10 stays too, so the next sync sees a change by hand.
- * @param isOurs says whether the operation has set a value that it didn't plan, such as a version on the way
+ * For example, `withSent` recorded both the old 10 and the new 20. If the node ends with 20, only 20 is kept. After a
+ * revert, only 10 is kept. If a user has set 7 meanwhile, 10 is kept too, so the next sync detects the manual change.
+ * @param isOurs checks whether the operation set a value that it didn't plan, such as an intermediate version
  */
 export function withLeft(
   applied: LastApplied,
@@ -171,7 +177,10 @@ export function withLeft(
 
 type Update = (field: ComparedField, known: FieldRecord, node: string) => FieldRecord;
 
-/** A field that neither Git nor the node has any more is updated too, and forgotten once nothing is left to know. */
+/**
+ * Applies `update` to every field of the nodes, including recorded fields that neither Git nor the node has anymore.
+ * Drops the records that end up unset, and clears `syncedCommit`.
+ */
 function updateFields(applied: LastApplied, nodes: readonly NodeFields[], update: Update): LastApplied {
   const updated = nodes.map(({ node: { name, address }, fields }) => {
     const known = applied.nodes[address];

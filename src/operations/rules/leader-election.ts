@@ -1,4 +1,4 @@
-/** Says when a changed controller manager or scheduler has shown that it can lead, from the Lease of its election. */
+/** Tests whether a changed controller manager or scheduler works as the leader, by watching its election Lease. */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Consents } from "../../health/intent.ts";
@@ -16,9 +16,10 @@ export function listUnproven({ restarts = [], patched = [] }: PlannedTask): read
 }
 
 /**
- * Lists the components that have to lead on the first node with a change that restarts these. Without a watch, none has.
+ * Lists the restarted components that must become leader on the first changed node.
  *
- * The instance of the only control plane node leads anyway, so the watch sees it crash.
+ * The list is empty if the stabilization time is zero, or a consent waives the test. It is also empty with one control
+ * plane node, whose instance leads anyway, so that normal verification detects a crash.
  * @param nodes all nodes of the cluster
  */
 export function findLeaders(
@@ -40,23 +41,23 @@ export interface LeaderTest {
   readonly elections: number;
 }
 
-/** The time in which the Lease has one holder. */
+/** A period in which the Lease has one holder. `isOwn` means that the holder is on the changed node. */
 interface Term extends LeaderLease {
   readonly isOwn: boolean;
-  /** When we first saw it, and when we last saw it renewed, in Unix milliseconds. */
+  /** When the term was first seen, and (`aliveAt`) when it was last seen renewed, in Unix milliseconds. */
   readonly seenAt: number;
   readonly aliveAt?: number;
-  /** How many looks in a row have found it unchanged. The node was healthy at each of them. */
+  /** The number of consecutive polls without a renewal. The node was healthy at each poll. */
   readonly idleLooks: number;
-  /** It was there at the first look. The holder may be the process from before the change. */
+  /** The term already existed at the first poll, so the holder may be the process from before the change. */
   readonly isInherited: boolean;
 }
 
 export const newLeaderTest = (component: ElectedComponent): LeaderTest => ({ component, endedTerms: 0, elections: 0 });
 
 /**
- * Takes note of the Lease as it is now.
- * @param hostname of the changed node
+ * Updates the test with the current state of the Lease.
+ * @param hostname the hostname of the changed node
  */
 export function noteLease(leaderTest: LeaderTest, lease: LeaderLease, hostname: string, now: number): LeaderTest {
   const { term, endedTerms } = leaderTest;
@@ -74,16 +75,16 @@ export function noteLease(leaderTest: LeaderTest, lease: LeaderLease, hostname: 
 
 const firstLabel = (name: string) => name.toLowerCase().replace(/[._].*/, "");
 
-/** A leader starts all its controllers within seconds. */
+/** How long the changed instance must lead. A leader starts all its controllers within seconds. */
 const leadSeconds = 15;
-/** The time between two looks. */
+/** The time between two polls. */
 const lookSeconds = 3;
-/** A slow etcd can end one term. */
+/** The number of lost terms that fails the test. One is tolerated, because a slow etcd can end a term. */
 const maxEndedTerms = 2;
-/** The winner is random. With this many elections for each candidate, one in 500 good changes or fewer never wins. */
+/** The most elections per candidate. The winner is random, so at most 1 in 500 good changes fails by chance. */
 const electionsPerCandidate = 6;
 
-/** Returns the time after which an unchanged Lease shows that no instance wants it. */
+/** Returns how long a Lease must go without renewal to show that no instance is trying to acquire it. */
 export const freeAfterSeconds = ({ seconds }: LeaderLease) => 3 * seconds;
 
 interface LeaderTestLimits {
@@ -93,16 +94,15 @@ interface LeaderTestLimits {
 }
 
 /**
- * Says what the changed instance has yet to show, and whether to start an election. An empty result means it has
- * passed.
+ * Returns why the changed instance hasn't passed yet, and whether to start an election. An empty result is a pass.
  *
- * For example, the scheduler on m02 has a new flag, while the one on m01 leads. A scheduler that only waits is ready
- * whatever its flags are, so we start elections until m02 wins. m02 passes when it has renewed the Lease for 15
- * seconds. It fails if it stops leading twice, leaves a free Lease alone, or wins none of 18 elections among three
+ * For example, the scheduler on m02 has a new flag, while the scheduler on m01 leads. A standby scheduler is ready
+ * regardless of its flags, so we start elections until m02 wins. m02 passes when it has renewed the Lease for 15
+ * seconds. It fails if it stops leading twice, doesn't acquire a free Lease, or wins none of 18 elections among three
  * nodes.
  *
- * An election starts only while another node renews the Lease. Otherwise m02 leads already, or an election may be under
- * way.
+ * An election only starts while another node renews the Lease. Otherwise, m02 already leads, or an election may be in
+ * progress.
  */
 export function evaluateLeaderTest(
   leaderTest: LeaderTest,

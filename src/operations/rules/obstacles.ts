@@ -1,7 +1,8 @@
 /**
- * What can stand in the way of an operation, and what each of these obstacles means.
+ * The table of *obstacles*: the problems that can block an operation, and how the operation reacts to each.
  *
- * The rules read each cell. To add an obstacle, add a row and its test, and run `npm run generate:docs`. An error that has no row refuses or stops the operation.
+ * The rules take their behavior from this table. To add an obstacle, add a row and its test, and run `npm run
+ * generate:docs`. An error without a row refuses or fails the operation.
  */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
@@ -11,24 +12,25 @@ import type { ConsentName } from "../../shared/consents.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 
 /**
- * - `harm`: this change has caused it. Revert the node, and stop.
- * - `not-yet`: wait, and pause if that takes too long. A missing answer means this too.
- * - `accepted`: the command has its consent. Go on.
+ * How an operation reacts to an obstacle:
+ * - `harm`: the change caused the problem. Revert the node, and stop.
+ * - `not-yet`: the problem may be temporary, as with an unreachable node. Wait, and pause after the timeout.
+ * - `accepted`: the command allows the problem with `--allow`. Continue.
  */
 export type Meaning = "harm" | "not-yet" | "accepted";
 
 export interface Obstacle {
-  /** For the reference. */
+  /** The description for the generated reference documentation. */
   readonly seen: string;
   readonly meaning: Exclude<Meaning, "accepted">;
-  /** The setting that says how long it is waited for. Without one, the check or the step that meets it has its own. */
+  /** The setting that limits the wait. If undefined, the check or step uses its own timeout. */
   readonly limit?: keyof typeof limits;
   readonly consent?: ConsentName;
-  /** The findings and errors that report it. Other obstacles come from a node's symptoms. */
+  /** The codes of the findings and errors that map to this obstacle. Other obstacles come from a node's symptoms. */
   readonly codes?: readonly (GateCode | ErrorCode)[];
   /**
-   * It may need a person, so a new operation is refused. An operation that has started waits.
-   * With `command`, an unattended sync waits too, because the problem may be over before anyone could read of it.
+   * The obstacle may need manual intervention, so a new operation is refused. An operation that has started waits.
+   * With `"command"`, an automatic sync waits too, because the problem may clear before anyone reads the report.
    */
   readonly refusesStart?: boolean | "command";
 }
@@ -191,18 +193,18 @@ export function meaningOf(name: ObstacleName, { allow = [] }: Pick<Consents, "al
   return consent !== undefined && allow.includes(consent) ? "accepted" : meaning;
 }
 
-/** Checks whether the command has the consent for each of these obstacles, so that they needn't be looked for. */
+/** Checks whether the command allows all of these obstacles, so that the caller can skip looking for them. */
 export function acceptsAll(names: readonly ObstacleName[], consents: Pick<Consents, "allow">): boolean {
   return names.every((name) => meaningOf(name, consents) === "accepted");
 }
 
-/** Returns how many seconds an obstacle is waited for. Without a limit in the table, it isn't waited for again. */
+/** Returns how many seconds to wait for an obstacle, or 0 if its row has no limit. */
 export function limitOf(name: ObstacleName, settings: OperationSettings): number {
   const { limit } = obstacles[name];
   return limit === undefined ? 0 : settings[limits[limit]];
 }
 
-/** Turns each error of a plan that the operation would wait for into a warning. The errors that are left refuse it. */
+/** Downgrades the plan's errors that the operation would wait for to warnings. The remaining errors block the plan. */
 export function tolerateTransientErrors(
   findings: readonly GateFinding[],
   { hasStarted, isUnattended }: { readonly hasStarted: boolean; readonly isUnattended?: boolean },

@@ -1,4 +1,4 @@
-/** Says which nodes are next, and which of them may change at the same time. The plan and the operation both ask it. */
+/** Chooses the next nodes, and which of them may change concurrently. Used for both planning and execution. */
 
 import type { WorkerLimit } from "../../desired/cluster/cluster.ts";
 import { isLeader } from "../../health/etcd-members.ts";
@@ -19,16 +19,16 @@ import {
 } from "./rollout-scope.ts";
 
 /**
- * Why a node goes before others, the most urgent reason first:
- * - `repair`: it is unhealthy, and its change may be the fix.
- * - `drained`: an earlier run has left it drained.
- * - `fix`: its work replaces a change that it has failed with, or wasn't verified with.
- * - `rescue`: its work takes back a change, and an app is stuck on it. Until then, a budget may protect the other nodes.
- * - `revert`: its work takes back a change that has failed elsewhere.
- * - `unverified`: it has its change already, but wasn't verified.
- * - `interrupted`: its change has begun, and some of it is left.
- * - `planned`: there is no reason, so the order of the plan counts.
- * - `leader`: it leads etcd, so it is defragmented last.
+ * The priorities of nodes, highest first:
+ * - `repair`: the node is unhealthy, and its change may be the fix.
+ * - `drained`: an earlier run left the node drained.
+ * - `fix`: the task replaces a change that failed or wasn't verified on this node.
+ * - `rescue`: the task is a revert, and an app is stuck on the node. The app's budget may block other drains.
+ * - `revert`: the task reverts a change that failed on another node.
+ * - `unverified`: the node already has its change, but wasn't verified.
+ * - `interrupted`: the node's change has begun, but isn't complete.
+ * - `planned`: the default, which keeps the order of the plan.
+ * - `leader`: the node is the etcd leader, so it is defragmented last.
  */
 const priorities = [
   "repair",
@@ -46,25 +46,25 @@ type Priority = (typeof priorities)[number];
 
 /** What limits the workers that change at the same time. */
 export interface Capacity {
-  /** Without Kubernetes, neither zones nor budgets are known. */
+  /** Only one node may change at a time, because of the settings or because zones and budgets can't be read. */
   readonly isOneByOne: boolean;
   readonly survey: WorkerSurvey;
   /** How many workers have been verified, by kind of change. */
   readonly verified: Readonly<Record<string, number>>;
-  /** Undefined if the cluster has no budgets. */
+  /** The pods that each node's drain would evict, by disruption budget. Undefined if the cluster has no budgets. */
   readonly evictions: Evictions | undefined;
 }
 
-/** If budgets keep nodes apart, the choice looks this many times as far ahead for others. */
+/** With disruption budgets, consider this many times `maxUnavailable` nodes, because budgets may rule some out. */
 const lookAhead = 3;
 
-/** Checks whether the settings leave the nodes to go one by one, in the order of the plan. */
+/** Checks whether the settings change one node at a time, in the order of the plan. */
 export function isOneByOne({ maxUnavailable = 1, topologyKey }: WorkerLimit): boolean {
   return maxUnavailable === 1 && topologyKey === undefined;
 }
 
 export interface Queue {
-  /** The nodes that may go next. The first one goes in any case, as soon as nothing else is running. */
+  /** The candidates to start next. The concurrency limits always allow the first node once nothing else is running. */
   readonly next: readonly RolloutNode<PlannedTask>[];
   readonly running: readonly RolloutNode<PlannedTask>[];
   readonly capacity: Capacity;
@@ -89,9 +89,10 @@ export function groupUnfinished(scope: RolloutScope<ClusterAndActions>): readonl
 }
 
 /**
- * Says why a node goes before others.
+ * Returns a node's priority.
  *
- * The plan's order follows the etcd leader, which may have moved. A drained node must be back before the next drain.
+ * The plan's order isn't enough for a resumed operation, because that order changes with the etcd leader. A drained
+ * node must be back in service before the next drain.
  */
 export function priorityOf(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): Priority {
   const { name, entry, task, observed, isDrained, takesRunnerDown } = node;
@@ -102,11 +103,11 @@ export function priorityOf(node: RolloutNode<PlannedTask>, scope: RolloutScope<C
   if (isRevertOf(name, scope.journal)) return holdsMissingApp(observed, scope) ? "rescue" : "revert";
   if (task.intent.pausesEtcd && isLeader(observed)) return "leader";
   if (openChangeOf(entry) === undefined) return "planned";
-  // If its change has harmed it, the gates of all other nodes would wait for it.
+  // Finish an open change first. If the change broke the node, the gates of all other nodes would wait for it.
   return task.unchanged ? "unverified" : "interrupted";
 }
 
-/** A pod that has found no node, or that nobody has looked for yet, most likely needs the node that it came from. */
+/** Checks whether an evicted app is stuck on the node. If its pod's node is unknown, assumes the original node. */
 function holdsMissingApp(
   observed: RolloutNode["observed"],
   { journal, state }: RolloutScope<ClusterAndActions>,
@@ -117,7 +118,7 @@ function holdsMissingApp(
   );
 }
 
-/** Checks whether the node's work has to wait for a maintenance window. A node that has recovered is no longer repaired. */
+/** Checks whether the node's work must wait for a maintenance window. A repair is exempt until the node recovers. */
 export function needsWindow(node: RolloutNode<PlannedTask>, scope: RolloutScope<ClusterAndActions>): boolean {
   return isDisruptive(node.task) && priorityOf(node, scope) !== "repair";
 }
@@ -158,7 +159,7 @@ export function selectNextNodes(
   const peers = pending.filter(({ goesAlone }) => !goesAlone);
   const inZone = firstZone(peers, capacity.survey);
   const canary = inZone.find((node) => isCanary(node, capacity));
-  // What an interruption has left is finished before a new change begins.
+  // Finish the nodes that an interrupted run left drained before starting a new canary.
   const hasLeftovers = priorityOf(head, scope) === "drained" && inZone.some(isAdmitted);
   if (canary !== undefined && !hasLeftovers) return [canary];
 
@@ -169,7 +170,7 @@ export function selectNextNodes(
   return [...admitted, ...others].slice(0, length);
 }
 
-/** Keeps the nodes of the first zone by name. That order needs no memory, so a resumed operation finishes its zone. */
+/** Returns the nodes of the alphabetically first zone. The order is stateless, so a resumed run finishes its zone. */
 function firstZone(
   nodes: readonly RolloutNode<PlannedTask>[],
   survey: WorkerSurvey,
@@ -178,7 +179,7 @@ function firstZone(
   return nodes.filter(({ name }) => sharesZone(survey, name, first.name));
 }
 
-/** Zones go by name. A node that is a zone of its own goes after all named zones. */
+/** Compares the zones of two nodes by name. A node without a zone label comes after all named zones. */
 function isInEarlierZone(
   one: RolloutNode<PlannedTask>,
   other: RolloutNode<PlannedTask>,
@@ -193,7 +194,7 @@ function isCanary(node: RolloutNode<PlannedTask>, { verified }: Capacity): boole
   return !isAdmitted(node) && !verified[changeOf(node)];
 }
 
-/** The node changes nothing, or this operation has drained it already. So it needs no canary and no budget. */
+/** Checks whether a node is exempt from canaries and budgets, because it is unchanged or we already drained it. */
 function isAdmitted({ task, entry, isDrained }: RolloutNode<PlannedTask>): boolean {
   return task.unchanged || (isDrained && openChangeOf(entry)?.changeKind !== undefined);
 }
@@ -203,7 +204,7 @@ export function changeOf({ task, entry }: RolloutNode<PlannedTask>): string {
   return openChangeOf(entry)?.changeKind ?? kindOfChange(task);
 }
 
-/** Checks whether a node may start while the others are changing. Alone, only its gates decide. */
+/** Checks whether a node may start while `others` are changing. The node's gates are evaluated separately. */
 export function canRunConcurrently(
   node: RolloutNode<PlannedTask>,
   others: readonly RolloutNode<PlannedTask>[],
@@ -221,7 +222,7 @@ export function canRunConcurrently(
   );
 }
 
-/** Checks the limit and the zone. The workers that are down count too. */
+/** Checks that the nodes, plus the workers that are already down, fit in `maxUnavailable` and share one zone. */
 function hasRoom(together: readonly RolloutNode<PlannedTask>[], { survey }: Capacity): boolean {
   const unavailable = [...new Set([...survey.down, ...together.map(({ name }) => name)])];
   const [first = ""] = unavailable;

@@ -1,4 +1,4 @@
-/** After a failure, no new work starts. What was harmed is reverted, and then the rollout ends. */
+/** Handles failures in a rollout: start no new work, revert the broken nodes, and then end the rollout. */
 
 import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
@@ -11,7 +11,7 @@ import type { Action, Decision, Failure } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { findOverdue, pause, tooLong, waitForActions } from "./wait-or-pause.ts";
 
-/** Decides if an action has failed, or a revert was interrupted. Undefined otherwise. */
+/** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
   const { failures, running, isFailing } = scope.state;
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
@@ -24,7 +24,7 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
   const [first] = failures.values();
   if (serious.size > 0 || first === undefined) return followUp(serious, scope) ?? stop(serious, scope, now);
-  // What has held up this node may be an earlier node that has failed with the change.
+  // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
   return watchBroken(scope) ?? pause(tooLong(first.message, first.hint), scope);
 }
 
@@ -41,7 +41,10 @@ function needsRevert(node: RolloutNode, scope: RolloutScope): boolean {
   return canRevert(node, failure, scope) && (failure.action !== "watch" || running.size === 0);
 }
 
-/** An interrupted revert of the runner's own node needs another runner. Skipping it would spread the bad change. */
+/**
+ * Starts the reverts. Fails instead if an interrupted revert would take down the runner's own node.
+ * That revert needs another runner, and skipping it would let the faulty change spread.
+ */
 function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decision {
   const { state } = scope;
   const toRevert = ({ name, entry }: RolloutNode): Action => {
@@ -62,11 +65,11 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
 }
 
 /**
- * Decides what happens to the earlier nodes, once the failed ones have had their revert.
+ * Decides whether to revert or recheck the earlier nodes, after the failed nodes were reverted.
  *
  * The code `canary_failed` means that a node was reverted and is healthy again, whether or not it was the first node.
- * For example, m03 has recovered without the new config. That proves the config bad, so it comes off m02 and then m01.
- * If m03 was reverted for a check, the proof also needs that check to pass again.
+ * For example, m03 recovered without the new config. The config is therefore faulty, and is reverted on m02 and then
+ * m01. If m03 was reverted because of a check, that check must also pass again.
  */
 function followUp(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): Decision | undefined {
   const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
@@ -75,7 +78,7 @@ function followUp(failures: ReadonlyMap<string, Failure>, scope: RolloutScope): 
   const affectedNode = nextToUndo(failures, scope, isProven);
   if (affectedNode !== undefined) return { kind: "start", actions: [{ kind: "undo", node: affectedNode }] };
 
-  // A node that needs a reboot is reverted only if it is broken itself.
+  // If reverting a node requires a reboot, the node is only reverted if it is unhealthy itself.
   return haveHelped ? (watchBroken(scope) ?? watchLeftDrained(scope)) : undefined;
 }
 
@@ -84,7 +87,7 @@ function watchBroken(scope: RolloutScope): Decision | undefined {
   return broken === undefined ? undefined : { kind: "start", actions: [{ kind: "watch", node: broken }] };
 }
 
-/** Verifies and uncordons a worker of an interrupted batch. After a final failure, no `continue` would get to it. */
+/** Verifies and uncordons a worker from an interrupted batch, because `continue` can't do so after a final failure. */
 function watchLeftDrained(scope: RolloutScope): Decision | undefined {
   const isLeft = ({ name, isDrained, entry }: RolloutNode) =>
     isDrained && openChangeOf(entry)?.before !== undefined && !scope.state.failures.has(name);
@@ -96,7 +99,7 @@ function isForCheck({ code, symptoms }: Failure): boolean {
   return code === "canary_failed" && symptoms?.[0]?.kind === "check";
 }
 
-/** Ends the rollout as failed. After a revert for a check, it first waits to tell whether the revert has helped. */
+/** Ends the rollout as failed. If a check caused the revert, first waits to see whether the check recovers. */
 function stop(failures: ReadonlyMap<string, Failure>, scope: RolloutScope, now: number): Decision {
   const hasCheck = [...failures.values()].some(isForCheck);
   const waits = hasCheck ? findBrokenChecks(scope).map(toWait) : [];
@@ -122,7 +125,7 @@ function listFailed(failures: ReadonlyMap<string, Failure>, scope: RolloutScope)
   return failed;
 }
 
-/** Merges the failures into one reason. A failure that can be resumed gives the code, so that the journal is kept. */
+/** Merges the failures into one reason. Prefers the code of a resumable failure, so that the journal is kept. */
 function summarize(failures: ReadonlyMap<string, Failure>): Reason {
   const all = [...failures.values()];
   const main = all.find((failure) => !isFinal(failure)) ?? all[0];

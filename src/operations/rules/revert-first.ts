@@ -1,6 +1,8 @@
 /**
- * Taking a failed change back comes first. The previous values go to one node after the other, and only then is the
- * harm of that change looked at again. What protects etcd's quorum or data still applies.
+ * Gives priority to the Git revert of a failed change.
+ *
+ * The previous values are applied to one node at a time, and the problems that the change caused are only rechecked
+ * afterward. The gates that protect etcd's quorum and the user's data still apply.
  */
 
 import type { NodeIntent } from "../../health/intent.ts";
@@ -11,19 +13,22 @@ import type { Decision, FailedCheck, Wait } from "./rollout.ts";
 import { type ClusterAndActions, idleNodes, isFixOf, isRevertOf, type RolloutScope } from "./rollout-scope.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
-/** Checks whether a failed change has yet to come off a node. A sync always has an ordinary round after its reverts. */
+/** Checks whether any node still has to be reverted. A sync always has a regular round after its revert rounds. */
 export function isReverting({ journal: { rounds, nodesToRevert }, nodes }: RolloutScope<ClusterAndActions>): boolean {
   if (rounds !== undefined) return rounds[0]?.isRevert === true;
   return nodesToRevert.some((name) => nodes.get(name)?.task !== undefined && !isFinished(nodes.get(name)?.entry));
 }
 
-/** After the last revert, the nodes that the failed change had harmed have to pass their verification. */
+/** Resumes the deferred verification of the nodes that the failed change broke, once the last revert is done. */
 export function reopenDeferred(scope: RolloutScope): Decision | undefined {
   const nodes = idleNodes(scope).flatMap(({ name, entry }) => (entry.deferredBaseline ? name : []));
   return nodes.length === 0 || isReverting(scope) ? undefined : { kind: "reopen", nodes };
 }
 
-/** Checks whether a node's work replaces its unverified change, or reverts it without a reboot. No check delays that. */
+/**
+ * Checks whether a node's work replaces its unverified change, or is a revert without a reboot. Neither waits for
+ * checks.
+ */
 export function isRemedy({ node, disrupts }: NodeIntent, journal: Parameters<typeof isFixOf>[1]): boolean {
   return isFixOf(node.name, journal) || (isRevertOf(node.name, journal) && !disrupts);
 }
@@ -35,10 +40,10 @@ const guardHint =
   "The rollback is waiting, because its next reboot could put data at risk. If the change itself makes the check fail, and your storage can tolerate losing another node, run `<command> --allow failing-checks`.";
 
 /**
- * Lists what a revert waits for before it takes a working node down.
+ * Lists what a revert waits for before it takes a healthy node down.
  *
- * A check may guard data. For example, m03 has just gone back, and Ceph still recovers from that reboot. Only a check
- * with `onFailure: revert` is known to show the harm of a change, so it holds nothing up.
+ * A check may protect data. For example, m03 was just reverted, and Ceph is still recovering from that reboot. Only
+ * checks with `onFailure: revert` are ignored, because they are known to fail as a result of a faulty change.
  */
 export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wait[] {
   const { checks } = scope.state;
@@ -49,7 +54,10 @@ export function awaitBeforeRevert(scope: RolloutScope, now: number): readonly Wa
   return guards.map((failed) => ({ ...toWait(failed), hint: guardHint }));
 }
 
-/** The apps that the revert itself has moved get their time. But they never pause it, because they may need its end. */
+/**
+ * Returns the waits for the apps that the revert itself evicted.
+ * A timeout ends the wait without a pause, because the apps may only recover once the revert is complete.
+ */
 function awaitMovedApps(scope: RolloutScope, now: number): readonly Wait[] {
   const mayRecover = scope.state.apps?.filter(({ app, pod }) => !app.isOverdue && !awaitsRevert(pod?.node, scope));
   const waits = awaitApps(mayRecover);

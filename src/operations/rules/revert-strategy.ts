@@ -1,23 +1,23 @@
-/** Says how a change is protected while it is verified, and how it comes off again. */
+/** Decides when a config in try mode is confirmed, how long a node is watched, and how a change is reverted. */
 
 import { type Baseline, baselineOf, type NodeRecord } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 
 /**
- * Checks whether a config in try mode is confirmed before the node is verified, instead of afterwards.
+ * Checks whether a config in try mode is confirmed before the node is verified, instead of afterward.
  *
- * That is so for a node that was unhealthy before, unless the command says how long the try lasts. For example, a
- * config fixes one of the two faults of m02. m02 would fail its verification, and Talos would take the fix away again.
- * So the config stays if m02 still accepts connections.
- * @param hasOwnTime the command has said how long the try lasts
+ * This applies to a node that was already unhealthy. For example, a config fixes one of the two faults of m02. m02
+ * would fail its verification, and the fix would expire with try mode. So the config is kept if m02 still accepts
+ * connections.
+ * @param hasOwnTime the command sets the duration of try mode, which disables the early confirmation
  */
 export function confirmsFirst(before: Baseline | undefined, hasOwnTime: boolean): boolean {
   return !hasOwnTime && before !== undefined && before.symptoms.length > 0;
 }
 
 /**
- * Checks whether a healthy node is held for the stabilization time.
- * @param entry from before the task. It has a baseline if an earlier change to the node has yet to be verified.
+ * Checks whether the node must stay healthy for the stabilization time before the rollout continues.
+ * @param entry the journal entry from before the task. It has a baseline if an earlier change is still unverified.
  */
 export function needsWatch(task: PlannedTask, isFirst: boolean, entry: NodeRecord | undefined): boolean {
   if (task.isInert) return baselineOf(entry) !== undefined;
@@ -25,9 +25,9 @@ export function needsWatch(task: PlannedTask, isFirst: boolean, entry: NodeRecor
 }
 
 /**
- * Checks whether the next node may start as soon as this one is healthy, while the rollout keeps looking at it.
+ * Checks whether the next node may start as soon as this node is healthy. The rollout still monitors this node.
  *
- * A Kubernetes component is the same on all control plane nodes, so the watch on the first one stands for the others.
+ * A Kubernetes component is the same on all control plane nodes, so only the first node needs the stabilization time.
  */
 function isWatchedMeanwhile({ intent, restartsKubernetes }: PlannedTask, isFirst: boolean): boolean {
   return !isFirst && restartsKubernetes === true && intent.node.role === "controlplane";
@@ -41,7 +41,12 @@ export interface RevertFacts {
   readonly needsReboot: boolean;
 }
 
-/** Chooses how a node is reverted. A node that runs its old Talos isn't rolled back: that would start the broken one again. */
+/**
+ * Chooses how to revert a node: switch to the previous boot entry, apply the config and reboot, or only apply it.
+ *
+ * A node that already runs its old Talos isn't rolled back, because a second rollback would boot the broken version.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+ */
 export function chooseRevertStrategy({
   hasRebooted,
   runsOldSystem,

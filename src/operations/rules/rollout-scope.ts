@@ -1,4 +1,4 @@
-/** Puts together what the plan, the journal and the observation say about each node. */
+/** Builds the *scope* that the rules work on: the plan, the journal and the observation, joined by node. */
 
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
@@ -17,15 +17,15 @@ export interface RolloutNode<Task = PlannedTask | undefined> {
   readonly name: string;
   readonly entry: NodeRecord;
   readonly observed: ObservedNode;
-  /** Undefined if this rollout has no task for it. */
+  /** Undefined if this rollout has no task for the node. */
   readonly task: Task;
   /** No other node may change at the same time. */
   readonly goesAlone: boolean;
-  /** Its task would end this process, so another run has to do the task. */
+  /** The task would take down the runner's own node, so another run has to execute the task. */
   readonly takesRunnerDown: boolean;
-  /** It has a cordon of ours, which this operation has to remove. */
+  /** The node has a talos-chatops cordon that this operation has to remove. */
   readonly hasCordon: boolean;
-  /** That cordon is part of its work, whether or not the drain has ended. A handover also cordons a node, but only to keep the next runner away. */
+  /** The node was cordoned for a drain, finished or not. False for the cordon that a handover sets. */
   readonly isDrained: boolean;
 }
 
@@ -33,14 +33,14 @@ export interface RolloutScope<State = ObservedState> {
   readonly plan: Rollout;
   readonly journal: RolloutJournal;
   readonly state: State;
-  /** By name. The nodes with a task come first, in the order of the plan. */
+  /** The nodes by name. Nodes with a task come first, in the order of the plan. */
   readonly nodes: ReadonlyMap<string, RolloutNode>;
 }
 
 /** The part of the observed state that is enough to tell which nodes are next. */
 export type ClusterAndActions = Pick<ObservedState, "cluster" | "running">;
 
-/** Indexes the nodes of the journal. It leaves out a node that is no longer in the settings. */
+/** Builds the scope. Skips the journal's nodes that are no longer in the settings. */
 export function toScope<State extends ClusterAndActions>(
   plan: Rollout,
   journal: RolloutJournal,
@@ -80,7 +80,7 @@ export function idleNodes({ nodes, state }: RolloutScope<ClusterAndActions>): re
   return [...nodes.values()].filter(({ name }) => !state.running.has(name));
 }
 
-/** Checks whether the node's work in the current round takes a failed change back. */
+/** Checks whether the node's work in the current round reverts a failed change. */
 export function isRevertOf(
   name: string,
   { nodesToRevert, rounds }: Pick<RolloutJournal, "nodesToRevert" | "rounds">,
@@ -88,7 +88,7 @@ export function isRevertOf(
   return nodesToRevert.includes(name) && (rounds === undefined || rounds[0]?.isRevert === true);
 }
 
-/** Checks whether that work replaces the node's own unverified change. What follows its revert is an ordinary change. */
+/** Checks whether the node's current work replaces its unverified change. Rounds after its revert don't count. */
 export function isFixOf(
   name: string,
   journal: Pick<RolloutJournal, "replacedNodes" | "nodesToRevert" | "rounds">,
@@ -96,12 +96,12 @@ export function isFixOf(
   return journal.replacedNodes.includes(name) && (!journal.nodesToRevert.includes(name) || isRevertOf(name, journal));
 }
 
-/** Checks whether the node's Talos API has answered. */
+/** Checks whether the node's Talos API responded. */
 export function isReachable({ observed }: RolloutNode): boolean {
   return observed.reading.kind === "read";
 }
 
-/** Checks for a cordon of talos-chatops. `kubectl uncordon` leaves our annotation behind, so that alone isn't one. */
+/** Checks for a talos-chatops cordon. The annotation alone isn't enough, because `kubectl uncordon` leaves it behind. */
 export function hasOurCordon(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
   const known = findKubernetesNode(observed, kubernetes);
   return known?.cordon !== undefined && known.unschedulable;

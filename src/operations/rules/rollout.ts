@@ -12,7 +12,7 @@ import type { Reason } from "../state/operation.ts";
 import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";
 import type { ObstacleName } from "./obstacles.ts";
 
-/** The approved plan for taking one change through some nodes: a command, a round of a sync, or a Kubernetes component. */
+/** The approved plan for applying one change to a set of nodes: a command, a sync round, or a Kubernetes component. */
 export interface Rollout {
   /** In the order of the plan. */
   readonly tasks: readonly PlannedTask[];
@@ -22,16 +22,16 @@ export interface Rollout {
   readonly settings: OperationSettings;
   /** The nodes that the operation may uncordon. */
   readonly owned: ReadonlySet<string>;
-  /** The workers that their owner switches off and on. */
+  /** The workers that may be powered off on purpose. */
   readonly mayBeOff?: readonly string[];
-  /** Nothing follows this rollout that a false check would have to hold back. */
+  /** No work follows this rollout, so a failing check at the end only causes a warning. */
   readonly endsDespiteChecks?: boolean;
 }
 
 /** What is known at one moment, apart from the journal. Nothing in it outlives the process. */
 export interface ObservedState {
   readonly cluster: ClusterObservation;
-  /** For the nodes that are next: how far their work has come, or why that can't be told. */
+  /** The task status of each node that is next, or the reason why the status couldn't be read. */
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
   /** The checks that fail. Undefined if the checks weren't run: see `canRunChecks`. */
   readonly checks: readonly FailedCheck[] | undefined;
@@ -41,41 +41,41 @@ export interface ObservedState {
   readonly awaitsBeforeJobs?: boolean;
   /** The nodes with an action that hasn't ended. */
   readonly running: ReadonlySet<string>;
-  /** One of these actions has failed, and is still cleaning up. */
+  /** A running action has failed, and is still cleaning up. */
   readonly isFailing: boolean;
-  /** By node, in the order in which they happened. */
+  /** The failures by node name, oldest first. */
   readonly failures: ReadonlyMap<string, Failure>;
-  /** Set if a person has asked to stop. */
+  /** Set if a user has aborted the operation. */
   readonly stop?: Reason;
   /** Set if no new work may start, such as outside a maintenance window. */
   readonly hold?: Reason;
-  /** By the message of a wait, and by its subject: since when it has lasted without a break, in Unix milliseconds. */
+  /** When each ongoing wait began, in Unix milliseconds. Each wait has two keys: its message and its subject. */
   readonly waitingSince: ReadonlyMap<string, number>;
   /** When this process began the rollout, in Unix milliseconds. */
   readonly startedAt: number;
 }
 
 export interface FailedCheck extends CheckFailure {
-  /** How long it is waited for. */
+  /** How long to wait for the check to pass. */
   readonly seconds: number;
-  /** Of a Job. */
+  /** The log of a check Job. */
   readonly log?: string;
 }
 
 export interface Failure extends Reason {
-  /** Undefined if `decide` itself has found it. */
+  /** The action that failed. Undefined if `decide` found the failure in an observation. */
   readonly action?: Action["kind"];
   /** Set if the node was unhealthy. */
   readonly symptoms?: readonly Symptom[];
-  /** The setting under `operations` whose time ran out. */
+  /** The name of the `operations` timeout that expired. */
   readonly limit?: string;
 }
 
 export type Action =
   | ChangeAction
-  // `watch` only waits until the node is stable. `undo` takes a config off a node because another node has failed with it.
+  // `watch` only waits until the node is stable. `undo` reverts a config because it failed on another node.
   | { readonly kind: "watch" | "undo" | "uncordon"; readonly node: string }
-  // Without `isHarm`, the revert shows whose fault the failure is.
+  // If `isHarm` is false, the cause of the failure is unknown, and the revert tests whether it was the change.
   | { readonly kind: "revert"; readonly node: string; readonly isHarm: boolean };
 
 /** Does what is left of a node's work, and verifies the node. */
@@ -83,24 +83,24 @@ export interface ChangeAction {
   readonly kind: "change";
   readonly node: string;
   readonly status: TaskStatus;
-  /** For `OpenChange.changeKind`. */
+  /** The value to store in `OpenChange.changeKind`. */
   readonly changeKind: string | undefined;
-  /** For `Baseline.passedChecks`. */
+  /** The value to store in `Baseline.passedChecks`. */
   readonly passedChecks: boolean;
   /** No node has been verified with this kind of change yet. */
   readonly isFirst: boolean;
 }
 
-/** Another message counts as progress, and starts the time again. */
+/** A condition that the rollout waits for. A different message counts as progress, and restarts the timeout. */
 export interface Wait extends Problem {
   readonly obstacle: ObstacleName;
-  /** What it waits for, whatever the message says. Default: the obstacle. */
+  /** Identifies the wait across changing messages. Defaults to the obstacle. */
   readonly subject?: string;
-  /** What was observed. It may differ each time. */
+  /** The observed details. Unlike the message, they may change without restarting the timeout. */
   readonly evidence?: string;
-  /** For `Reason.log`, if the wait ends in a pause. */
+  /** The log to report if the wait ends in a pause. */
   readonly log?: string;
-  /** How long it may last (default: the obstacle's limit). */
+  /** The timeout. Defaults to the obstacle's limit. */
   readonly seconds?: number;
 }
 
@@ -117,7 +117,7 @@ export type Decision =
 
 /** These decisions only record an observation in the journal. */
 export type SettleDecision =
-  // The checks have passed with the change of these nodes.
+  // The checks have passed after these nodes were changed.
   | { readonly kind: "settle"; readonly nodes: readonly string[]; readonly knownFailures: readonly string[] }
   | { readonly kind: "settle-apps"; readonly settled: readonly AppStatus[] };
 

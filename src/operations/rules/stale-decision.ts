@@ -8,11 +8,12 @@
 import { type Cluster, hasChecks } from "../../desired/cluster/cluster.ts";
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 
+/** How long a decision stays valid in a cluster with checks. */
 const checksValidMs = 10_000;
-/** Without checks, another node may still have failed, or a user may have aborted the operation. */
+/** How long a decision stays valid without checks. Another node can still fail, or a user can abort. */
 const validMs = 60_000;
 
-/** Checks whether `decide` has to be asked again, before a node that was started this long ago is disturbed. */
+/** Checks whether a decision of this age must be made again before the node is disrupted. */
 export function isStale(ageMs: number, cluster: Pick<Cluster, "checks" | "jobs">): boolean {
   return ageMs > (hasChecks(cluster) ? checksValidMs : validMs);
 }

@@ -30,7 +30,7 @@ type Readiness =
   | { readonly kind: "hand-over" }
   | { readonly kind: "run-before-jobs" };
 
-/** Decides for the next nodes. If one of them is refused, none starts. */
+/** Decides which of the next nodes start now. If any of them is refused, none starts. */
 export function startNext({ next, running, capacity }: Queue, scope: RolloutScope, now: number): Decision {
   // The limits of a batch don't count a node that is only watched or uncordoned, so that action has to end first.
   if (scope.state.running.size > running.length) return waitForActions;
@@ -65,7 +65,7 @@ function holdBack(
   return scope.state.running.size > 0 ? waitForActions : readiness;
 }
 
-/** Only a `pending` task goes through the gates. Any other task has made its change, and only has to finish. */
+/** Checks whether a node can start. Only a `pending` task is gated, because other tasks have made their change. */
 function checkReadiness(
   node: RolloutNode<PlannedTask>,
   concurrent: readonly RolloutNode<PlannedTask>[],
@@ -87,7 +87,10 @@ function checkReadiness(
   return needsBeforeJobs(node, scope) ? { kind: "run-before-jobs" } : progress;
 }
 
-/** A pause for the maintenance window notifies nobody. So the apps of the last drain have to be back, or reported, first. */
+/**
+ * Holds back new work. Before a pause for the maintenance window, first waits for the evicted apps.
+ * That pause sends no notification, so missing apps would otherwise go unreported.
+ */
 function holdOrAwaitApps(reason: Reason, scope: RolloutScope): Readiness {
   const waits = reason.code === "outside_window" && !isReverting(scope) ? awaitApps(scope.state.apps) : [];
   return waits.length > 0 ? { kind: "wait", waits } : { kind: "hold", reason };
@@ -111,7 +114,7 @@ function preflightChecks(
   });
   // Neither the checks nor the apps can recover before a drained node is back.
   if (gates.kind === "refuse" || mayRemediate(node, scope) || priorityOf(node, scope) === "drained") return gates;
-  // The checks need a moment with no node drained.
+  // Let the running actions finish, because the checks can only run while no node is drained.
   if (state.checks === undefined && state.running.size > 0) return { kind: "wait", waits: [] };
 
   const forGates = gates.kind === "wait" ? gates.waits : [];
@@ -119,7 +122,7 @@ function preflightChecks(
   return waits.length === 0 ? gates : { kind: "wait", waits };
 }
 
-/** Checks for work that may be what the checks and the apps need, and that takes no working node down. */
+/** Checks whether the work may fix the failing checks or missing apps, and therefore doesn't wait for them. */
 function mayRemediate({ name, task }: RolloutNode<PlannedTask>, { plan, state, journal }: RolloutScope): boolean {
   return isRepair(state.cluster, name, plan.intent) || isRemedy(task.intent, journal);
 }
@@ -132,8 +135,10 @@ function awaitRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now:
 }
 
 /**
- * The Jobs go before the first new change. A remediation goes without them, because no pod may be able to run. But they
- * may protect data, so the reboot of a revert waits for them as long as the checks pass.
+ * Checks whether the `when: before` Jobs must run before this node starts.
+ *
+ * A repair or revert skips the Jobs, because pods may be unable to run. But the Jobs may protect data, so a revert that
+ * reboots still runs them if all checks pass.
  */
 function needsBeforeJobs(node: RolloutNode<PlannedTask>, scope: RolloutScope): boolean {
   const { state } = scope;
@@ -142,7 +147,7 @@ function needsBeforeJobs(node: RolloutNode<PlannedTask>, scope: RolloutScope): b
   return state.awaitsBeforeJobs === true && !mayLackPods;
 }
 
-/** Tells how far the node's work has come. A missing answer tells nothing, so it is waited for. */
+/** Returns the status of the node's task, or a wait if the node or the Kubernetes API is unreachable. */
 function readStatus(node: RolloutNode<PlannedTask>, scope: RolloutScope, now: number): Readiness {
   const { plan, state } = scope;
   const { name, observed, entry } = node;
@@ -169,14 +174,14 @@ function waitForAnswer(message: string, hint?: string, seconds?: number): Readin
   return { kind: "wait", waits: [{ obstacle: "no_answer", message, hint, seconds }] };
 }
 
-/** Waits for a node that an earlier run has taken down. One that answers needn't be ready: its work verifies that. */
+/** Waits for a node that an earlier run took down. Returns undefined once the task can resume and verify the node. */
 function awaitBoot(
   { name, task, observed, entry }: RolloutNode<PlannedTask>,
   { plan, state }: RolloutScope,
   now: number,
 ): Readiness | undefined {
   const { reading } = observed;
-  // Silence could be a network problem, so Kubernetes has to agree.
+  // An unreachable node could be a network problem, so Kubernetes must also show that the node is down.
   const isGone = reading.kind !== "read" && findKubernetesNode(observed, state.cluster.kubernetes)?.ready !== true;
   if (isSettled(reading) || (task.intent.staysAway && isGone)) return undefined;
 
@@ -203,7 +208,7 @@ function toAction(node: RolloutNode<PlannedTask>, status: TaskStatus, scope: Rol
   };
 }
 
-/** While a node is drained, the checks can't run, and their last result stands. */
+/** Checks that no check has become worse. If the checks can't run, as during a drain, uses the recorded result. */
 function havePassed(entry: NodeRecord, scope: RolloutScope): boolean {
   if (scope.state.checks === undefined) return baselineOf(entry)?.passedChecks === true;
   return findWorseChecks(scope).length === 0;

@@ -1,16 +1,16 @@
 /**
- * After an abort, nothing syncs by itself, as with a suspended Flux object.
+ * Suspends automatic sync after an abort, like a suspended Flux object.
  *
- * For example, Alice aborts the upgrade to Kubernetes 1.34.2, and Renovate then merges 1.34.3. That commit waits too.
- * The cluster follows the default branch again when a person commands a sync of all nodes, or when Git equals the nodes.
+ * For example, Alice aborts the upgrade to Kubernetes 1.34.2, and Renovate then merges 1.34.3. That commit isn't synced
+ * either. Automatic sync resumes when a user runs `sync` for all nodes, or when the nodes match Git.
  */
 
 import type { LastApplied } from "../state/merge-schema.ts";
 
 /**
- * Returns the time of the abort that suspends the cluster, in Unix milliseconds. Undefined if it isn't suspended.
+ * Returns the time of the abort that suspended automatic sync, in Unix milliseconds, or undefined if not suspended.
  *
- * @param abortedAt from the lock, which knows of every `abort` that has reached the cluster
+ * @param abortedAt the time of the last `abort` that the lock recorded
  */
 export function suspendedSince(applied: LastApplied | undefined, abortedAt = 0): number | undefined {
   const { cancelledAt = 0, resumedAt = 0 } = applied ?? {};
@@ -18,12 +18,12 @@ export function suspendedSince(applied: LastApplied | undefined, abortedAt = 0):
   return latest > resumedAt ? latest : undefined;
 }
 
-/** Notes a stop that the lock may not know of: a cancelled run, or an `abort` while the Kubernetes API was down. */
+/** Records a stop that the lock may have missed: a canceled run, or an `abort` while the Kubernetes API was down. */
 export function withCancel(applied: LastApplied, at: number): LastApplied {
   return { ...applied, cancelledAt: Math.max(applied.cancelledAt ?? 0, at) };
 }
 
-/** Ends the effect of all aborts up to that time. */
+/** Resumes automatic sync, by clearing the effect of all aborts up to `at`. */
 export function withResumption(applied: LastApplied, at: number): LastApplied {
   return { ...applied, resumedAt: Math.max(applied.resumedAt ?? 0, at) };
 }

@@ -4,12 +4,12 @@ import { type ComparedField, type NodeFields, unset } from "../../diff/compare-f
 import type { Trial } from "../state/merge-schema.ts";
 import { listValues, maxTrials } from "./failed-changes.ts";
 
-/** Adds the values that a pull request is about to put on these nodes. */
+/** Records the values that a command on a pull request is about to apply to the nodes. */
 export function withTrial(trials: readonly Trial[], nodes: readonly NodeFields[], origin: Omit<Trial, "values">) {
   return [...trials, { ...origin, values: listValues(nodes, "wanted") }].slice(-maxTrials);
 }
 
-/** Forgets the values that the default branch wants too. A later commit that replaces them undoes no trial. */
+/** Drops the trial values that the default branch now has, so that a later commit can replace them without a conflict. */
 export function withoutMerged(trials: readonly Trial[], nodes: readonly NodeFields[]): readonly Trial[] {
   const isMerged = (address: string, [id, value]: readonly [string, string]) => {
     const fields = nodes.find(({ node }) => node.address === address)?.fields;

@@ -1,4 +1,4 @@
-/** Waiting too long is a pause, and a pause leaves no node cordoned. */
+/** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
 
 import type { ErrorCode } from "../../shared/errors.ts";
 import { mayBeCordoned, wasCordoned } from "../state/node-attempt.ts";
@@ -10,13 +10,13 @@ import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
-/** Only the end of a running action can change the decision. */
+/** The decision to wait, without a timeout, until a running action ends. */
 export const waitForActions: Decision = { kind: "wait", waits: [] };
 
-/** Changing messages count as progress, so they could go on forever. This many limits end any wait. */
+/** The longest total wait, as a multiple of the timeout. Changing messages could otherwise restart it forever. */
 const maxLimits = 3;
 
-/** Waits until one of the waits has reached its limit. Then it pauses, unless the obstacle means harm. */
+/** Decides to wait until any wait times out. Then pauses, or blames the change if the obstacle means `harm`. */
 export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: number): Decision {
   const overdue = findOverdue(waits, scope, now);
   if (overdue === undefined) return { kind: "wait", waits };
@@ -29,7 +29,7 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
   return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, scope);
 }
 
-/** Blames the changes that were made since the cluster was last well. */
+/** Blames the changes that were made since the checks last passed. */
 function blameLatest(wait: Wait, scope: RolloutScope): Decision {
   const nodes = findSuspects(scope);
   const reason = { code: "node_failed", message: describeWait(wait), hint: wait.hint };
@@ -44,7 +44,7 @@ function secondsOf({ seconds, obstacle }: Wait, { plan }: RolloutScope): number 
   return seconds ?? limitOf(obstacle, plan.settings);
 }
 
-/** Finds a wait that has reached its limit. No time is up while an action runs, because that is progress. */
+/** Finds a wait that has timed out. No wait times out while an action is running, because the action is progress. */
 export function findOverdue(waits: readonly Wait[], scope: RolloutScope, now: number): Wait | undefined {
   if (scope.state.running.size > 0) return undefined;
   return waits.find(
@@ -67,7 +67,7 @@ function formatLimit(seconds: number): string {
   return seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`;
 }
 
-/** Returns the drained nodes to service, and then pauses. If one of them has to stay cordoned, it needs a person. */
+/** Uncordons the drained nodes, and then pauses. Fails instead if a node can't be uncordoned. */
 export function pause(reason: Reason, scope: RolloutScope): Decision {
   if (scope.state.running.size > 0) return waitForActions;
 
@@ -82,7 +82,7 @@ export function pause(reason: Reason, scope: RolloutScope): Decision {
   return actions.length > 0 ? { kind: "start", actions } : pauseOrStop(reason, cordoned, "unreachable");
 }
 
-/** Without Kubernetes, only the journal and a failed uncordon can tell. */
+/** Checks whether a node may still be cordoned, from the journal and the failures, when Kubernetes is unreachable. */
 function mayHaveCordon({ name, entry }: RolloutNode, { state }: RolloutScope): boolean {
   const hasLostUncordon = wasCordoned(entry) && state.failures.get(name)?.code === "kubernetes_unreachable";
   return mayBeCordoned(entry) || hasLostUncordon;
@@ -101,7 +101,7 @@ export function describeWait({ message, evidence }: Wait): string {
   return evidence === undefined ? message : `${message} (${evidence})`;
 }
 
-/** Creates the reason of a pause for something that has taken too long. */
+/** Creates the reason for a pause after a timeout. */
 export function tooLong(message: string, hint = "Fix the cause, or wait until the cluster has recovered."): Reason {
   return { code: waitingCode, message, hint };
 }

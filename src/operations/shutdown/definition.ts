@@ -22,7 +22,7 @@ function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeT
     unchanged: false,
     summary: force ? "shuts down without a drain" : "shuts down",
     status: async (view) => {
-      // A node that was switched on again since isn't shut down twice.
+      // Don't shut down a node again if it has been powered back on since.
       const isDone = view.reading.kind === "problem" || rebootedSince(view);
       return view.entry?.attempt?.disruption?.by === "shutdown" && isDone ? "done" : "pending";
     },

@@ -1,4 +1,4 @@
-/** The one rule for whether an approval still holds: for a command, a merge, and each run that resumes an operation. */
+/** Decides whether an approval is still valid, for commands, merges, and every run that resumes an operation. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { approvalDays } from "../../desired/settings/check-order.ts";
@@ -13,19 +13,19 @@ export type InvalidReason =
   | "push_ended"
   | "permission_lost";
 
-/** What is true now. Times are Unix milliseconds. */
+/** The current state that an approval is checked against. Times are Unix milliseconds. */
 export interface ApprovalFacts {
   readonly cluster: Pick<Cluster, "approvals" | "environment" | "onMerge">;
   readonly now: number;
-  /** The last `abort`. It counts wherever it was given, and even if nothing was running. */
+  /** The time of the last `abort` from any source, even if no operation was running. */
   readonly abortedAt: number | undefined;
-  /** A push has its outcome, and no later push waits for one. */
+  /** The sync of the latest push has ended, and no later push is pending. */
   readonly hasPushEnded: boolean;
   /** Checks that the requester may still run the command. */
   isPermitted(): Promise<boolean>;
 }
 
-/** Says why an approval no longer holds, or returns undefined if it does. The caller compares the plans. */
+/** Returns why an approval is no longer valid, or undefined if it is valid. The caller must compare the plans. */
 export async function findInvalidReason(
   approval: JournalApproval,
   facts: ApprovalFacts,
@@ -37,7 +37,7 @@ export async function findInvalidReason(
   if (isFromGit(approval) && facts.cluster.onMerge !== "sync") return "on_merge_changed";
   if (kind === "merge" && facts.hasPushEnded) return "push_ended";
 
-  // The default branch and a reviewer also approve the pushes of those who have no permission, such as Renovate.
+  // These approvals don't depend on the requester, so they also cover authors without permission, such as Renovate.
   if (kind === "branch" || kind === "review") return undefined;
   return (await facts.isPermitted()) ? undefined : "permission_lost";
 }
@@ -55,19 +55,19 @@ export function describeInvalidReason(invalidReason: InvalidReason, { requester 
   return texts[invalidReason];
 }
 
-/** Returns when an approval expires, in Unix milliseconds. The default branch never does. */
+/** Returns when an approval expires, in Unix milliseconds. An approval by the default branch never expires. */
 export function expiryOf({ kind, at }: Pick<JournalApproval, "kind" | "at">): number {
   return kind === "branch" ? Number.POSITIVE_INFINITY : at + approvalDays * 86_400_000;
 }
 
-/** Checks whether the sync has started by itself, without a command or a review of its own. */
+/** Checks whether the sync started automatically, without its own command or review. */
 export const isFromGit = ({ kind }: JournalApproval): boolean => kind === "branch" || kind === "merge";
 
-/** Checks for an `abort` at that time or later. */
+/** Checks whether an `abort` happened at or after `at`. */
 export const isAborted = (at: number, abortedAt: number | undefined): boolean =>
   abortedAt !== undefined && abortedAt >= at;
 
-/** Describes the settings that say who has to approve. */
+/** Serializes the settings that decide who must approve, so that a later change can be detected. */
 export function rulesOf({ approvals, environment = "" }: ApprovalFacts["cluster"]): string {
   return `${approvals.change} ${approvals.destroy} ${environment}`;
 }

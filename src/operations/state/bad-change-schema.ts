@@ -1,4 +1,4 @@
-/** A bad change as it is stored in the cluster. */
+/** The stored form of a *bad change*: a change that failed on one node, and that other nodes still have. */
 import * as z from "zod/mini";
 import { storedObject } from "../../shared/stored-schema.ts";
 import { baselineSchema } from "./journal-schema.ts";
@@ -6,16 +6,16 @@ import { baselineSchema } from "./journal-schema.ts";
 /** A node that has the change. */
 export const affectedNodeSchema = storedObject({
   name: z.string(),
-  /** The node's `hashState` with the change. Undefined if it couldn't be read. */
+  /** The node's `hashState` with the change. Undefined if the node couldn't be read. */
   nodeStateHash: z.optional(z.string()),
-  /** Set if it has its previous config again, and keeps the change only until it reboots. */
+  /** Set if the previous config was restored, but the change stays in effect until the node reboots. */
   keptUntilReboot: baselineSchema.shape.keptUntilReboot,
 });
 
 export const badChangeSchema = storedObject({
-  /** The id of the operation that made it. */
+  /** The ID of the operation that made the change. */
   operation: z.string(),
-  /** The node on which it has failed. */
+  /** The node on which the change failed. */
   failedOn: z.string(),
   nodes: z.array(affectedNodeSchema),
 });

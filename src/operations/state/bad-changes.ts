@@ -1,4 +1,4 @@
-/** What the cluster remembers of a change that has failed on one node, and that other nodes still have. */
+/** Tracks *bad changes*: changes that failed on one node, and that other nodes still have. */
 
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
@@ -19,12 +19,12 @@ export function hashState({ config, version, schematicId }: LiveNode): string {
   return shortHash(sha256(`${sha256(config)} ${version} ${schematicId}`));
 }
 
-/** Names the nodes that had one of the changes when it was stored. */
+/** Lists the names of all nodes that are recorded as having a bad change. */
 export function listAffectedNodes(changes: readonly BadChange[]): readonly string[] {
   return changes.flatMap(({ nodes }) => nodes.map(({ name }) => name));
 }
 
-/** Forgets these nodes, and the changes that no other node has. */
+/** Removes the given nodes, and drops the changes that have no nodes left. */
 export function withoutNodes(changes: readonly BadChange[], names: readonly string[]): readonly BadChange[] {
   return changes
     .map((change) => ({ ...change, nodes: change.nodes.filter(({ name }) => !names.includes(name)) }))
@@ -32,9 +32,9 @@ export function withoutNodes(changes: readonly BadChange[], names: readonly stri
 }
 
 /**
- * Reports each node that still has its bad change. Only another config or another Talos shows that it is gone.
+ * Reports each node that still has its bad change, which is assumed until its config or Talos system changes.
  *
- * @param nodes the nodes to evaluate, by name. Undefined for one that couldn't be read.
+ * @param nodes the nodes to evaluate, by name. The value is undefined if the node couldn't be read.
  */
 export function describeBadChanges(
   changes: readonly BadChange[],
@@ -58,7 +58,7 @@ export function describeBadChanges(
   );
 }
 
-/** Says that a node keeps a bad change, and how to get it off. */
+/** Builds the message and the hint for a node that still has a bad change. */
 export function describeAffectedNode(name: string, failedOn: string | undefined): Problem {
   return {
     message: `${name} still has the change that failed on ${failedOn}`,

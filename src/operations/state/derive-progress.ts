@@ -17,7 +17,7 @@ import { type FinalState, stateOf } from "./operation-status.ts";
 
 export type DisplayedJournal = Pick<OperationRecord, "status" | "nodes" | "rounds" | "workedMs">;
 
-/** Each update of a large cluster would otherwise search these lists once for every node. */
+/** Caches lookups, because every progress update would otherwise search the lists once for every node. */
 const entriesByName = new WeakMap<readonly NodeRecord[], ReadonlyMap<string, NodeRecord>>();
 const namesInRound = new WeakMap<Round, ReadonlySet<string>>();
 

@@ -1,19 +1,19 @@
 /** Estimates how long an operation takes, from typical times. The estimate is only shown, and decides nothing. */
 import type { Role } from "../../talos/role.ts";
 
-/** What one node goes through. `kubernetes` is one version step. */
+/** The kind of work on one node. `kubernetes` is one version step. */
 export type TaskKind = "config" | "reboot" | "upgrade" | "kubernetes";
 
-/** A node that goes alone is a batch too. */
+/** The nodes that are expected to change together. A single node is a batch too. */
 export interface ExpectedBatch {
   readonly nodes: readonly string[];
   readonly role: Role;
   readonly work: TaskKind;
-  /** Its changed controller manager or scheduler has to become the leader. */
+  /** The batch includes leader elections to test a changed controller manager or scheduler. */
   readonly hasElections?: boolean;
 }
 
-/** It is part of the result JSON, so don't rename a field. */
+/** Part of the result JSON, so don't rename its fields. */
 export interface TimeEstimate {
   readonly minutes: number;
 }
@@ -21,7 +21,7 @@ export interface TimeEstimate {
 const typicalSeconds: Readonly<Record<TaskKind, number>> = { config: 45, reboot: 240, upgrade: 240, kubernetes: 60 };
 /** A control plane node restarts three static pods as well as its kubelet. */
 const controlPlaneRestarts = 4;
-/** Measured on three control plane nodes. The winner of each election is random, so the time varies. */
+/** The typical time for leader elections, measured with three control plane nodes. It varies, as winners are random. */
 const electionSeconds = 140;
 
 /** Estimates how long the batches take. */

@@ -18,9 +18,9 @@ const time = z.number().check(z.gte(0), z.lt(Date.UTC(10_000)));
 /** The nodes with the same planned change and the same outcome. */
 export const historyChangeSchema = z.object({
   nodes: z.array(text),
-  /** Usually as in the plan: `v1.13.8 → v1.13.9, reboots`. */
+  /** The change, usually as shown in the plan: `v1.13.8 → v1.13.9, reboots`. */
   summary: text,
-  /** The first few config fields that it changes, without their values. */
+  /** The first few changed config fields, without their values. */
   fields: z.optional(text),
   state: z.enum(nodeStates),
 });
@@ -38,11 +38,11 @@ export const historyEntrySchema = z.object({
   /** Unix milliseconds, as is `endedAt`. */
   startedAt: time,
   endedAt: z.optional(time),
-  /** How long this process and the earlier ones had worked on the operation at `endedAt`. */
+  /** The total working time of this run and all earlier runs, as of `endedAt`. */
   workedMs: z.optional(z.number()),
-  /** It stays `running` if the process dies. */
+  /** The state stays `running` if the process dies. */
   state: z.enum(operationStates),
-  /** As `Reason.isScheduled`. */
+  /** See `Reason.isScheduled`. */
   isScheduled: z.optional(z.boolean()),
   reason: z.optional(text),
   changes: z.array(historyChangeSchema),

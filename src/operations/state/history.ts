@@ -7,7 +7,7 @@ import type { OperationState } from "./operation.ts";
 export type HistoryEntry = Stored<typeof historyEntrySchema>;
 export type HistoryChange = Stored<typeof historyChangeSchema>;
 
-/** An entry as people see it. One that never ended is `interrupted` if the journal shows that, and otherwise `unknown`. */
+/** An entry for display. An entry that never ended is `interrupted` if the journal confirms it, or else `unknown`. */
 export type PastOperation = Omit<HistoryEntry, "state"> & {
   readonly state: OperationState | "interrupted" | "unknown";
 };

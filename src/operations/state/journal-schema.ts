@@ -1,4 +1,4 @@
-/** The journal as it is stored in the cluster. It has all that `continue` needs. */
+/** The stored form of the *journal*: an operation's progress, with everything that `continue` needs to resume it. */
 import * as z from "zod/mini";
 import { evictedAppSchema } from "../../health/apps/evicted-app-schema.ts";
 import { effectBaselineSchema } from "../../health/effects/effect-baseline-schema.ts";
@@ -11,11 +11,11 @@ import type { WorkName, WriteStep } from "./operation.ts";
 const latestTime = 8.64e15;
 const texts = z.array(z.string());
 
-/** A node before its change. */
+/** A node's state before its change, used to detect regressions and to revert. */
 export const baselineSchema = storedObject({
-  /** SHA-256 of the config to go back to. Undefined if the change can't be reverted. */
+  /** The SHA-256 of the config to restore. Undefined if the change can't be reverted. */
   config: z.optional(z.string()),
-  /** The previous image, if the config changes in nothing else. With it, any run can build the config to go back to. */
+  /** The previous image, if only the image changes. Any run can rebuild the previous config from it. */
   image: z.optional(storedObject({ field: growingName<ImageField>(), reference: z.string() })),
   /** The Talos version, schematic and boot entry, from `bootedSystem`. */
   system: z.string(),
@@ -23,32 +23,35 @@ export const baselineSchema = storedObject({
   memberId: z.optional(z.string()),
   /** The extensions that a custom image has to keep. */
   extensions: z.optional(texts),
-  /** What was wrong already, such as `service/etcd`. */
+  /** The problems that the node already had, such as `service/etcd`. */
   symptoms: texts,
-  /** The checks had let the change start. Only then can it be to blame for them. */
+  /** The user's checks passed before the change. Only then can the change be blamed for a failing check. */
   passedChecks: z.boolean(),
-  /** Its own API server has answered this runner, and has to do so again. */
+  /** The runner could reach the node's own API server, which must also be reachable after the change. */
   servedApi: z.optional(z.boolean()),
-  /** The endpoints at which the node has accepted a new connection, and has to do so again. */
+  /** The endpoints at which the node accepted new connections, which must also work after the change. */
   endpoints: z.optional(texts),
-  /** Undefined if the command allows the change to have no effect. */
+  /** The baseline for checking that the config takes effect. Undefined with `--allow no-effect`. */
   effects: z.optional(effectBaselineSchema),
-  /** The keys of the probes that it has passed, and when, in Unix milliseconds. */
+  /** The keys of the probes that the node passed, and when the probes ran, in Unix milliseconds. */
   probeTargets: z.optional(
     storedObject({
       keys: texts,
       at: z.number(),
-      /** An earlier operation has rebooted the node since. */
+      /** An earlier operation has rebooted the node since the probes ran. */
       hasRebooted: z.optional(z.boolean()),
-      /** The node had lost one of them to an earlier change already. */
+      /** An earlier change had already broken one of the probes. */
       hasOlderRegression: z.optional(z.boolean()),
       /** Some probes are missing, because the test pod had no room. */
       lacksRoom: z.optional(z.boolean()),
     }),
   ),
-  /** Why a part of the change stays in effect during this boot, even if the node gets back the config with this SHA-256. */
+  /**
+   * Set if part of the change stays in effect until a reboot, even after a revert. See pending-reboot.ts.
+   * `config` is the SHA-256 of the previous config, and `boot` is the `shortBootId` at the time of the change.
+   */
   keptUntilReboot: z.optional(storedObject({ reason: z.string(), config: z.string(), boot: z.optional(z.string()) })),
-  /** These components of the node have to lead before it is verified. */
+  /** The components that must become leader on this node before the node is verified. */
   mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
 });
 
@@ -61,13 +64,13 @@ export const openChangeSchema = storedObject({
   changeKind: z.optional(z.string()),
   /** Undefined if the change has no effect to verify, as with a staged config. */
   before: z.optional(baselineSchema),
-  /** When Talos ends an unconfirmed try, Unix milliseconds. */
+  /** When Talos rolls back an unconfirmed config in try mode, in Unix milliseconds. */
   revertsAt: z.optional(z.number()),
 });
 
 const work = growingName<WorkName>();
 
-/** How far a node has come with one work. Only `transition` in node-lifecycle.ts sets it, and has the meaning of each kind. */
+/** A node's phase in its current work. Only `transition` sets it. node-lifecycle.ts explains each kind. */
 export const phaseSchema = z.discriminatedUnion("kind", [
   storedObject({ work, kind: z.enum(["pending", "handed-over", "done", "unchanged", "reverted"]) }),
   storedObject({ work, kind: z.enum(["changing", "failed"]), ...openChangeSchema.shape }),
@@ -75,7 +78,7 @@ export const phaseSchema = z.discriminatedUnion("kind", [
   storedObject({
     work,
     kind: z.literal("reverting"),
-    /** The change has harmed this node, may have done so, or has harmed another node. */
+    /** The change broke this node (`harm`), may have broken it (`inconclusive`), or broke another node. */
     cause: z.enum(["harm", "inconclusive", "other-node"]),
     failure: z.string(),
     ...openChangeSchema.shape,
@@ -89,9 +92,10 @@ const disruptionSchema = storedObject({
 });
 
 /**
- * What the current work has sent to a node. Each step is stored before it starts, so it may never have arrived.
+ * The writes of a node's current work. Each step is stored before it starts, so it may never have reached the node.
  *
- * For example, `disruption` says that a reboot was due. Only a boot time other than `start.bootTime` shows that it has happened.
+ * For example, `disruption` only says that a reboot was about to be requested. The proof of the reboot is a boot time
+ * other than `start.bootTime`.
  */
 export const attemptSchema = storedObject({
   /** The latest step. It is no measure of progress, because a resumed run repeats the early steps. */
@@ -110,16 +114,16 @@ export const attemptSchema = storedObject({
   disruption: z.optional(disruptionSchema),
 });
 
-/** A verified change that is still safe to take off, if the node fails later or the change harms another node. */
+/** A verified change that is still safe to revert, if this node or another node fails later. */
 export const revertibleSchema = storedObject({
-  /** Every node has one, so it has a `shortHash` of the config, and no results of probes. */
+  /** A reduced baseline, with a `shortHash` of the config and no probe results, because every node stores one. */
   before: baselineSchema,
   /** The `bootedSystem` after the change. */
   system: z.string(),
   hasRebooted: z.boolean(),
 });
 
-/** A node's entry. `phase` and `attempt` are about its current work, and the other fields outlast that work. */
+/** A node's journal entry. `phase` and `attempt` describe the current work, and the other fields span all rounds. */
 export const nodeSchema = storedObject({
   name: z.string(),
   phase: phaseSchema,
@@ -131,32 +135,32 @@ export const nodeSchema = storedObject({
   changedEarlier: z.boolean(),
   /** The `shortHash` of the latest configs that the operation has sent, oldest first. */
   sentConfigs: texts,
-  /** Hashes of the config fields that its latest change has set. */
+  /** Hashes of the config fields that the node's latest change set. */
   changedFields: texts,
-  /** The node has stayed healthy after a change. It has to stay so until the operation ends. */
+  /** Set once the node has passed verification. The node must then stay healthy until the operation ends. */
   verified: z.optional(
     storedObject({
-      /** Its `shortBootId` at that time. Undefined if another boot would be no surprise. */
+      /** The node's `shortBootId` at verification. Undefined if a reboot wouldn't be unexpected. */
       boot: z.optional(z.string()),
-      /** It has rebooted by itself since it was first verified. */
+      /** The node has rebooted unexpectedly since it was first verified. */
       hasRestarted: z.boolean(),
-      /** The keys of the probes that its test pod has passed. */
+      /** The keys of the probes that the node's test pod passed. */
       passedPodProbes: texts,
     }),
   ),
   revertible: z.optional(revertibleSchema),
-  /** How the node was before a failed change. It is verified against this when that change has come off all nodes. */
+  /** The baseline from before a failed change. The node is verified against it once all nodes are reverted. */
   deferredBaseline: z.optional(baselineSchema),
 });
 
-/** `isRevert`: the round only gives its nodes back the values from before a failed operation. */
+/** `isRevert` means that the round only restores the values from before a failed operation. */
 const roundFields = { nodes: texts, isRevert: z.optional(z.boolean()) };
 
 /** One rollout of a sync, such as the upgrade to one Talos version. */
 export const roundSchema = z.discriminatedUnion("kind", [
   // `config` only applies the config. `nodes` installs the desired Talos, with the config unless that has its own round.
   storedObject({ kind: z.enum(["config", "nodes"]), ...roundFields }),
-  // `talos` installs a version on the way, such as 1.12 between 1.11 and 1.13.
+  // `talos` installs an intermediate version, such as 1.12 between 1.11 and 1.13.
   storedObject({
     kind: z.enum(["kubernetes", "talos"]),
     ...roundFields,
@@ -164,18 +168,18 @@ export const roundSchema = z.discriminatedUnion("kind", [
   }),
 ]);
 
-/** Who stands behind an operation from GitHub. The runs that resume it have no approval of their own. */
+/** The approval of an operation that was started from GitHub. Runs that resume the operation reuse this approval. */
 export const approvalSchema = storedObject({
-  /** What gave it: the default branch, a reviewed merge, a review of the sync's own run, or a command. */
+  /** The source of the approval: the default branch, a reviewed merge, a review of the sync's run, or a command. */
   kind: z.enum(["branch", "merge", "review", "command"]),
-  /** When it was given, in Unix milliseconds. `findInvalidReason` says when it ends. */
+  /** When the approval was given, in Unix milliseconds. `findInvalidReason` decides whether it is still valid. */
   at: z.number(),
   pullRequest: z.optional(z.int()),
-  /** The id of the push or merge that it syncs. A command has none. */
+  /** The ID of the push or merge that is synced. Undefined for a command. */
   push: z.optional(z.int()),
   requester: storedObject({ login: z.string(), id: z.int() }),
   approvedBy: texts,
-  /** The cluster's settings for approvals at that time. */
+  /** The cluster's approval settings when the approval was given, from `rulesOf`. */
   approvalSettings: z.string(),
   /**
    * Set if the sync workflow may resume the operation: a keyed hash of the nodes with their configs, secrets and
@@ -219,7 +223,7 @@ export const carryoverSchema = storedObject({
 export const journalSchema = storedObject({
   version: z.literal(formatVersions.journal),
   id: z.string(),
-  /** In canonical form. `continue` parses it again. */
+  /** The command in canonical form. `continue` parses it again. */
   command: z.string(),
   cluster: z.string(),
   /** The commit of the desired config. */
@@ -233,19 +237,22 @@ export const journalSchema = storedObject({
   digest: z.string(),
   /** The parts of the first plan's digest, see `digestPlan` and `shortHash`. */
   digestParts: z.record(z.string(), z.string()),
-  /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
+  /** etcd's Raft index at the start. A lower index later means that the journal was restored from a snapshot. */
   raftIndexAtStart: z.optional(z.number()),
   /** In execution order. */
   nodes: z.array(nodeSchema),
-  /** What is left of a sync. The phases in `nodes` belong to the first round. */
+  /** The remaining rounds of a sync. The phases in `nodes` belong to the first of these rounds. */
   rounds: z.optional(z.array(roundSchema)),
-  /** How many nodes have been verified, by a hash of their kind of change. More workers go at once as it grows. */
+  /** The number of verified nodes, by `kindOfChange`. Batches of workers grow with this number. */
   verifiedCountByKind: z.record(z.string(), z.int()),
-  /** The `ChangedValues` of this operation and the failed ones before it, and when the first began, in Unix milliseconds. */
+  /**
+   * The `ChangedValues` of this operation and of the failed operations that it took over.
+   * `since` is when the first of those operations began, in Unix milliseconds.
+   */
   changedValues: storedObject({ hashes: texts, since: z.number() }),
   /** The nodes on which this operation restores the values from before a failed operation. */
   nodesToRevert: texts,
-  /** The nodes on which this operation replaces an unverified change. That may be the fix, so nothing has to recover first. */
+  /** The nodes whose unverified change this operation replaces. That may be the fix, so they don't wait for checks. */
   replacedNodes: texts,
   carryover: carryoverSchema,
   /** The boot time of the first verified node that rebooted unexpectedly, in Unix seconds. */

@@ -1,8 +1,8 @@
 /**
- * An operation that loses its runner twice at the same step has failed.
+ * Detects an operation whose run was interrupted twice at the same step, which counts as a failure.
  *
- * For example, a network config cuts off a runner in the cluster, and Talos restores the old config after five minutes.
- * Without this rule, each scheduled run would take the network down again.
+ * For example, a network config cuts off a runner in the cluster, and try mode restores the old config after five
+ * minutes. Without this rule, each scheduled run would take the network down again.
  */
 
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -10,19 +10,20 @@ import { isFinished, type OperationRecord, openChangeOf } from "./operation-reco
 
 const maxLostRuns = 20;
 
-/** Lists where an operation has lost its runner, up to and including this journal, which no process is writing. */
+/** Returns `interruptedSteps`, plus the latest step if that run died. No process may be running the operation. */
 export function listLostRuns(record: OperationRecord): readonly string[] {
   if (!isLostAtStep(record)) return record.interruptedSteps;
   return [...record.interruptedSteps, positionOf(record)].slice(-maxLostRuns);
 }
 
-/** Checks whether a journal that no process is writing has stopped at the step of an earlier loss. */
+/** Checks whether the latest run died at the same step as an earlier run. No process may be running the operation. */
 export function isLostAgain(record: OperationRecord): boolean {
   return isLostAtStep(record) && record.interruptedSteps.includes(positionOf(record));
 }
 
 const isLostAtStep = ({ status }: OperationRecord) => status.kind === "running";
 
+/** Hashes the operation's progress, so that two interruptions at the same step have the same hash. */
 function positionOf({ rounds, nodes }: OperationRecord): string {
   const begun = nodes.filter((node) => node.attempt);
   const steps = begun.map((node) => [

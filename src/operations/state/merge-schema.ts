@@ -1,10 +1,10 @@
-/** What a cluster that follows the default branch remembers, besides the journal. Times are Unix milliseconds. */
+/** The state that automatic sync stores in the cluster, besides the journal. Times are Unix milliseconds. */
 import * as z from "zod/mini";
 import { type Stored, storedObject } from "../../shared/stored-schema.ts";
 
-/** Ids and values are the keyed hashes of a `ComparedField`. */
+/** The record of one field on one node. IDs and values are the keyed hashes of a `ComparedField`. */
 const fieldSchema = storedObject({
-  /** What the default branch said when we last compared. */
+  /** The default branch's value at the last comparison. */
   gitValue: z.string(),
   /**
    * The values known to be ours: last applied, or found equal to Git. A value that is being sent comes last.
@@ -15,28 +15,28 @@ const fieldSchema = storedObject({
   isDue: z.optional(z.boolean()),
 });
 
-/** By the node's address and the field's id. */
+/** Hashed values, by node address and then by field ID. */
 const valuesSchema = z.record(z.string(), z.record(z.string(), z.string()));
 
-/** What a command on an open pull request has sent. The requester is a login. */
+/** The values that a command on an open pull request applied. `requester` is a GitHub login. */
 const trialSchema = storedObject({ pullRequest: z.int(), requester: z.string(), values: valuesSchema });
 
 /** A change that has failed. */
 const failureSchema = storedObject({
   part: z.enum(["talos", "kubernetes", "config"]),
   values: valuesSchema,
-  /** The default branch has wanted it. One that was tried on a pull request may be merged later. */
+  /** The change has been on the default branch. Otherwise, it is from a pull request that may be merged later. */
   wasInGit: z.optional(z.boolean()),
 });
 
 export const lastAppliedSchema = storedObject({
   hashKeyId: z.string(),
-  /** By address, because a renamed file renames its node. Then by the field's id. */
+  /** The records by node address and then by field ID. Names aren't stable, because renaming a file renames its node. */
   nodes: z.record(z.string(), z.record(z.string(), fieldSchema)),
   failures: z.array(failureSchema),
-  /** The only part that a cluster without `onMerge: sync` keeps too. */
+  /** The trials are the only part that is also maintained without `onMerge: sync`. */
   trials: z.array(trialSchema),
-  /** The latest failure outside an operation that `failures` includes. */
+  /** The time of the latest failure outside an operation that was added to `failures`. */
   failedAt: z.optional(z.number()),
   /** See `suspendedSince`. */
   cancelledAt: z.optional(z.number()),
@@ -47,20 +47,20 @@ export const lastAppliedSchema = storedObject({
 
 const pullSchema = storedObject({
   number: z.int(),
-  /** Its last commit before the merge. */
+  /** The pull request's last commit before the merge. */
   headSha: z.string(),
   headRef: z.string(),
-  /** The person has only turned on auto-merge, and may never have seen the last commit. */
+  /** The user only enabled auto-merge, and may never have seen the last commit. */
   isAutoMerge: z.optional(z.boolean()),
 });
 
-/** One move of the default branch. A merge is a push with a pull request. */
+/** An update of the default branch. A merge is a push with a pull request. */
 const pushSchema = storedObject({
-  /** GitHub's id. A force push can bring the same commit a second time. */
+  /** GitHub's ID of the push. The commit isn't unique, because a force push can restore an earlier commit. */
   id: z.int(),
-  /** The head of the branch after it. */
+  /** The head of the branch after the push. */
   sha: z.string(),
-  /** Undefined if it has created the branch. */
+  /** The head of the branch before the push. Undefined if the push created the branch. */
   before: z.optional(z.string()),
   by: storedObject({ login: z.string(), id: z.int() }),
   at: z.number(),
@@ -76,7 +76,7 @@ export const handledSchema = storedObject({
     // The other nodes are synced. These workers were off, and are synced when they return.
     storedObject({ kind: z.literal("waiting-for-workers"), workers: z.array(z.string()) }),
   ]),
-  /** The time of the latest push that had to ask, has failed, or was aborted or superseded. */
+  /** The time of the latest push whose sync required confirmation, failed, or was aborted or superseded. */
   refusedAt: z.optional(z.number()),
   /** The time of the latest push that had to wait because of an abort. */
   suspendedAt: z.optional(z.number()),
@@ -98,12 +98,12 @@ export type MergedPull = Stored<typeof pullSchema>;
 export type Push = Stored<typeof pushSchema>;
 export type Soak = Stored<typeof soakSchema>;
 
-/** A part is undefined if it is missing, or isn't authentic. */
+/** The stored state of automatic sync. A part is undefined if it is missing, or isn't authentic. */
 export interface MergeState {
   readonly applied?: LastApplied;
   readonly handled?: Stored<typeof handledSchema>;
   readonly soak?: Soak;
 }
 
-/** Each part is replaced on its own. `null` removes the soak. */
+/** An update that replaces only the given parts. `null` removes the soak. */
 export type MergeStateChange = Omit<MergeState, "soak"> & { readonly soak?: Soak | null };

@@ -1,4 +1,4 @@
-/** What each step leaves on a node. The rules ask about these effects, and never about the steps themselves. */
+/** Tracks the effects of each step on a node. The rules only look at these effects, and never at step names. */
 
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
@@ -9,10 +9,10 @@ interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled"
 }
 
 /**
- * A new step needs a row here. Use `{}` if it leaves nothing that a resumed run has to wait for, verify or undo.
+ * The effects of each step. Use `{}` for a step that leaves nothing for a resumed run to wait for, verify or undo.
  *
- * A resumed run starts the node's task from its beginning, unless the task's `status` finds the work done. So a step has
- * to be safe to repeat, or has to look at the node first, as `installOnce` does.
+ * A resumed run restarts the node's task, unless the task's `status` finds the work done. So a step must be safe to
+ * repeat, or must check the node first, as `installOnce` does.
  */
 const stepEffects: Readonly<Record<WriteStep, StepEffect>> = {
   pull: {},
@@ -45,7 +45,7 @@ const stepEffects: Readonly<Record<WriteStep, StepEffect>> = {
 
 const untouched = { hasChanged: false, hasInstalled: false, cordon: "none", config: "none", etcd: "kept" } as const;
 
-/** Adds a step that is about to start, at this time in Unix milliseconds. */
+/** Adds the effects of a step that is about to start. `at` is in Unix milliseconds. */
 export function withStep(attempt: Partial<Attempt> | undefined, step: WriteStep, at: number): Attempt {
   const { disruptsBy, ...effect } = stepEffects[step];
   const disruption = disruptsBy ? { by: disruptsBy, at } : attempt?.disruption;
@@ -60,12 +60,12 @@ export function mayHaveRebooted(entry: Attempted): boolean {
   return by === "reboot" || by === "rollback" || by === "upgrade";
 }
 
-/** Checks whether the current work may have given the node a config. */
+/** Checks whether the current work may have applied a config to the node. */
 export function hasSentConfig(entry: Attempted): boolean {
   return entry?.attempt !== undefined && entry.attempt.config !== "none";
 }
 
-/** Checks whether the current work may have given the node a new config or a new boot. */
+/** Checks whether the current work may have applied a config or rebooted the node. */
 export function hasActivated(entry: Attempted): boolean {
   return mayHaveRebooted(entry) || hasSentConfig(entry);
 }
@@ -90,12 +90,12 @@ export function wasTouched(entry: NodeRecord | undefined): boolean {
   return entry?.attempt !== undefined || entry?.changedEarlier === true;
 }
 
-/** Checks whether the node was about to be cordoned, and its work hasn't ended. */
+/** Checks whether the node's unfinished work has recorded a cordon, even if the cordon was removed since. */
 export function wasCordoned(record: NodeRecord): boolean {
   return !isFinished(record) && hasCordoned(record);
 }
 
-/** Checks whether a cordon may still be there. It is for the times when Kubernetes can't be asked. */
+/** Checks by the journal whether the node may still be cordoned. Use this when Kubernetes is unreachable. */
 export function mayBeCordoned(record: NodeRecord): boolean {
   return wasCordoned(record) && record.attempt?.cordon !== "removed";
 }

@@ -1,15 +1,16 @@
 /**
  * The state machine of one node. `transition` makes every change to a node's entry in the journal.
  *
- * A good change goes `pending` → `changing` → `stable` → `done`. docs/internals/operations.md has the diagram.
+ * A phase belongs to a *work*: a command, a round of a sync, or a part of a Kubernetes upgrade.
+ * A successful change goes `pending` → `changing` → `stable` → `done`. docs/internals/operations.md has the diagram.
  * - `pending`: the work hasn't begun.
  * - `handed-over`: the runner is on this node, so another run does the work.
- * - `changing`: the work has begun, and the node isn't verified. A lost runner leaves the node in this phase.
- * - `stable`: the node is verified, but the user's checks have yet to pass with its change.
- * - `done`, `unchanged`: the work is over, with or without a write.
- * - `failed`: the operation has stopped at this node. `continue` goes on as from `changing`.
- * - `reverting`: the change is being reverted. If it has harmed this node, the phase stays, so a resumed run stops too.
- * - `reverted`: the change is off again, because it has harmed another node.
+ * - `changing`: the work has begun, and the node isn't verified. An interrupted run leaves the node in this phase.
+ * - `stable`: the node is verified, but the user's checks haven't passed since the change.
+ * - `done`, `unchanged`: the work is finished, with or without a write.
+ * - `failed`: the operation stopped at this node. `continue` treats this phase like `changing`.
+ * - `reverting`: the change is being reverted. If it broke this node, the phase stays, so a resumed run stops too.
+ * - `reverted`: the change was reverted because it broke another node.
  */
 
 import { isComponent, mayHaveRebooted, wasTouched, withStep } from "./node-attempt.ts";
@@ -27,9 +28,9 @@ import {
 } from "./operation-record.ts";
 
 export type NodeEvent =
-  // The current work is over on all nodes, and this work is next.
+  // All nodes have finished the current work, and `work` is next.
   | { readonly kind: "advance"; readonly work: WorkName }
-  // A rollout of this work starts or resumes. What was finished for another work doesn't count for it.
+  // A rollout of `work` starts or resumes. A node that has finished a different work becomes pending again.
   | { readonly kind: "assign"; readonly work: WorkName }
   // A new operation takes over a change that an earlier one hasn't verified.
   | { readonly kind: "inherit"; readonly before: Baseline; readonly deferredBaseline?: Baseline }
@@ -42,19 +43,19 @@ export type NodeEvent =
     }
   | { readonly kind: "hand-over" }
   | Begin
-  // The maintenance window has closed before the node was disturbed. `earlier` is its entry before `begin`.
+  // The maintenance window closed before the node was disrupted. `earlier` is the node's entry before `begin`.
   | { readonly kind: "postpone"; readonly earlier: NodeRecord }
   | { readonly kind: "extend-baseline"; readonly before: Baseline }
   | Write
-  // That step has ended without an error.
+  // The step succeeded.
   | { readonly kind: "written"; readonly step: WriteStep }
-  // An external service was unavailable, so that step hasn't taken the node down.
+  // The step didn't take the node down, because an external service was unavailable.
   | { readonly kind: "outage"; readonly step: WriteStep }
   | Complete
   // The node was found healthy, without running its task.
   | { readonly kind: "watched"; readonly boot: string | undefined; readonly hasTask: boolean }
   | { readonly kind: "checks-passed" }
-  // A failed change has come off all nodes, so the node's deferred verification is due.
+  // A failed change has been reverted on all nodes, so the node's deferred verification is due.
   | { readonly kind: "reopen" }
   | { readonly kind: "fail" }
   // The run was cancelled, or had an internal error, while it was working on the node.
@@ -62,9 +63,9 @@ export type NodeEvent =
   // The node's change has failed on another node, and this operation can't revert it here.
   | { readonly kind: "fail-elsewhere" }
   | Revert
-  // The verified change can't come off after all.
+  // The verified change can't be reverted after all.
   | { readonly kind: "keep" }
-  // The change is off the node, and nothing shows that it has harmed this node.
+  // The change was reverted, and there is no evidence that it broke this node.
   | { readonly kind: "restored" };
 
 /** The node's task starts. Without `before`, it finishes what an earlier run has begun, or has nothing to verify. */
@@ -85,7 +86,7 @@ export interface Write {
   readonly first?: Pick<Attempt, "start" | "image" | "cordon">;
   /** The `shortHash` of the config that the step sends. */
   readonly sends?: string;
-  /** If it sends that config in try mode: when Talos restores the previous one, in Unix milliseconds. */
+  /** For a config in try mode: when Talos restores the previous config, in Unix milliseconds. */
   readonly revertsAt?: number;
 }
 
@@ -100,7 +101,7 @@ export interface Complete {
 
 export type RevertCause = Extract<NodePhase, { kind: "reverting" }>["cause"];
 
-/** The node starts to go back to `before`. */
+/** A revert to the baseline `before` starts. */
 interface Revert {
   readonly kind: "revert";
   readonly cause: RevertCause;
@@ -110,7 +111,7 @@ interface Revert {
 
 const unfinished = ["pending", "handed-over", "changing", "failed", "reverted"] as const;
 
-/** The phases in which an event counts. In any other phase, the event changes nothing. */
+/** The phases in which each event applies. In any other phase, the event is ignored. */
 const countsIn: Readonly<Record<NodeEvent["kind"], readonly NodePhase["kind"][] | "any">> = {
   advance: "any",
   assign: "any",
@@ -185,7 +186,7 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
     case "write":
       return write(entry, event);
     case "written":
-      // Only the answer to `confirm` shows that Talos no longer restores the previous config.
+      // Only a successful `confirm` proves that the try mode timer was canceled.
       if (event.step !== "confirm") return entry;
       return { ...entry, phase: { ...open, work, kind: "changing", revertsAt: undefined } };
     case "outage":
@@ -218,7 +219,7 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
 }
 
 function advance(entry: NodeRecord, work: WorkName): NodeRecord {
-  // A component builds on all earlier changes, so taking one of them off could break the version skew policy.
+  // A component upgrade builds on all earlier changes, so reverting those could violate the version skew policy.
   const revertible = isComponent(work) ? undefined : entry.revertible;
   return {
     ...entry,
@@ -230,10 +231,10 @@ function advance(entry: NodeRecord, work: WorkName): NodeRecord {
 }
 
 /**
- * Switches the entry to another work, for which earlier work doesn't count.
+ * Switches the entry to another work, and resets a finished node to `pending`.
  *
- * For example, a sync inherits an unverified m02, and finds it healthy. m02 is then `done`, but still needs its API server.
- * If m02 isn't verified yet, it keeps its baseline, and the new work verifies it.
+ * For example, a sync inherits an unverified m02, and finds it healthy. m02 is then `done`, but still needs its API
+ * server upgraded. If m02 isn't verified yet, it keeps its baseline, and the new work verifies it.
  */
 function assign(entry: NodeRecord, work: WorkName): NodeRecord {
   if (entry.phase.work === work) return entry;
@@ -241,15 +242,16 @@ function assign(entry: NodeRecord, work: WorkName): NodeRecord {
 }
 
 /**
- * A node that needed no change is looked at again.
+ * Prepares an entry for a resumed run. An `unchanged` node becomes `pending`, so that it is checked again.
  *
- * After a failure or an abort, a person has taken over. For example, Alice reboots m01 while she looks for the cause, and then runs
- * `continue`. Her reboot must not count as a crash, and what she breaks must not roll m01 back.
+ * After a failure or an abort, the boot ID and `revertible` are cleared, because a user may have intervened. For
+ * example, Alice reboots m01 while she investigates, and then runs `continue`. Her reboot must not count as a crash,
+ * and a problem that she caused must not trigger a revert of m01.
  */
 function resume(entry: NodeRecord, afterStop: boolean, boot: string | undefined): NodeRecord {
   const { kind, work } = entry.phase;
   const resumed: NodeRecord = kind === "unchanged" ? { ...entry, phase: { work, kind: "pending" } } : entry;
-  // No run has seen that reboot, so it may be a person's too.
+  // A reboot between two runs may have been manual, so the node is no longer reverted automatically.
   if (!afterStop) return isUnplannedBoot(entry, boot) ? { ...resumed, revertible: undefined } : resumed;
 
   const verified = entry.verified && { ...entry.verified, boot: undefined, hasRestarted: false };
@@ -276,7 +278,7 @@ function write(entry: NodeRecord, { step, at, first, sends, revertsAt }: Write):
   };
 }
 
-/** Removes the reboot that a step has announced. Otherwise, any later reboot would look like a rollback of an upgrade. */
+/** Removes the recorded reboot of a step that had no effect. Otherwise, a later reboot would look like a rollback. */
 function withoutDisruption(entry: NodeRecord, step: WriteStep): NodeRecord {
   const { attempt } = entry;
   return attempt?.disruption?.by === step ? { ...entry, attempt: { ...attempt, disruption: undefined } } : entry;
@@ -299,7 +301,7 @@ function complete(entry: NodeRecord, { hasWorked, verified, revertible }: Comple
   };
 }
 
-/** A healthy node may still lack its change, so a node with a task is pending again. */
+/** Marks the node as verified. An open change with a task returns to `pending`, because it may not be applied yet. */
 function watched(entry: NodeRecord, boot: string | undefined, hasTask: boolean): NodeRecord {
   const { work } = entry.phase;
   const { hasRestarted = false, passedPodProbes = [] } = entry.verified ?? {};
@@ -323,13 +325,16 @@ function fail(entry: NodeRecord): NodeRecord {
 
 function revert(entry: NodeRecord, { cause, failure, before }: Revert): NodeRecord {
   const phase = { ...openChangeOf(entry), work: entry.phase.work, kind: "reverting", cause, failure, before } as const;
-  // The change may be from an earlier work, and its revert may reboot the node only if the change has done so.
+  // Record the reboot of a change from an earlier round, because a revert may only reboot if the change did.
   const hasEarlierReboot = entry.revertible?.hasRebooted && !mayHaveRebooted(entry);
   const attempt = hasEarlierReboot ? withStep(entry.attempt, "reboot", 0) : entry.attempt;
   return { ...entry, phase, attempt, revertible: undefined };
 }
 
-/** After an inconclusive attempt, the change is tried again. But the node first has to pass with an earlier change that it has. */
+/**
+ * Ends a revert. After an inconclusive attempt, the node becomes `pending`, so that the change is retried.
+ * The node stays `changing` if it must first pass verification for an earlier change.
+ */
 function restored(entry: NodeRecord): NodeRecord {
   const { work } = entry.phase;
   if (isUndoing(entry)) return { ...entry, phase: { work, kind: "reverted" }, verified: undefined };

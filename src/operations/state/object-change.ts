@@ -3,7 +3,7 @@ import { sha256 } from "../../diff/digest-plan.ts";
 import type { PlanDigest } from "../../diff/plan.ts";
 import type { ObjectName } from "../../health/probes.ts";
 
-/** Part of the result JSON. It has no value of the object. */
+/** A planned action on a Kubernetes object. It is part of the result JSON, and contains none of the object's values. */
 export interface ObjectChange extends Omit<ObjectName, "version"> {
   /** `may-change`: its content isn't known yet. `overwrite`: another manager owns it. `keep`: it isn't written. */
   readonly action: "create" | "change" | "may-change" | "overwrite" | "delete" | "keep";
@@ -22,7 +22,11 @@ export function objectTitle({ kind, namespace, name }: ObjectName): string {
 
 type Write = Omit<ObjectChange, "detail">;
 
-/** Identifies a write in a digest. Creating and changing are the same, because Talos creates missing objects too. */
+/**
+ * Returns the ID of a write in a digest. Creating and changing share an ID, because Talos may create a new object
+ * first.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
+ */
 function writeId({ action, group, kind, namespace, name }: Write): string {
   const risk = action === "overwrite" || action === "delete" ? action : "write";
   return sha256(JSON.stringify([risk, group, kind, namespace, name])).slice(0, 16);
@@ -34,7 +38,7 @@ export const writeIds = (objects: readonly Write[] = []): readonly string[] => o
 /** Names the digest part that approves a write. */
 export const partName = (write: Write): string => `manifest/${writeId(write)}`;
 
-/** Checks that the plan with these digest parts has listed the write. */
+/** Checks that the approved digest parts include the write. An approved overwrite also covers a normal write. */
 export function isApproved(write: Write, parts: PlanDigest["parts"]): boolean {
   if (partName(write) in parts) return true;
   return write.action !== "delete" && partName({ ...write, action: "overwrite" }) in parts;

@@ -1,4 +1,4 @@
-/** The journal's types, and the questions that it answers. `journal-schema.ts` describes its fields. */
+/** The journal's types and query functions. `journal-schema.ts` describes the fields. */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Stored } from "../../shared/stored-schema.ts";
@@ -34,53 +34,53 @@ export const emptyCarryover: Carryover = {
   afterJobsDue: false,
 };
 
-/** A node has one of these: the config that is being sent, one that is staged, or the one before them. */
+/** How many `sentConfigs` to keep. A node can have the config being sent, a staged config, or the one before those. */
 export const keptConfigs = 3;
 
 /**
- * Cuts a hash to 96 bits. A journal has several for each node, and they don't compress.
+ * Truncates a hash to 96 bits, because a journal has several hashes for each node, and they don't compress.
  *
- * They only show that something has changed since the start. An approval is bound to the whole digest.
+ * Short hashes only detect changes since the operation started. An approval is bound to the full digest.
  */
 export const shortHash = (hash: string): string => hash.slice(0, 24);
 
-/** Tells one boot of a node from the next. Unlike the boot time, it doesn't move when the clock is set. */
+/** Returns a short ID for the node's current boot. Unlike the boot time, the ID isn't affected by clock changes. */
 export const shortBootId = ({ bootId }: { readonly bootId?: string }): string | undefined => bootId?.slice(-8);
 
-/** Cuts each part of a digest, for the journal. */
+/** Applies `shortHash` to each part of a digest. */
 export function shortParts(parts: OperationRecord["digestParts"]): OperationRecord["digestParts"] {
   return Object.fromEntries(Object.entries(parts).map(([name, hash]) => [name, shortHash(hash)]));
 }
 
-/** Compares two hashes, of which either may be cut. */
+/** Compares two hashes, either of which may be truncated. */
 export function isSameHash(one: string | undefined, other: string | undefined): boolean {
   return (one && shortHash(one)) === (other && shortHash(other));
 }
 
-/** Checks whether a change is coming off the node only because it has harmed another node. */
+/** Checks whether the node is being reverted only because its change broke another node. */
 export function isUndoing(record: NodeRecord | undefined): boolean {
   return record?.phase.kind === "reverting" && record.phase.cause === "other-node";
 }
 
-/** Checks whether a verified node is known to have another boot than the one that it was verified with. */
+/** Checks whether a node has rebooted since its verification. False if either boot ID is unknown. */
 export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): boolean {
   const expected = openChangeOf(record) ? undefined : record.verified?.boot;
   return boot !== undefined && expected !== undefined && boot !== expected;
 }
 
-/** Returns what the journal has of a node's change, unless that is verified or hasn't begun. */
+/** Returns the node's *open change*: a change that has begun but isn't verified. Undefined if there is none. */
 export function openChangeOf(record: NodeRecord | undefined): OpenChange | undefined {
   const phase = record?.phase;
   if (phase?.kind !== "changing" && phase?.kind !== "failed" && phase?.kind !== "reverting") return undefined;
   return { changeKind: phase.changeKind, before: phase.before, revertsAt: phase.revertsAt };
 }
 
-/** Returns how the node was before its change, as long as that change isn't done. */
+/** Returns the node's state from before its change, or undefined once the change is done. */
 export function baselineOf(record: NodeRecord | undefined): Baseline | undefined {
   return record && "before" in record.phase ? record.phase.before : undefined;
 }
 
-/** As `baselineOf`, but also while the node's verification waits for the end of a revert. */
+/** Like `baselineOf`, but prefers a baseline whose verification is deferred until a revert ends. */
 export function unverifiedBaseline(record: NodeRecord | undefined): Baseline | undefined {
   return record?.deferredBaseline ?? baselineOf(record);
 }
@@ -95,18 +95,18 @@ export function isFinished(record: NodeRecord | undefined): boolean {
   return isDone(record) || record?.phase.kind === "unchanged";
 }
 
-/** Checks whether the node has got its change of this round. */
+/** Checks whether the node's change in the current round is complete, apart from the user's checks. */
 export function isDone(record: NodeRecord | undefined): boolean {
   return record?.phase.kind === "stable" || record?.phase.kind === "done";
 }
 
-/** How long a resumed operation waits for a node that is overdue already. */
+/** How long a resumed operation waits for a node whose boot timeout has already expired. */
 export const resumeSeconds = 60;
 
 /**
- * Returns the seconds that a node still has to come back.
+ * Returns the seconds left until a node's boot times out.
  *
- * A node's time to boot counts from when it was taken down. Resuming doesn't start it again.
+ * The timeout starts when the node is taken down, and doesn't restart when the operation is resumed.
  */
 export function bootSecondsLeft(disruption: Attempt["disruption"], limits: OperationSettings, now: number): number {
   if (disruption === undefined) return 0;
@@ -121,19 +121,19 @@ export function namesWithFault(fault: NodeRecord["fault"], { nodes }: OperationR
   return nodes.filter((entry) => entry.fault === fault).map(({ name }) => name);
 }
 
-/** The reason of a pause for something that has taken too long. */
+/** The reason code of a pause after a wait timed out. */
 export const waitingCode = "waiting";
-/** The reason of a pause before the job's time limit. */
+/** The reason code of a pause before the job's time limit. */
 export const timeLimitCode = "time_limit";
-/** The reason that is reported instead, if no run could be started after such a pause. */
+/** The reason code that replaces `timeLimitCode` if the next run couldn't be started. */
 export const noNextRunCode = "next_run_missing";
 
-/** Checks whether the operation has paused for its job's time limit, and nothing has stopped it since. */
+/** Checks whether the operation is paused because of its job's time limit. */
 export function isBetweenJobs(record: OperationRecord | undefined): boolean {
   return pauseReasonOf(record) === timeLimitCode;
 }
 
-/** Checks whether the operation has paused because it has waited too long, and nothing has stopped it since. */
+/** Checks whether the operation is paused because a wait timed out. */
 export function isWaiting(record: OperationRecord | undefined): boolean {
   return pauseReasonOf(record) === waitingCode;
 }

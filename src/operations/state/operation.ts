@@ -34,7 +34,7 @@ export type WriteStep =
   | "uncordon"
   | "upgrade";
 
-/** `check` is any look before a write: a baseline, a dry run or the gates. */
+/** The name of any step. `check` covers the reads before a write: the baseline, a dry run or the gates. */
 export type StepName =
   | WriteStep
   | StageName
@@ -48,7 +48,7 @@ export type StepName =
   | "verify"
   | "wait";
 
-/** What a node's phase is about: a whole command, a round of a sync, or a part of a Kubernetes upgrade. */
+/** The unit of work that a node's phase refers to: a command, a round of a sync, or a part of a Kubernetes upgrade. */
 export type WorkName = "command" | "config" | "nodes" | "talos" | "kubernetes" | Component | "manifests";
 
 export interface StepProgress {
@@ -61,7 +61,7 @@ export interface StepProgress {
   readonly detail?: string;
 }
 
-/** If a node was done, and its change then fails on another node, it ends as `reverted` or `keeps-bad-change`. */
+/** The node states in reports. `reverted` and `keeps-bad-change` mean that the change later failed on another node. */
 export const nodeStates = [
   "waiting",
   "running",
@@ -76,7 +76,7 @@ export const nodeStates = [
 ] as const;
 export type NodeState = (typeof nodeStates)[number];
 
-/** Checks whether the node's change has failed, on this node or on another one. Nothing that follows may hide that. */
+/** Checks whether the node's change failed, on this node or another. Later progress must not hide such a state. */
 export function hasGoneWrong(state: NodeState): boolean {
   return state === "failed" || state === "reverted" || state === "keeps-bad-change";
 }
@@ -85,7 +85,7 @@ export interface NodeProgress {
   readonly name: string;
   readonly role: Role;
   readonly state: NodeState;
-  /** The plan expects nothing to do. The node still waits for its turn, when that is checked again. */
+  /** The plan found nothing to do. The node is still rechecked when its turn comes. */
   readonly expectsNoWork?: boolean;
   readonly steps: readonly StepProgress[];
   readonly reason?: Reason;
@@ -94,11 +94,11 @@ export interface NodeProgress {
 export interface Reason extends Problem {
   /** A gate's or an error's code. */
   readonly code: string;
-  /** The last log lines of what failed, below a title. */
+  /** The last log lines of the failed component, preceded by a title. */
   readonly log?: string;
-  /** Who has stopped the operation with `abort`. */
+  /** The user who aborted the operation. */
   readonly by?: string;
-  /** The operation waits for a maintenance window, and goes on by itself in that window. */
+  /** The operation resumes automatically in the next maintenance window. */
   readonly isScheduled?: boolean;
 }
 
@@ -149,22 +149,22 @@ export interface OperationProgress {
   /** After a cancellation: the nodes that are in the middle of a change, including inherited ones outside `nodes`. */
   readonly unsettledNodes?: readonly string[];
   readonly findings: readonly GateFinding[];
-  /** Sentences for the report that need nobody to act, such as what couldn't be checked. */
+  /** Informational sentences for the report, such as which checks were skipped. */
   readonly notes?: readonly string[];
   readonly reason?: Reason;
   readonly timeLeft?: TimeLeft;
 }
 
-/** Checks whether a finding is a warning about what the operation has left behind. The others come from its plan. */
+/** Checks whether a finding was raised at the end of the operation, rather than by its plan. */
 export function isLateWarning({ code }: { readonly code: string }): boolean {
   return code === "check_still_false";
 }
 
-/** An estimate. It stops counting down while a batch takes longer than expected. */
+/** The estimated remaining time. It stops counting down while a batch takes longer than expected. */
 export interface TimeLeft {
   /** When the current batch is expected to end, in Unix milliseconds. */
   readonly batchEndsAt: number;
-  /** The time for the batches after it. */
+  /** The expected duration of the remaining batches. */
   readonly laterMs: number;
 }
 

@@ -1,6 +1,9 @@
 /**
- * The old config isn't always the old state. For example, a link takes `mtu: 9000` at once, but keeps it when the
- * config no longer has an MTU. The plan for that change had no reboot, so its revert has to ask for one.
+ * Tracks reverts that only take effect after a reboot.
+ *
+ * For example, `mtu: 9000` applies immediately, but the link keeps that MTU when the field is removed. The approved
+ * plan had no reboot, so the revert asks the user to reboot the node.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/link_spec.go.
  */
 
 import type { Problem } from "../../shared/errors.ts";
@@ -9,8 +12,8 @@ import { type Baseline, shortBootId } from "./operation-record.ts";
 export type PendingReboot = NonNullable<Baseline["keptUntilReboot"]>;
 
 /**
- * Returns what a node would keep of its change even with its previous config. Undefined if it has rebooted since.
- * @param facts undefined if the node doesn't answer
+ * Returns why reverting the node's change needs a reboot. Undefined if it doesn't, or the node has rebooted since.
+ * @param facts undefined if the node is unreachable
  */
 export function pendingReboot(
   before: Pick<Baseline, "keptUntilReboot"> | undefined,
@@ -20,7 +23,7 @@ export function pendingReboot(
   return facts === undefined || shortBootId(facts) === kept?.boot ? kept : undefined;
 }
 
-/** Says that a revert isn't in effect, and how to finish it. */
+/** Builds the message and the hint for a revert that still needs a reboot. */
 export function describePendingReboot(name: string, { reason }: PendingReboot): Required<Problem> {
   return {
     message: `The rollback of ${name} isn't in effect yet. ${reason}`,

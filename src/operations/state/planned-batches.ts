@@ -3,7 +3,7 @@ import type { Role } from "../../talos/role.ts";
 import type { TaskKind } from "./estimate-time.ts";
 
 export interface PlannedBatches {
-  /** The setting, as a number of workers. */
+  /** The `maxUnavailable` setting, resolved to a number of workers. */
   readonly maxUnavailable: number;
   readonly topologyKey?: string;
   /** In execution order. The operation chooses each batch again, so the real ones can differ. */
@@ -13,10 +13,10 @@ export interface PlannedBatches {
 export interface PlannedBatch {
   readonly nodes: readonly string[];
   readonly role: Role;
-  /** From 1. Only a sync can have several rounds. */
+  /** The round, counting from 1. Only a sync can have several rounds. */
   readonly round: number;
   /** The value of the workers' topology label, if they have it. */
   readonly zone?: string;
-  /** The longest work in it. */
+  /** The slowest kind of work in the batch. */
   readonly work: TaskKind;
 }

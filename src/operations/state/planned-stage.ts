@@ -1,9 +1,9 @@
 import type { StageName } from "../../desired/cluster/cluster.ts";
 
-/** A stage as the approver sees it. */
+/** A stage of `bootstrap`, as shown in the plan. */
 export interface PlannedStage {
   readonly name: StageName;
-  /** What it does, or why it is skipped. */
+  /** What the stage does, or why it is skipped. */
   readonly summary: string;
   readonly details: readonly string[];
   readonly unchanged: boolean;
@@ -13,6 +13,6 @@ export interface PlannedStage {
 
 export interface GraphEntry {
   readonly name: string;
-  /** Names of other entries. */
+  /** The names of the entries that this entry depends on. */
   readonly needs: readonly string[];
 }

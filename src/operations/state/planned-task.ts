@@ -9,19 +9,19 @@ export interface PlannedTask {
   readonly summary: string;
   /** The plan found nothing to do. */
   readonly unchanged: boolean;
-  /** It activates a config or a Talos version. If the node fails with that, it is reverted. */
+  /** The task activates a config or a Talos version, and is reverted if the node fails. */
   readonly revertible?: boolean;
-  /** It upgrades a part of Kubernetes. The node stays up, but the work waits for the same things as a reboot. */
+  /** The task upgrades a Kubernetes component. The node stays up, but the task has the same waits as a reboot. */
   readonly restartsKubernetes?: boolean;
-  /** The Kubernetes components that get another config or image with it. */
+  /** The Kubernetes components whose config or image the task changes. */
   readonly restarts?: readonly Component[];
-  /** Those of `restarts` that keep their config and their minor version. */
+  /** The components in `restarts` that keep their config and their minor version. */
   readonly patched?: readonly Component[];
-  /** It changes nothing that runs, so a watch would prove nothing. */
+  /** The task affects nothing that is running, so the stabilization time is skipped. */
   readonly isInert?: boolean;
-  /** Set if it activates a new config. */
+  /** The effects to verify, if the task activates a new config. */
   readonly effects?: ExpectedEffects;
-  /** What the summary leaves out, such as the changed fields. Workers that differ in it have their own canary. */
+  /** Details beyond the summary, such as the changed fields. Workers with different details get separate canaries. */
   readonly changes?: readonly string[];
 }
 

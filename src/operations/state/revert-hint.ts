@@ -1,4 +1,4 @@
-/** Whatever an operation stops at, an unverified change may be the cause. So its hint always says how to revert. */
+/** Builds hints on how to revert. Whenever an operation stops, an unverified change may be the cause. */
 
 import { shortList } from "../../shared/plain-text.ts";
 import { hasActivated } from "./node-attempt.ts";
@@ -21,12 +21,15 @@ export function withRevertHint(
 }
 
 function hasActiveUnverifiedChange(entry: NodeRecord): boolean {
-  // Only a change that this operation has begun has a key, and that one may not have got past its drain.
+  // Only a change that this operation began has a `changeKind`, and that change may have stopped during the drain.
   const isBeforeWrite = openChangeOf(entry)?.changeKind !== undefined && !hasActivated(entry);
   return unverifiedBaseline(entry) !== undefined && !isBeforeWrite;
 }
 
-/** Says how a change comes off the nodes that the operation couldn't revert. A push can have several commits. */
+/**
+ * Builds the hint to revert a change in Git, for the nodes that weren't reverted automatically.
+ * The commit is only a suggestion, because a push can contain several commits.
+ */
 export function gitRevertHint(names: readonly string[], { revision }: Pick<OperationRecord, "revision">): string {
   const advice = `To roll back the change on ${shortList(names, 10)}, revert it in Git and run \`sync\`.`;
   if (revision === "working-tree") return advice;

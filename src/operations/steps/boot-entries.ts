@@ -1,4 +1,10 @@
-/** The steps that change a node's boot entries. Each leaves it a working entry, and a fallback to that. */
+/**
+ * The steps that change a node's boot entries. Every step keeps a working entry that the node can fall back to.
+ *
+ * The fallback is the `Upgrade` tag in the META partition. While the tag is set, Talos switches to the other boot entry
+ * after a failed boot.
+ * See Talos v1.13.9, internal/app/machined/revert.go.
+ */
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { hashImage, type InstallRecord, pendingInstall } from "../../diff/install-record.ts";
 import type { NodeTarget } from "../../health/intent.ts";
@@ -12,7 +18,10 @@ export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCo
   readonly image: string;
 }
 
-/** An installer keeps running after its client is gone. It usually needs a few seconds. */
+/**
+ * How long to wait for an interrupted install. The installer usually needs a few seconds, and keeps running after its
+ * client disconnects. See Talos v1.13.9, internal/app/lifecycle/container.go.
+ */
 const installerMs = 60_000;
 
 /** Runs the installer, at most once per boot, and records its start and its result on the node. */
@@ -28,7 +37,8 @@ export async function installOnce(context: StepContext, before: NodeFacts, targe
       ports.nodeControl.installImage(node, pinned, { signal }),
     );
 
-    // The order matters: machined doesn't know the installer's fallback, and would erase it with the record.
+    // Set the fallback first. machined overwrites META from memory, so saving the record would erase the fallback that
+    // the installer wrote. See Talos v1.13.9, internal/pkg/meta/meta.go.
     await setFallback(context, true);
     await ports.nodeControl.recordInstall(node, { ...record, state: "installed" }, { signal });
   });
@@ -59,7 +69,7 @@ export async function recordStart(
   return record;
 }
 
-/** Takes the place of an install after an earlier one in this boot, which may still run. */
+/** Waits for an installer that was started earlier in this boot, instead of installing again. */
 export async function awaitInstaller(context: StepContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
   const { node, ports, clock, signal } = context;
   const isInstalled = pending.state === "installed";
@@ -71,15 +81,18 @@ export async function awaitInstaller(context: StepContext, before: NodeFacts, pe
     await readSameBoot(context, before);
     if (!pending.isDamaged) return;
 
-    // A damaged record would count in the next boot too.
+    // Rewrite a damaged record, or it would still look like a pending install after the reboot.
     await context.holdLock();
     await ports.nodeControl.recordInstall(node, pending, { signal });
   });
 }
 
 /**
- * Reboots into the default entry, with a fallback. An installer can fail before it sets one,
- * and Talos drops it if the current boot gets ready only after the install.
+ * Sets the fallback, and reboots into the default boot entry.
+ *
+ * The fallback may be missing: the installer can fail before setting it, and Talos removes it when the current boot
+ * first becomes ready, even if that happens after the install.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/drop_upgrade_fallback.go.
  */
 export async function rebootIntoDefault(context: StepContext, mode: RebootMode): Promise<void> {
   const { node, ports, signal } = context;
@@ -89,7 +102,12 @@ export async function rebootIntoDefault(context: StepContext, mode: RebootMode):
   });
 }
 
-/** Reboots into the entry that isn't the default. Talos' own rollback has no fallback, so a broken entry would loop. */
+/**
+ * Sets the fallback, and reboots into the boot entry that isn't the default.
+ *
+ * Talos' `Rollback` call sets no fallback, so a broken entry would cause a boot loop.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 export async function switchEntry(context: StepContext, { fallbackPending }: NodeFacts): Promise<void> {
   const { node, ports, signal } = context;
   await context.write("rollback", async () => {
@@ -111,8 +129,9 @@ async function setFallback(context: StepContext, isOn: boolean): Promise<void> {
 }
 
 /**
- * Reads the node again. A reboot during the drain can have changed its default entry.
+ * Reads the node's facts again, and verifies that the node hasn't rebooted since `before`.
  *
+ * A reboot during the drain may have changed the default boot entry.
  * @throws UserError `node_busy`
  */
 export async function readSameBoot(context: StepContext, before: NodeFacts): Promise<NodeFacts> {

@@ -1,6 +1,9 @@
 /**
- * Starts etcd exactly once, without a lock or a journal. Talos doesn't protect the cluster: a repeated call restarts
- * etcd, and a call to another node makes a second cluster.
+ * Bootstraps etcd exactly once, without a lock or a journal.
+ *
+ * Talos only checks that the node's own etcd data directory is empty. Until etcd has written data, a repeated call
+ * restarts etcd, and a call to another node creates a second cluster.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
@@ -12,6 +15,7 @@ import type { Execution } from "../execution/execution.ts";
 import { poll, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
+/** Whether etcd has been bootstrapped. `waiting` means that the nodes are ready for a bootstrap. */
 export type EtcdStart =
   /** A node runs etcd, has its data, or has accepted a bootstrap. */
   | { readonly kind: "started"; readonly node: Node }
@@ -64,9 +68,9 @@ export async function bootstrapEtcd(
 }
 
 /**
- * Observes whether etcd has started, and refuses if all nodes wait for it although Kubernetes answers.
+ * Observes whether etcd has started. Throws if all nodes wait for a bootstrap although Kubernetes is available.
  *
- * The repository may lack the nodes that run etcd. The cluster's endpoint would still lead to them.
+ * In that case, the cluster endpoint leads to etcd nodes that are missing from the repository.
  */
 async function confirmStart(execution: Execution): Promise<EtcdStart> {
   const first = await observeStart(execution);
@@ -84,7 +88,7 @@ async function confirmStart(execution: Execution): Promise<EtcdStart> {
 
 const receiptSeconds = 60;
 
-/** Checks whether a bootstrap call that got no answer has started etcd. A call without an answer is never repeated. */
+/** Checks whether a bootstrap call whose response was lost has started etcd. Such a call is never retried. */
 async function wasReceived(error: unknown, execution: Execution): Promise<boolean> {
   const isUnanswered = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
   if (!isUnanswered) return false;
@@ -117,9 +121,10 @@ export async function findEtcdStart(
 }
 
 /**
- * Finds out whether one node has started etcd, from its service and its data.
+ * Determines whether one node has started etcd, from the service state and the data directory.
  *
- * A member that has just rebooted is `Preparing` too. So is a bootstrapped node while it pulls etcd's image.
+ * The state `Preparing` alone is ambiguous: a member also has it right after a reboot, and a bootstrapped node has it
+ * while pulling the etcd image.
  */
 async function startOf(observed: ObservedNode, machines: MachineProbe, abortable: Abortable): Promise<EtcdStart> {
   const { node, reading } = observed;

@@ -7,14 +7,14 @@ import { drainNode } from "./drain-node.ts";
 import { readVolumes, waitForVolumes } from "./wait-for-volumes.ts";
 
 export interface DrainOptions {
-  /** The id of the operation, for the mark on the Node. */
+  /** The operation's ID, which is recorded on the cordoned Node. */
   readonly operation: string;
   /** False if the node is only cordoned. */
   readonly drains: boolean;
   readonly policy: DrainPolicy | undefined;
-  /** It is never evicted. */
+  /** The pod that runs this process, which is never evicted. */
   readonly runnerPod: PodName | undefined;
-  /** Waits until the nodes that started with this one are cordoned too, so that no evicted pod moves to one of them. */
+  /** Waits until all nodes of the batch are cordoned, so that evicted pods aren't scheduled onto them. */
   readonly awaitCordons?: () => Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-/** The frame around each disruptive step: takes the node out of service, and returns it to service afterwards. */
+/** Wraps a disruptive step: takes the node out of service first, and returns it to service afterward. */
 
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
@@ -10,7 +10,7 @@ import type { Detail } from "../execution/record-progress.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
 import { whyOutOfService } from "./wait-for-node.ts";
 
-/** Kubernetes needs a moment to notice that a rolled back node is up. */
+/** How long to wait for a failed node to recover. Kubernetes needs time to notice that a node is up again. */
 const recoverySeconds = 60;
 
 export interface Disruption {
@@ -18,7 +18,7 @@ export interface Disruption {
   readonly afterDrain?: () => Promise<void>;
   /** Takes the node down. */
   readonly act: () => Promise<void>;
-  /** Returns when the node is as the task wants it. An upgrade may need further reboots for that. */
+  /** Waits until the node has reached the task's target state. An upgrade may reboot the node again here. */
   readonly wait: () => Promise<unknown>;
 }
 
@@ -44,19 +44,19 @@ export async function disruptNode(context: NodeContext, { afterDrain, act, wait 
   }
 }
 
-/** Takes a drained node down. A drain can take minutes, and another node may have failed since. */
+/** Rechecks the gates, moves etcd leadership away, and runs `act`. Another node may have failed during the drain. */
 export async function takeDown(context: NodeContext, act: Disruption["act"]): Promise<void> {
   await context.gate();
   await moveLeader(context);
   await act();
 }
 
-/** Throws unless the plan takes the node down. Otherwise neither the approver nor the gates have agreed to it. */
+/** Throws unless the plan disrupts the node, because the approval and the gates only cover planned disruptions. */
 function refuseUnplanned({ node, task }: NodeContext): void {
   if (!task.intent.disrupts) throw unplanned(node, "reboot");
 }
 
-/** Uncordons the node, if the cordon is ours. */
+/** Uncordons the node if talos-chatops cordoned it. */
 export async function uncordonCurrentNode(context: WaitContext): Promise<void> {
   const { kubernetesName, ports, signal } = context;
   if (kubernetesName === undefined) return;
@@ -65,7 +65,7 @@ export async function uncordonCurrentNode(context: WaitContext): Promise<void> {
   await context.write("uncordon", () => retryKubernetes(() => context.holdLock().then(removeCordon), context));
 }
 
-/** Uncordons the node if it is healthy, and adds a pending install to the error. */
+/** Uncordons a failed node if it is healthy, and returns the error with any pending install added. */
 export async function afterFailure(context: NodeContext, error: unknown): Promise<unknown> {
   if (context.kubernetesName === undefined) return error;
 
@@ -77,11 +77,7 @@ export async function afterFailure(context: NodeContext, error: unknown): Promis
   return new UserError(message, { code: error.code, hint: error.hint, isOutage: error.isOutage, cause: error });
 }
 
-/**
- * Describes the node's pending install, if it has one.
- *
- * An install that the failure left behind starts with any later reboot.
- */
+/** Describes the node's pending install, if any. The user must know that the next reboot will start it. */
 async function describeInstall({ node, task, ports, signal }: NodeContext): Promise<readonly string[]> {
   if (signal.aborted || task.image === undefined) return [];
 
@@ -99,7 +95,7 @@ async function uncordonIfHealthy(context: WaitContext): Promise<void> {
     const problem = await waitWhile(() => findProblem(context), context, seconds);
     if (problem === undefined) await uncordonCurrentNode(context);
   } catch {
-    // This must not hide the first error. The outcome names each cordon that is left.
+    // Don't hide the original error. The operation's result lists the nodes that are still cordoned.
   }
 }
 
@@ -108,7 +104,7 @@ async function findProblem(context: WaitContext): Promise<string | undefined> {
   return symptom?.text;
 }
 
-/** A transfer usually takes less than a second. */
+/** The timeout for an etcd leadership transfer, which usually takes less than a second. */
 const electionSeconds = 30;
 
 /** Moves etcd's leadership away before the node goes down, so that the cluster needs no election. */
@@ -129,9 +125,9 @@ async function moveLeader(context: NodeContext): Promise<void> {
 }
 
 /**
- * Reads the status of the node's etcd member.
+ * Reads the status of the node's etcd member. Returns undefined only if Talos confirms that etcd is down.
  *
- * Undefined only if Talos confirms that the node's etcd is down. A failed read doesn't show who leads.
+ * @throws UserError `unreachable` if the status can't be read, because the node may still be the leader
  */
 async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | undefined> {
   const { node, ports, signal } = context;

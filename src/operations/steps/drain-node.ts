@@ -1,4 +1,4 @@
-/** Drains a cordoned node. It evicts pods, and deletes only the blocked ones that the approved policy selects. */
+/** Drains a cordoned node by evicting its pods. Blocked pods are deleted only if the approved policy selects them. */
 
 import pMap from "p-map";
 import { adviseOnBlocked } from "../../health/advise-on-blocked.ts";
@@ -27,25 +27,25 @@ export interface DrainPorts extends DrainExceptions {
   readonly seconds: number;
   /** Label selectors. A pod that matches any of them is deleted if it is still blocked after the timeout. */
   readonly delete?: readonly string[];
-  /** As observed before the drain. */
+  /** The disruption budgets, as observed before the drain. */
   readonly budgets?: readonly DisruptionBudget[];
   /** Called when the progress text changes. */
   readonly onDetail?: (detail: string) => void;
 }
 
 const concurrency = 8;
-/** Pods that were bound just before the cordon can be missing from the first list. */
+/** How often to scan for pods to evict. The first scan can miss pods that were bound just before the cordon. */
 const maxScans = 3;
 const listing = { firstMs: 25, factor: 1.6, maxMs: 2_000 };
 const backOff = { firstMs: 1_000, factor: 2, maxMs: 15_000 };
 const maxRetrySeconds = 60;
-/** Repeats an accepted eviction if the pod isn't terminating after this time. */
+/** How long to wait before repeating an accepted eviction whose pod isn't terminating. */
 const grantedMs = 10_000;
 
 /**
  * Evicts the pods of a cordoned node, and waits until they are gone.
  *
- * Retries blocked evictions and unanswered calls until the timeout, which starts again whenever a pod has left.
+ * Blocked evictions and API outages are retried until the timeout, which restarts whenever a pod leaves.
  * @throws UserError `drain_blocked`, `kubernetes_failed`, `kubernetes_unreachable`
  */
 export async function drainNode(nodeName: string, ports: DrainPorts, { signal }: Abortable): Promise<Drained> {
@@ -63,9 +63,9 @@ export async function drainNode(nodeName: string, ports: DrainPorts, { signal }:
 
 interface Drain extends DrainPorts, Abortable {
   readonly nodeName: string;
-  /** By uid: a pod with the same name but another uid is a new pod. */
+  /** The pods that still have to leave, by UID. A replacement pod can have the same name. */
   readonly leaving: Map<string, LeavingPod>;
-  /** The uids of the pods that it no longer waits for. */
+  /** The UIDs of the stuck pods that the drain no longer waits for. */
   readonly stuck: Set<string>;
   readonly evicted: PodName[];
   readonly deleted: PodName[];
@@ -123,9 +123,9 @@ function countAsGone({ pod, wasDeleted }: LeavingPod, drain: Drain): void {
 }
 
 /**
- * Once all known pods are gone, adds the others that must go.
+ * Scans for more pods to evict, but only after all known pods are gone.
  *
- * @returns the pods that stay
+ * @returns the pods that stay on the node
  */
 function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly RemainingPod[] {
   if (drain.leaving.size > 0) return [];
@@ -161,7 +161,7 @@ async function evict(entry: LeavingPod, drain: Drain): Promise<void> {
   if (answer.kind !== "blocked" && entry.state !== "evicted") drain.progressAt = clock.now();
 }
 
-/** Deletes the blocked pods, and starts the timeout again. @throws UserError `drain_blocked` if it may not */
+/** Deletes the blocked pods, and restarts the timeout. @throws UserError `drain_blocked` if that isn't allowed */
 async function deleteOrGiveUp(pods: readonly KubernetesPod[], drain: Drain): Promise<void> {
   const { leaving, budgets = [], control, clock, signal } = drain;
   const next = nextToLeave(entriesOf(drain), budgets);

@@ -1,10 +1,13 @@
-/** The rules of a running drain: which pods go next, how long it waits, and what it does when the time is up. */
+/** Decides which pods a drain evicts next, how long it waits, and what happens after the timeout. */
 import { findBudgetOperator } from "../../health/budget-operators.ts";
 import { covers, matchesAny } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
 import { isBlocked, type LeavingPod } from "../execution/drain-pods.ts";
 
-/** `Cluster` is CloudNativePG's. Other operators, such as Longhorn, lift their budget only when the other pods are gone. */
+/**
+ * The owner kinds whose pods can be evicted ahead of other pods. `Cluster` belongs to CloudNativePG.
+ * Other operators, such as Longhorn, only lift their disruption budget after the other pods are gone.
+ */
 const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Cluster"]);
 
 /**
@@ -24,25 +27,25 @@ export function nextToLeave(leaving: readonly LeavingPod[], budgets: readonly Di
   return first.length > 0 ? first : leaving;
 }
 
-/** Updates a pod's entry from a new list. A terminating pod gets the end of its grace period. */
+/** Updates an entry with the pod's latest state. For a terminating pod, records when the grace period ends. */
 export function updateLeavingPod(entry: LeavingPod, pod: KubernetesPod, now: number): LeavingPod {
   if (!pod.deleting) return { ...entry, pod };
 
-  // `endsAt` is by the API server's clock. If that is ahead of ours, the length of the period limits the wait.
+  // `endsAt` uses the API server's clock, which may be ahead. Never wait longer than the full grace period.
   const { endsAt = now, seconds = 0 } = pod.grace ?? {};
   return { ...entry, pod, graceEndsAt: Math.min(entry.graceEndsAt ?? endsAt, endsAt, now + seconds * 1000) };
 }
 
-/** After the grace period, the kubelet still has to kill the containers and unmount the volumes. */
+/** The time that the kubelet gets after the grace period to kill containers and unmount volumes. */
 const cleanUpSeconds = 60;
 
-/** Checks whether a pod was terminating before the drain, and has had its time. Waiting longer wouldn't help it. */
+/** Checks whether a pod that was terminating before the drain has exceeded its grace period and cleanup time. */
 export function isStuck({ state, graceEndsAt }: LeavingPod, now: number, timeoutSeconds: number): boolean {
   if (state !== "found-terminating" || graceEndsAt === undefined) return false;
   return now >= graceEndsAt + Math.min(cleanUpSeconds, timeoutSeconds) * 1000;
 }
 
-/** Returns when the drain's time is up. The timeout starts at the last progress, or when all grace periods have ended. */
+/** Returns the drain's deadline. The timeout counts from the last progress or the end of the last grace period. */
 export function deadlineOf(leaving: readonly LeavingPod[], progressAt: number, timeoutSeconds: number): number {
   return Math.max(progressAt, ...leaving.flatMap(({ graceEndsAt }) => graceEndsAt ?? [])) + timeoutSeconds * 1000;
 }
@@ -53,11 +56,11 @@ export type AfterTimeout =
   | { readonly kind: "give-up"; readonly blocked: readonly LeavingPod[] };
 
 /**
- * Decides what a drain does when its time is up.
+ * Decides whether a drain that has timed out deletes its blocked pods or fails.
  *
- * It deletes the blocked pods only if it may delete all of them, because otherwise it couldn't finish anyway.
- * A pod whose budget waits for the volumes of the others counts only when those are gone.
- * @param selectors select the pods that may be deleted
+ * Pods are deleted only if all blocked pods may be deleted, because the drain couldn't finish otherwise. A pod whose
+ * budget waits for other pods' volumes is only considered after those pods are gone.
+ * @param selectors label selectors for the pods that may be deleted
  */
 export function decideAfterTimeout(leaving: readonly LeavingPod[], selectors: readonly string[]): AfterTimeout {
   const causes = leaving.filter(({ pod }) => !findBudgetOperator(pod)?.waitsForVolumes);

@@ -1,4 +1,7 @@
-/** Decides whether a node's other boot entry is safe to start. Talos checks nothing before a rollback. */
+/**
+ * Decides whether a node's other boot entry is safe to start. Talos' `Rollback` call doesn't check compatibility.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { valuesAt } from "../../diff/dangers/watched-value.ts";
@@ -14,8 +17,8 @@ import type { Baseline } from "../state/operation-record.ts";
 
 /**
  * Returns an error if the node must not be rolled back.
- * @param config the config that will be on its disk. Findings can quote it, so redact them.
- * @param before the node before its upgrade. The config that it ran then needs no validation.
+ * @param config the config that will be on the node's disk. Findings can quote the config, so redact them.
+ * @param before the node's state before its upgrade. The config from that time needs no validation.
  */
 export async function gateRollback(
   node: Node,
@@ -25,7 +28,7 @@ export async function gateRollback(
 ): Promise<readonly GateFinding[]> {
   const { install } = facts;
   const pending = pendingInstall(facts);
-  // The rollback selects the running system again.
+  // With a staged upgrade, the rollback only selects the running system again.
   if (pending?.state === "installed") return [];
 
   if (pending !== undefined) return [refusal(node, `the install of ${pending.version} has an unknown result`)];
@@ -71,7 +74,7 @@ async function gateConfig(
   ];
 }
 
-/** Returns the version that a rollback starts. Without a record, that may be a minor version older. */
+/** Returns the version that a rollback boots. Without an install record, assumes the previous minor version. */
 export function versionAfterRollback(facts: NodeFacts): string {
   if (pendingInstall(facts) !== undefined) return facts.version;
   return previousSystem(facts)?.version ?? `v1.${(parseTalosVersion(facts.version)?.minor ?? 1) - 1}.0`;

@@ -1,23 +1,27 @@
-/** A probe that can't run is never a pass, so the operation's result names it. */
+/** Lists skipped probes in the operation's result, so that they aren't mistaken for passed probes. */
 import { noRoute } from "../../health/node-probes/api-server.ts";
 import { describeUntested } from "../../health/node-probes/describe-untested.ts";
 import type { ProbeResult, ProbeTarget } from "../../health/node-probes/probe-node.ts";
 import type { Execution } from "../execution/execution.ts";
 import { mustStillPass } from "../rules/attribute-regressions.ts";
 
-/** Notes the probes that couldn't run, unless a consent has turned them off. */
+/** Adds a note for the probes that couldn't run, unless `--allow` has disabled them. */
 export function noteUntested(probeTargets: readonly ProbeResult[], { progress, intent }: Execution): void {
   const wanted = probeTargets.filter((one) => mustStillPass(one, intent.consents));
   for (const text of describeUntested(wanted)) progress.note(`Probes skipped on one or more nodes: ${text}.`);
 }
 
-/** Notes the probes that won't run after a change, because the node hasn't passed them before. The test pod has its own notes. */
+/**
+ * Adds a note for the probes that won't run after a change. Test pod probes are reported separately.
+ * @param lacking the probes that the node didn't pass before the change
+ * @param withoutRoute the probes for which the runner has no network route
+ */
 export function noteLeftOut(
   lacking: readonly ProbeResult[],
   withoutRoute: readonly ProbeTarget[],
   execution: Execution,
 ): void {
-  // The plan names the pods that are down already.
+  // The plan already lists the pods that are down.
   const isUntold = ({ probe, state }: ProbeResult) => !probe.podChecks && (probe.use !== "change" || state !== "fails");
   const explained = lacking
     .filter(isUntold)

@@ -80,6 +80,7 @@ function kindOf({ contents }: Document.Parsed): string | undefined {
   return typeof kind === "string" && kind !== "" ? kind : undefined;
 }
 
+/** Returns the text edit that sets `path` to `image`, or undefined if the YAML has an unsupported shape. */
 function editOf(map: YAMLMap.Parsed, path: readonly string[], image: string, source: Source): Edit | undefined {
   const [key = "", ...rest] = path;
   const { text } = source;
@@ -125,5 +126,5 @@ function flowMap([key = "", ...rest]: readonly string[], image: string): string 
   return `{ ${key}: ${rest.length === 0 ? image : flowMap(rest, image)} }`;
 }
 
-/** As Talos writes it. */
+/** The indentation of inserted keys, which matches the configs that Talos generates. */
 const indentWidth = 4;

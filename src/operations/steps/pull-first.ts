@@ -1,4 +1,4 @@
-/** Pulls the images of an operation ahead, so that a missing one fails before any node is drained or changed. */
+/** Pre-pulls an operation's images, so that a missing image fails before any node is drained or changed. */
 
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
@@ -11,18 +11,18 @@ import { pullWithRetries } from "./pull-image.ts";
 export interface ImagePull {
   readonly node: Node;
   readonly image: string;
-  /** Default: the store of Talos' own services. */
+  /** The image store to pull into. Default: the store for Talos system services. */
   readonly store?: PullOptions["store"];
 }
 
-/** Few enough for a registry's rate limit, and for the uplink that the nodes share. */
+/** The maximum number of parallel pulls. It is low because of registry rate limits and the nodes' shared uplink. */
 const concurrency = 8;
 
 /**
- * Pulls the images side by side. These pulls belong to no node's task, so the journal doesn't record them.
+ * Pulls the images in parallel. The pulls aren't part of a node's task, so the journal doesn't record them.
  *
- * It pulls nothing if the operation is about to pause, or resumes work that began after the pulls.
- * @returns the result if a pull has failed. Never rejects.
+ * Does nothing if the operation is about to pause, or has already started to change a node.
+ * @returns the operation's result if a pull failed, otherwise undefined. Never rejects.
  */
 export async function pullFirst(wanted: readonly ImagePull[], execution: Execution) {
   const { journal, progress, pulled } = execution;
@@ -44,14 +44,14 @@ const keyOf = ({ node, image }: ImagePull) => `${node.name} ${image}`;
 interface Failure {
   readonly node: Node;
   readonly error: unknown;
-  /** In the plan. The earliest failure there is reported, whichever came first. */
+  /** The pull's index in the plan. The failure with the lowest index is reported, regardless of timing. */
   readonly position: number;
 }
 
 /**
- * After a failure or a stop, it starts no further pull, and waits for those under way.
+ * Runs the pulls, and appends errors to `failures`. After a failure or a stop, only running pulls are finished.
  *
- * The pulls must leave the job time for a batch. When that gets short, each image is only tried on one node.
+ * When the workflow run is short of time, each image is pulled on only one node, to leave time for a batch of nodes.
  */
 async function pullAll(pulls: readonly ImagePull[], execution: Execution, failures: Failure[], detail: Detail) {
   let count = 0;
@@ -90,8 +90,8 @@ export async function pullOne(pull: ImagePull, execution: Execution): Promise<vo
 }
 
 /**
- * Ignores that a node doesn't support the pull, or doesn't answer. It then pulls the image on demand.
+ * Ignores nodes that don't support pre-pulling or are unreachable. They pull the image on demand instead.
  *
- * The rollout waits for a silent node as long as its rules say.
+ * The rollout decides how long to wait for an unreachable node.
  */
 const skipUnable = ignoreCodes("operation_unsupported", "unreachable");

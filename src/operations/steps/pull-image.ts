@@ -12,9 +12,8 @@ interface Pull {
 /**
  * Runs an image pull, and retries it while the registry is unavailable.
  *
- * Talos 1.14 leaves retries to the caller: see `Pull` in internal/pkg/containers/image/pull.go.
- *
- * @throws UserError that names the image
+ * Talos 1.14 leaves retries to the caller. See Talos v1.14.0-rc.1, internal/pkg/containers/image/pull.go.
+ * @throws UserError whose message includes the image
  */
 export function pullWithRetries<T>(
   { node, image, seconds }: Pull,

@@ -7,7 +7,7 @@ import { isOwnConfig } from "../rules/own-config.ts";
 type ConfigSource = Pick<NodeContext, "node" | "entry" | "ports" | "signal">;
 
 /**
- * Reads a node's configs, and requires that only this operation has changed the active one.
+ * Reads a node's configs, and verifies that nothing but this operation has changed the active config.
  *
  * @param planned the SHA-256 of the config that the work was planned against
  * @throws UserError `unreachable`, `plan_changed`

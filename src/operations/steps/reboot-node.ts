@@ -20,11 +20,7 @@ export function describeReboot(mode: RebootMode): string {
   return mode === "powercycle" ? "reboots with a power cycle" : "reboots";
 }
 
-/**
- * Drains and reboots the node, waits until it is back, and uncordons it.
- *
- * @param afterDrain runs after the drain
- */
+/** Drains and reboots the node, waits until it is back, and uncordons it. */
 export async function drainAndReboot(
   context: NodeContext,
   mode: RebootMode,

@@ -1,4 +1,4 @@
-/** What join, replace, restore and reset-cluster share. They can't use `rollOut`, which needs healthy nodes. */
+/** Shared steps of join, replace, restore and reset-cluster. They can't use `rollOut`, which needs healthy nodes. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
@@ -23,7 +23,7 @@ export async function runRecovery(execution: Execution, steps: () => Promise<voi
   for (const { name, phase } of journal.nodes()) if (phase.kind === "changing") journal.note(name, { kind: "fail" });
 
   if (result.reason?.code !== "cancelled") return result;
-  // The report says how to resume.
+  // Drop the hint, because the report explains how to resume.
   return { state: "cancelled", reason: { code: "cancelled", message: result.reason.message, by: journal.abortedBy() } };
 }
 
@@ -33,7 +33,7 @@ export function stopIfAsked(execution: Execution): void {
   if (reason) throw new UserError(reason.message, { code: "cancelled" });
 }
 
-/** Begins a node's change, and gives it steps and guarded writes that need no healthy cluster. */
+/** Marks a node as changing in the journal, and returns a step context that works without a healthy cluster. */
 export function openNodeContext(node: Node, observation: ClusterObservation, execution: Execution): WaitContext {
   execution.journal.note(node.name, { kind: "begin" });
   return { ...createStepContext(node, execution), observation, kubernetesName: node.name };
@@ -59,7 +59,7 @@ export function passGate(gate: (observation: ClusterObservation) => readonly Gat
 /** Returns the time that a machine gets to install Talos and boot. */
 export const setupSeconds = ({ limits }: WaitContext): number => limits.installSeconds + limits.rebootSeconds;
 
-/** Waits until the node is Ready and, on the control plane, a voting etcd member. It has to stay so. */
+/** Waits until the node is Ready and stable. A control plane node must also be a voting etcd member. */
 export function waitUntilJoined(context: WaitContext): Promise<void> {
   return context.step("wait", async (detail) => {
     const facts = await waitUntilBack(context, { seconds: setupSeconds(context), detail });
@@ -74,9 +74,9 @@ export interface Wipe {
 }
 
 /**
- * Tells the node to wipe the partitions and reboot. It doesn't wait for that.
+ * Tells the node to wipe the partitions and reboot, without waiting for the result.
  *
- * It neither drains the node nor leaves etcd, because both need a quorum.
+ * The node isn't drained and doesn't leave etcd, because both need a quorum.
  */
 export function wipe({ node, ports, signal }: StepContext, partitions: readonly string[]): Promise<void> {
   return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });

@@ -10,13 +10,13 @@ import { poll } from "../execution/poll.ts";
 const removalSeconds = 60;
 
 /**
- * Removes the member unless it has left.
+ * Removes the node's etcd member through another node, unless the member has already left.
  *
  * @throws UserError `operation_refused`, `gate_refused`, `node_timeout`
  */
 export async function removeMember(context: WaitContext, member: EtcdMember | undefined): Promise<void> {
   if (member === undefined) {
-    // It has left only if a member answered with a list that lacks it.
+    // A missing member only proves that the node has left if etcd could be read.
     if (context.observation.nodes.some(etcdOf)) return;
     throw noPeer(context.node);
   }
@@ -90,7 +90,7 @@ function stillThere({ name }: Node): UserError {
   });
 }
 
-/** Finds a node's etcd member, even if the node doesn't answer. It never picks one that another node claims. */
+/** Finds a node's etcd member, even if the node is unreachable. Skips members whose ID another node reports. */
 export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember | undefined {
   const sources = etcdSources(nodes);
   const reported = sources.find((source) => source.node.name === node.name)?.facts;

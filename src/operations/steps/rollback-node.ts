@@ -60,7 +60,7 @@ function status(view: NodeView): TaskStatus {
   const { install } = reading.facts;
   if (install !== undefined && runsSystem(reading.facts, install.previous)) return "done";
 
-  // A rollback that had no effect would fail again.
+  // The node came back with the same system. `started` makes `run` fail instead of repeating the rollback.
   return entry?.attempt?.disruption?.by === "rollback" ? "started" : "pending";
 }
 

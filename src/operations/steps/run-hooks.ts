@@ -1,7 +1,7 @@
 /**
- * Runs the hooks: the Jobs with `when: before` and `when: after`.
+ * Runs the hooks, which are the Jobs with `when: before` and `when: after`.
  *
- * The journal notes that the Jobs after are due before the first hook starts. So they aren't lost if this process dies.
+ * Before the first hook starts, the journal records that the `after` Jobs are due, so they survive a crash.
  */
 
 import { jobTitle, type KubernetesJob, parseJob } from "../../desired/config/parse-job.ts";
@@ -66,7 +66,11 @@ export async function runAfterJobs(result: ExecutionResult, execution: Execution
   return { state: signal.aborted ? "cancelled" : "failed", reason: withFailures(result, failures), bug };
 }
 
-/** A pause becomes a failure too, because the cluster would wait in the state that the Jobs before have set. */
+/**
+ * Combines the operation's own reason for ending with the failures of its `after` Jobs.
+ *
+ * A pause becomes a failure too, because the cluster would otherwise wait in the state that the `before` Jobs set up.
+ */
 function withFailures(
   { state, reason }: ExecutionResult,
   failures: readonly Pick<Reason, "message" | "log">[],
@@ -86,7 +90,7 @@ function withFailures(
   return { ...reason, message, log, hint: `${reason.hint ?? ""} ${retry} runs the final Jobs again.`.trim() };
 }
 
-/** Runs one hook as a step of the progress. */
+/** Runs one hook, and shows it as a step in the progress display. */
 async function runHook(job: KubernetesJob, execution: Execution): Promise<JobResult> {
   const step = execution.progress.open(undefined, job.when === "before" ? "job-before" : "job-after");
   const show = (text: string | undefined) => step.detail(text ? `${jobTitle(job)}: ${text}` : jobTitle(job));
@@ -107,13 +111,13 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
   }
 }
 
-/** Four times the usual grace period of a pod. */
+/** How long to wait for a deleted hook to stop: four times a pod's default grace period. */
 const stopSeconds = 120;
 
 /**
- * Deletes the hook that a timeout or a killed run has left, and waits for its pod. It could undo the next hook.
+ * Deletes a hook that is left from a timeout or a killed run, and waits for its pod, which could undo the next hook.
  *
- * @returns a result for the next hook if it can't start
+ * @returns the next hook's result if the earlier hook can't be stopped, otherwise undefined
  */
 async function stopEarlierHook(execution: Execution): Promise<JobResult | undefined> {
   const { journal, ports, signal } = execution;
@@ -131,7 +135,7 @@ async function stopEarlierHook(execution: Execution): Promise<JobResult | undefi
   return problem === undefined ? undefined : { kind: "unknown", text: `can't start (${problem})`, log: [] };
 }
 
-/** Others can edit the journal, so it only chooses among the copies of the Jobs in the settings. */
+/** Checks that a Job is a copy of a configured Job. An edited journal must not make us delete arbitrary Jobs. */
 async function isOurCopy(copy: JobName, { cluster }: Execution): Promise<boolean> {
   const parsing = (cluster.jobs ?? []).map((setting) => Promise.resolve(setting).then(parseJob).catch(ignoreUserError));
   return (await Promise.all(parsing)).some((job) => job !== undefined && isCopyOf(job, copy));

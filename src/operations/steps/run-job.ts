@@ -1,4 +1,4 @@
-/** Runs one Kubernetes Job to its end. Checks and hooks both use it. */
+/** Runs a Kubernetes Job for a check or a hook. Each run creates a copy of the Job with a unique name. */
 
 import { jobTitle, type KubernetesJob } from "../../desired/config/parse-job.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
@@ -8,41 +8,41 @@ import type { Execution } from "../execution/execution.ts";
 import { poll, retryKubernetes } from "../execution/poll.ts";
 import type { JobName, JobState } from "../ports/job-control.ts";
 
-/** All text is redacted. */
+/** The result of a Job. All text is redacted. */
 export interface JobResult {
-  /** `unknown`: the Job didn't get to run, or its end can't be read. */
+  /** `unknown` means that the Job never started, or that its result can't be read. */
   readonly kind: "passed" | "failed" | "unknown";
-  /** Continues "The Job rook-ceph/set-noout": `has failed (exit code 1)`. */
+  /** Completes a sentence that starts with "The Job rook-ceph/set-noout", such as `has failed (exit code 1)`. */
   readonly text: string;
-  /** Of a Job that has failed: its last lines, or in a public report the command that shows them. */
+  /** The last log lines of a failed Job. For a public report, the `kubectl logs` command instead. */
   readonly log: readonly string[];
-  /** The copy, if it has ended and stays for that command. */
+  /** The finished copy, if it is kept so that the user can read its log. */
   readonly kept?: JobName;
 }
 
 export interface RunJobOptions {
-  /** Called with the name of the copy, before that is created. */
+  /** Called with the copy's name before the copy is created. */
   readonly onCreate?: (copy: JobName) => Promise<void>;
   /** Ends the Job early. `runJob` then rejects, after it has deleted the Job. */
   readonly cancel?: AbortSignal;
-  /** Called with each new reason why the pod doesn't start, and with undefined once there is none. */
+  /** Called when the reason for a pending pod changes, and with undefined once the reason is gone. */
   readonly onPending?: (reason: string | undefined) => void;
 }
 
-/** On each Job and its pods. The value is `check`, `before` or `after`. */
+/** A label on each Job and its pods. The value is `check`, `before` or `after`. */
 const whenLabel = "talos-chatops/when";
 
 const logLines = 20;
 const maxLineLength = 500;
-/** Kubernetes deletes the pod at the deadline, so the deadline leaves time to read the log first. */
+/** Added to the Job's deadline, so that the log can be read before Kubernetes deletes the pod. */
 const deadlineMarginSeconds = 60;
-/** How long a Job stays that nobody deletes. Its owner may be asleep. */
+/** The TTL of a finished Job. The user may not read the log until the next morning. */
 const keepSeconds = 24 * 3600;
 
 /**
- * Creates a copy of the Job, waits for its end or its timeout, and deletes it unless the result keeps it.
+ * Creates a copy of the Job, waits until it finishes or times out, and deletes it unless `kept` is returned.
  *
- * @throws UserError `lock_held`. Every other problem is a result.
+ * @throws UserError `lock_held`. Other UserErrors become an `unknown` result.
  */
 export async function runJob(job: KubernetesJob, execution: Execution, options: RunJobOptions): Promise<JobResult> {
   const { id, clock, journal, ports, signal } = execution;
@@ -53,10 +53,10 @@ export async function runJob(job: KubernetesJob, execution: Execution, options: 
   let result: JobResult | undefined;
   try {
     await journal.hold(execution);
-    // This reads the configs, because a node may be down when the Job ends.
+    // Load the nodes' secrets for redaction now, because a node may be down when the Job ends.
     await ports.redactJobText([], { signal });
     await options.onCreate?.(copy);
-    // A cancelled request could still arrive after the deletion.
+    // Ignore `options.cancel` here, because a canceled request could create the Job after the cleanup.
     await retryKubernetes(() => ports.kubernetesControl.createJob(toManifest(job, copy), { signal }), execution);
     result = await toJobResult(await awaitEnd(copy, job, running, options), copy, job, running);
     return result;
@@ -64,7 +64,7 @@ export async function runJob(job: KubernetesJob, execution: Execution, options: 
     if (!(error instanceof UserError) || error.code === "lock_held") throw error;
     return { kind: "unknown", text: `has no result (${error.message})`, log: [] };
   } finally {
-    // If this fails, the Job's deadline stops it.
+    // If the deletion fails, `activeDeadlineSeconds` stops the Job.
     if (!signal.aborted && !result?.kept) await deleteJob(copy, execution).catch(ignoreUserError);
   }
 }
@@ -80,7 +80,7 @@ export async function deleteJob(job: JobName, { journal, ports, signal }: Execut
   await ports.kubernetesControl.deleteJob(job, { signal });
 }
 
-/** Adds our labels, and defaults with which the Job runs once and ends by itself. */
+/** Builds the copy's manifest with our labels. By default, the Job has a deadline and no retries. */
 function toManifest({ manifest, when, timeoutSeconds }: KubernetesJob, copy: JobName) {
   const { metadata, spec } = manifest;
   const { template } = spec;
@@ -92,7 +92,7 @@ function toManifest({ manifest, when, timeoutSeconds }: KubernetesJob, copy: Job
       backoffLimit: 0,
       activeDeadlineSeconds: timeoutSeconds + deadlineMarginSeconds,
       ...spec,
-      // With a short time, the Job could be gone before its result is read.
+      // Override the user's TTL, which could delete the Job before its result is read.
       ttlSecondsAfterFinished: keepSeconds,
       template: {
         metadata: { ...template.metadata, labels: { ...template.metadata?.labels, ...labels } },
@@ -103,9 +103,9 @@ function toManifest({ manifest, when, timeoutSeconds }: KubernetesJob, copy: Job
 }
 
 /**
- * Returns the Job's end, or its state at the timeout.
+ * Waits for the Job to finish, and returns its final state or its state at the timeout.
  *
- * @throws UserError if Kubernetes doesn't answer at the timeout
+ * @throws UserError if Kubernetes is unreachable at the timeout
  */
 async function awaitEnd(copy: JobName, job: KubernetesJob, execution: Execution, { onPending }: RunJobOptions) {
   const read = () => execution.ports.kubernetesControl.readJob(copy, { signal: execution.signal });
@@ -148,26 +148,30 @@ async function toJobResult(
   }
 }
 
-/** A Job can print secrets that no config has, so its log is never published. */
+/** Returns a failed Job's log. A public report only gets a command, because a Job can print unknown secrets. */
 async function explainFailure(copy: JobName, execution: Execution): Promise<Pick<JobResult, "log" | "kept">> {
   if (!execution.isPublished) return { log: await readLog(copy, execution) };
   return { log: [`kubectl logs --namespace ${copy.namespace} --all-containers job/${copy.name}`], kept: copy };
 }
 
-/** The result doesn't depend on the log, so a log that can't be read only says so. */
+/** Returns the Job's last log lines, redacted, or a placeholder if the log can't be read. */
 async function readLog(copy: JobName, execution: Execution): Promise<readonly string[]> {
   const { ports, signal } = execution;
   const lines = await ports.kubernetesControl.readJobLog(copy, { lines: logLines, signal }).catch(ignoreUserError);
   return lines ? redact(lines, execution) : ["(the log can't be read)"];
 }
 
-/** A runtime or a webhook can quote the pod's Secrets, so only the first word is published, such as `ErrImagePull`. */
+/**
+ * Redacts the reason why a pod is pending.
+ *
+ * A public report only gets the first word, such as `ErrImagePull`, because a runtime or webhook can quote Secrets.
+ */
 async function redactReason(reason: string | undefined, execution: Execution): Promise<string | undefined> {
   const shown = execution.isPublished ? reason?.match(/^[A-Za-z]+(?=:|$)/)?.[0] : reason;
   return shown && (await redact([shown], execution)).join(" ");
 }
 
-/** Lines are cut afterwards, because half of a secret isn't recognized. */
+/** Redacts lines, and then truncates them. In the opposite order, a cut-off secret wouldn't be recognized. */
 async function redact(all: readonly string[], { ports, signal }: Execution): Promise<readonly string[]> {
   const lines = all.filter((line) => line.trim() !== "");
   if (lines.length === 0) return [];

@@ -11,13 +11,13 @@ import { poll } from "../execution/poll.ts";
 import { type TestPod, testPodPrefix, testPodSeconds } from "../ports/test-pod-control.ts";
 import { acceptsAll } from "../rules/obstacles.ts";
 
-/** Says where test pods run, and with which image. Undefined if the settings or the command's consents turn them off. */
+/** Returns the namespace and image for test pods, or undefined if the settings or `--allow` disable test pods. */
 export function chooseTestPod({ lockNamespace, testPodImage }: OperationSettings, consents: Pick<Consents, "allow">) {
   if (testPodImage === undefined || acceptsAll(["ability_lost"], consents)) return undefined;
   return { namespace: lockNamespace, image: testPodImage };
 }
 
-/** Returns the function with which the probes run a test pod. Undefined if the operation has none. */
+/** Returns the function that probes use to run a test pod, or undefined if test pods are disabled. */
 export function openTestPods(execution: Execution): ProbeSource["runTestPod"] {
   const chosen = chooseTestPod(execution.cluster.operations, execution.intent.consents);
   const newName = () => `${testPodPrefix}${randomBytes(4).toString("hex")}`;
@@ -27,7 +27,7 @@ export function openTestPods(execution: Execution): ProbeSource["runTestPod"] {
   );
 }
 
-/** A healthy node needs about two seconds. If a slow one needs longer than this, the next look starts another pod. */
+/** How long to wait for a test pod. A healthy node needs about two seconds. The next poll tries a new pod. */
 const startSeconds = testPodSeconds / 2;
 
 async function runTestPod(pod: TestPod, execution: Execution): Promise<TestPodResult> {

@@ -1,4 +1,4 @@
-/** Sends a machine in maintenance mode its config. The machine then installs Talos and reboots. */
+/** Applies the first config to a machine in maintenance mode. The machine then installs Talos and reboots. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { BareMachine, MachineDisk } from "../../health/bare-machine.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -7,14 +7,14 @@ import { poll } from "../execution/poll.ts";
 
 export interface Install {
   readonly node: Node;
-  /** With its secrets. */
+  /** The machine config, including secrets. */
   readonly config: Uint8Array;
   readonly machine: BareMachine;
-  /** Undefined in a container. */
+  /** The install disk. Undefined if Talos runs in a container. */
   readonly disk: MachineDisk | undefined;
-  /** `installs Talos on /dev/sda (Samsung SSD 870, serial S100, 512 GB), which is empty` */
+  /** The line for the plan: `installs Talos on /dev/sda (Samsung SSD 870, serial S100, 512 GB), which is empty`. */
   readonly summary: string;
-  /** Empty if the disk is empty. */
+  /** Descriptions of the data that the install destroys, if any. */
   readonly consequences: readonly string[];
 }
 
@@ -44,7 +44,7 @@ export async function sendFirstConfig(install: Install, execution: Execution): P
   } catch (error) {
     const isUnanswered = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
     if (!isUnanswered) throw error;
-    // A config that changes the machine's address can take the answer with it.
+    // The response can be lost if the config changes the machine's address.
     if (!(await hasReceived(node, execution))) throw error;
   }
 }
@@ -69,7 +69,7 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
   });
 }
 
-/** Watches whether the machine leaves maintenance mode, after a call that got no answer. */
+/** Checks whether the machine leaves maintenance mode after a call whose response was lost. */
 async function hasReceived(node: Node, execution: Execution): Promise<boolean> {
   const { ports, cluster, clock } = execution;
   const settlesAt = clock.now() + 10_000;

@@ -20,9 +20,9 @@ export async function snapshotOnce(observation: ClusterObservation, execution: E
 }
 
 /**
- * Saves a snapshot from the best etcd member that can give one. It needs no quorum.
+ * Saves a snapshot from the best available etcd member. This works without a quorum.
  *
- * During an outage, the store retries its upload. Whenever that blocks the snapshot's name, a new snapshot is taken.
+ * The store retries its upload during an outage. If a failed upload leaves the name taken, a new snapshot is made.
  */
 export async function takeSnapshot(observation: ClusterObservation, execution: Execution): Promise<void> {
   execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
@@ -33,7 +33,7 @@ export async function takeSnapshot(observation: ClusterObservation, execution: E
   );
 }
 
-/** Tries the nodes in order, until one of them gives a snapshot. */
+/** Tries the nodes in order until a snapshot has been saved. */
 async function saveFromFirst(
   nodes: readonly Node[],
   { cluster, intent, ports, clock, signal }: Execution,
@@ -67,7 +67,7 @@ async function saveFromFirst(
   throw failure;
 }
 
-/** Orders the etcd members that answer, with the best source for a snapshot first. */
+/** Sorts the reachable etcd members, with the best snapshot source first. */
 function rankMembers({ nodes }: ClusterObservation): readonly Node[] {
   const sources = etcdSources(nodes);
   const alarms = sources.flatMap(({ facts }) => facts.alarms ?? []);
@@ -79,9 +79,9 @@ function rankMembers({ nodes }: ClusterObservation): readonly Node[] {
     (facts) => !hasLeader(facts),
     // Without a leader, members no longer catch up with each other.
     (facts) => (hasLeader(facts) ? 0 : -Number(facts.raftAppliedIndex)),
-    // Of two clusters, the smaller one is more likely the accident.
+    // If etcd has split into two clusters, the smaller cluster is more likely to be accidental.
     (facts) => -(facts.members?.length ?? 0),
-    // The leader has enough to do.
+    // Avoid extra load on the leader.
     (facts) => facts.leaderId === facts.memberId,
   ];
 

@@ -7,28 +7,29 @@ import { poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { type WatchOptions, waitUntilStable } from "./verify-node.ts";
 
+/** The planned change to one node's machine config. */
 export interface ConfigChange {
   /** The desired config, including secrets. */
   readonly config: Uint8Array;
   /** The active config that the plan was made from. */
   readonly live: Uint8Array;
-  /** Both configs have the same meaning. */
+  /** The desired and live configs are equivalent, although their bytes may differ. */
   readonly unchanged: boolean;
   /** The desired config is active, but not on disk: a try is running, or another config is staged. */
   readonly unsaved: boolean;
   readonly reboot: RebootForecast;
   /** One line for each changed field, without its value. */
   readonly changes: readonly string[];
-  /** The Kubernetes components that restart with it. */
+  /** The Kubernetes components that the change restarts. */
   readonly restarts: readonly Component[];
-  /** It changes nothing that runs. */
+  /** The change only affects the installer, not the running system. */
   readonly isInert?: boolean;
   readonly effects: ExpectedEffects;
 }
 
 type ActiveConfig = "same" | "different" | "unknown";
 
-/** Names the changed fields of a diff, as `ConfigChange.changes`. */
+/** Lists the changed fields of a diff, in the format of `ConfigChange.changes`. */
 export function listChanges(documents: readonly DocumentDiff[]): readonly string[] {
   const fields = documents.flatMap(({ id, changes }) =>
     changes.map(({ kind, path }) => JSON.stringify([kind, id.kind, id.name, path])),
@@ -73,9 +74,9 @@ async function waitForConfig(context: StepContext, config: Uint8Array, endsAt?: 
 }
 
 /**
- * Compares the node's active config with the given one.
+ * Compares the node's active config with `config`. Returns undefined if the node is unreachable.
  *
- * Nodes keep a config byte for byte as it was sent. Undefined if the node doesn't answer.
+ * Talos keeps a config's original bytes. See Talos v1.13.9, pkg/machinery/config/container/container.go.
  */
 export async function compareActive({ node, ports, signal }: StepContext, config: Uint8Array) {
   const reading = await ports.liveNodes.read(node, { signal });
@@ -83,7 +84,7 @@ export async function compareActive({ node, ports, signal }: StepContext, config
   return Buffer.compare(reading.live.config, config) === 0 ? "same" : "different";
 }
 
-/** Creates the error for a node that doesn't answer when its config is verified. */
+/** Creates the error for a node that is unreachable while its config is verified. */
 export function configUnknown({ node }: StepContext): UserError {
   return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node is unreachable`, {
     node,

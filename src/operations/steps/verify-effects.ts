@@ -1,4 +1,4 @@
-/** A healthy node may still run its old processes, and keep only its old connections. */
+/** Verifies that a config has taken effect. A healthy node may still run old processes or refuse new connections. */
 
 import { findBlockingMismatches } from "../../health/effects/blocking-mismatches.ts";
 import { findMismatches } from "../../health/effects/find-mismatches.ts";
@@ -18,7 +18,7 @@ export interface EffectSample {
 export const lockedOut: Symptom = { kind: "locked-out", text: "it doesn't accept new connections from this runner" };
 
 /**
- * Lists what keeps a node's config from being in effect, and wasn't there before its change.
+ * Lists the mismatches between a node's config and its running state. Only new mismatches become symptoms.
  * @param earlier the mismatches at the start of the stabilization time
  */
 export async function sampleEffects(
@@ -48,7 +48,7 @@ export async function isLockedOut({ node, before, ports, signal }: EffectWatch):
   return !(await ports.components.acceptsConnection(node, before.endpoints, { signal }));
 }
 
-/** Leaves Kubernetes out if the node's task has begun without it. */
+/** Builds the input for `findMismatches`. Kubernetes is omitted if the node's task started without it. */
 export function mismatchSourceOf(
   { node, ports, kubernetesName, signal }: EffectWatch,
   facts: NodeFacts,

@@ -1,4 +1,7 @@
-/** A controller manager or scheduler that waits for its turn is ready, whatever its config says. So it has to lead once. */
+/**
+ * Verifies that a changed controller manager or scheduler works as the leader.
+ * A standby instance reports ready even with a broken config, so each instance has to lead once.
+ */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { kubernetesSilent } from "../../health/node-symptoms.ts";
@@ -11,9 +14,9 @@ import type { Baseline } from "../state/operation-record.ts";
 import type { FindRegressions } from "./watch-regressions.ts";
 
 /**
- * Returns a function for each look at the node. It starts elections until the node's instances lead.
+ * Returns a polling function that triggers leader elections until the node's instances lead.
  *
- * The function throws UserError `lock_held`.
+ * The returned function can throw UserError `lock_held`.
  */
 export function watchLeaders(node: Node, before: Baseline | undefined, execution: Execution): FindRegressions {
   const leaders = findLeaders(

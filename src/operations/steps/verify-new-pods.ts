@@ -1,4 +1,4 @@
-/** A rebooted node is Ready before its pod network works. So it stays cordoned until a new pod can start there. */
+/** Keeps a rebooted node cordoned until a new pod can start there. A node is Ready before its pod network works. */
 
 import { noNode, podsOn } from "../../health/kubernetes-objects.ts";
 import { takesRoom } from "../../health/node-probes/pod-limit.ts";
@@ -13,7 +13,7 @@ import { mayHaveRebooted } from "../state/node-attempt.ts";
 import { baselineOf } from "../state/operation-record.ts";
 import { type FindRegressions, watchRegressions } from "./watch-regressions.ts";
 
-/** Creates `NodeContext.whyCordoned`. If no other node takes pods, a cordon protects none, and there is no reason for it. */
+/** Creates `NodeContext.whyCordoned`. The cordon is never kept if no other node could run the pods. */
 export function watchNewPods(view: NodeView, execution: Execution): FindRegressions {
   const { node, observation } = view;
   const watchersByBoot = new Map<string | undefined, FindRegressions>();
@@ -28,7 +28,7 @@ export function watchNewPods(view: NodeView, execution: Execution): FindRegressi
   };
 }
 
-/** Checks whether the pods that wait for a node could fill this one. */
+/** Checks whether the unscheduled pods could fill this node up to its pod limit. */
 async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }: Execution): Promise<boolean> {
   if (node === undefined) return false;
 
@@ -39,6 +39,7 @@ async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }
   return pods.filter(takesRoom).length >= (nodes[0]?.maxPods ?? Number.POSITIVE_INFINITY);
 }
 
+/** Returns a polling function that lists the regressions that keep the node cordoned during one boot. */
 function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindRegressions {
   const { journal, ports, cluster, clock, signal } = execution;
   const findRegressions = watchRegressions(node, baselineOf(journal.entry(node.name)), execution, {
@@ -53,7 +54,7 @@ function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution)
 
     const reading = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
     const waiting = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
-    // The time counts from the last sure reason, so that one lost answer doesn't end the cordon.
+    // The grace period counts from the last definite failure, so that one lost response doesn't uncordon the node.
     const isSure = regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited: true }));
     unsureSince = isSure ? undefined : (unsureSince ?? clock.now());
 

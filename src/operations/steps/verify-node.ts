@@ -1,4 +1,8 @@
-/** A change is done when it is in effect, and the node has stayed healthy for the stabilization time. */
+/**
+ * Verifies a changed node: the change must be in effect, and the node must stay healthy for the stabilization time.
+ *
+ * A symptom is any sign that the node is unhealthy. A regression is a probe that only passed before the change.
+ */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { lacksApiServer } from "../../health/api-outage.ts";
@@ -39,7 +43,10 @@ export type NodeWatch = Pick<
 > &
   Partial<Pick<WaitContext, "holdLock"> & Pick<Execution, "isPublished">>;
 
-/** How often Talos asks the kubelet about the static pods. */
+/**
+ * How often Talos refreshes the status of static pods.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_static_pod.go.
+ */
 const podStatusSeconds = 15;
 
 const unusableApi: Symptom = {
@@ -53,25 +60,26 @@ const podsUnknown: Symptom = {
   text: "neither Talos nor Kubernetes can tell whether its static pods are ready",
 };
 
-/** Returns how long a node has to look healthy. A crash at the end of the stabilization time must still be seen. */
+/** Returns how long a node must look healthy: the stabilization time, plus the lag of the static pod status. */
 export function watchSeconds({ role }: Pick<Node, "role">, { stabilizationSeconds }: OperationSettings): number {
   const lagSeconds = role === "controlplane" ? Math.min(podStatusSeconds, stabilizationSeconds) : 0;
   return stabilizationSeconds + lagSeconds;
 }
 
 export interface WatchOptions {
-  /** When to give up in spite of progress, as for `poll`. A stabilization time that has begun by then is finished. */
+  /** A hard deadline, as for `poll`. A stabilization time that has started by then may still finish. */
   readonly endsAt?: number;
-  /** Asked at each look at the healthy node. */
+  /** Checks leader elections. Called on every poll while the node is healthy. */
   readonly findNonLeaders?: FindRegressions;
-  /** Asked from the last look of the stabilization time on. */
+  /** Runs the probes. Called on the last poll of the stabilization time, and on every later poll. */
   readonly findRegressions?: FindRegressions;
 }
 
 /**
- * Waits until the node has been healthy without a break for the stabilization time, and does what it did before.
+ * Waits until the node has been continuously healthy for the stabilization time, and has no regressions.
  *
- * A symptom only starts the stabilization time again, until it is final or the node has made no progress for too long.
+ * A symptom restarts the stabilization time. The wait fails if a symptom is permanent, or the node stops making
+ * progress.
  * @throws UnhealthyNodeError `node_timeout`
  */
 export async function waitUntilStable(context: NodeWatch, detail: Detail, options: WatchOptions = {}) {
@@ -92,15 +100,15 @@ export async function waitUntilStable(context: NodeWatch, detail: Detail, option
 
 const describeHealthy = (seconds: number) => (seconds === 0 ? "healthy" : `healthy for ${seconds} s`);
 
-/** While the machine boots, a service can fail a few times, and the hostname from DHCP can arrive late. */
+/** How long an `isFinal` symptom is tolerated. During boot, services can fail and a DHCP hostname can be late. */
 const finalSeconds = 30;
 
 /**
- * Returns a function for each attempt of a wait. It throws UnhealthyNodeError as soon as waiting longer is of no use.
+ * Returns a function to call on each poll. The function throws UnhealthyNodeError once a symptom looks permanent.
  *
- * For example, the kubelet exits at each start because of an unknown flag. The wait then ends after 30 seconds, and not
- * at its timeout. A static pod that crashes three times ends it too. A symptom that the node had before its change
- * never does, because a repaired node still reports its earlier failures for a while.
+ * For example, if the kubelet exits at each start because of an unknown flag, the wait ends after 30 seconds instead of
+ * timing out. Three crashes of a static pod also end the wait. Symptoms from before the change are ignored, because a
+ * repaired node still reports its earlier failures for a while.
  */
 export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | "before" | "clock">) {
   const finalSince = new Map<string, number>();
@@ -109,7 +117,7 @@ export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | 
     const crashing = findCrashLoop(symptoms);
     if (crashing && !before?.symptoms.includes(keyOf(crashing))) throw unhealthy(node, [crashing]);
 
-    // During each new start, the service is only unhealthy.
+    // Reset a timer only when its symptom is gone. While a service restarts, the symptom briefly isn't final.
     for (const key of finalSince.keys())
       if (!symptoms.some((symptom) => keyOf(symptom) === key)) finalSince.delete(key);
 
@@ -121,19 +129,20 @@ export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | 
   };
 }
 
-/** With the kubelet's back-off, so many restarts take at least 30 seconds. */
+/** The number of restarts that counts as a crash loop. With the kubelet's back-off, they take at least 30 seconds. */
 const maxCrashes = 3;
 
-/** Returns a function that finds a static pod that has kept crashing while nothing else was wrong, which could explain it. */
+/** Returns a function that detects a crash-looping static pod, unless another symptom could explain the crashes. */
 function watchForCrashLoop(): (symptoms: readonly Symptom[]) => Symptom | undefined {
   let first: Symptom | undefined;
   return (symptoms) => {
-    // Talos also counts the pod among the conditions of the machine.
+    // Talos also reports an unready static pod as an unmet machine condition.
+    // See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/machine_status.go.
     const [only, ...others] = symptoms.filter(({ kind }) => kind !== "machine");
     if (others.length > 0) first = undefined;
     if (others.length > 0 || only?.restarts === undefined) return undefined;
 
-    // A pod with a new manifest counts from zero.
+    // A new manifest resets the pod's restart count.
     if (first?.name !== only.name || only.restarts < (first?.restarts ?? 0)) first = only;
     const crashes = only.restarts - (first?.restarts ?? 0);
     return crashes >= maxCrashes ? { ...only, text: `${only.name} is crash-looping` } : undefined;
@@ -219,7 +228,7 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
     }
 
     await clock.sleep(remainingMs > 0 ? Math.min(sampleMs, remainingMs) : sampleMs, signal);
-    // One lost answer is asked for again. A restart in between would still show.
+    // Tolerate one lost response. `findRestarts` still detects a restart in between.
     const sample = await sampleHealth(context, 2);
     if (sample.kind === "unhealthy") return sample.symptoms;
 
@@ -230,9 +239,9 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
 }
 
 /**
- * Returns a function that lists what a healthy node has yet to do. It throws UnhealthyNodeError if that takes too long.
+ * Returns a function that lists a healthy node's regressions, and throws UnhealthyNodeError if one is overdue.
  *
- * The probes start just before the end of the stabilization time: as late as they can without adding to it.
+ * The probes start just before `stableAt`, which is as late as possible without prolonging the wait.
  */
 function trackRegressions(
   { node, limits, clock }: NodeWatch,
@@ -258,7 +267,7 @@ function trackRegressions(
   };
 }
 
-/** Says what a step waits for. A node that fails a probe looks idle, so the reader learns how long that may last. */
+/** Describes what a step waits for. A regression includes its time limit, because the node looks idle meanwhile. */
 export function describeWaitFor(symptom: Symptom, seconds: number): string {
   return isRegression(symptom) ? `${symptom.text} (limit: ${durationText(seconds * 1000)})` : symptom.text;
 }
@@ -267,26 +276,26 @@ type HealthSample =
   | { readonly kind: "healthy"; readonly facts: NodeFacts }
   | { readonly kind: "unhealthy"; readonly symptoms: readonly Symptom[] };
 
-/** @param attempts how often to ask if an answer is missing */
+/** Reads the node's health, trying up to `attempts` times if a response is missing. */
 async function sampleHealth(context: NodeWatch, attempts: number): Promise<HealthSample> {
   const { node, ports, signal } = context;
   const { symptoms, reading } = await examine(context, await ports.probes.nodes.observe(node, { signal }));
   if (attempts > 1 && symptoms.some(isMissingAnswer)) return sampleHealth(context, attempts - 1);
   if (symptoms.length > 0 || reading.kind !== "read") return { kind: "unhealthy", symptoms };
 
-  // The task began without the Kubernetes API, and this node may have brought it back.
+  // The task started without the Kubernetes API. This node may have restored the API, so try to get the lock.
   if (context.kubernetesName === undefined) await context.holdLock?.();
   return { kind: "healthy", facts: reading.facts };
 }
 
-/** Lists what is wrong with the node. It asks Kubernetes only if Talos reports no cause. */
+/** Lists the node's symptoms. Kubernetes is only queried if Talos reports none. */
 export async function readSymptoms(context: NodeWatch, reading: NodeReading): Promise<readonly Symptom[]> {
   return (await examine(context, reading)).symptoms;
 }
 
 interface Examination {
   readonly symptoms: readonly Symptom[];
-  /** With the static pods that only Kubernetes knows about. */
+  /** The node's reading, extended with the static pods that only Kubernetes knows about. */
   readonly reading: NodeReading;
 }
 
@@ -316,7 +325,7 @@ async function findInKubernetes(
   return symptoms.length > 0 ? symptoms : findUnusableApi(context);
 }
 
-/** Evaluates a node that Kubernetes has said nothing about since its task began. */
+/** Lists the symptoms of a node that hasn't been seen in Kubernetes since its task started. */
 function findWithoutKubernetes(observed: ObservedNode, kubernetes: KubernetesReading): readonly Symptom[] {
   const { node, reading } = observed;
   // A repair that began during an outage isn't done while Talos still confirms that outage.
@@ -327,9 +336,10 @@ function findWithoutKubernetes(observed: ObservedNode, kubernetes: KubernetesRea
 }
 
 /**
- * Reports an API server that answered before the change, and no longer does.
+ * Reports an API server that has stopped responding since the change.
  *
- * Before Talos 1.14, the API server's pod has no probes. It is ready as long as its process runs.
+ * Before Talos 1.14, the API server's pod has no probes, so the pod is ready as long as its process runs.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go.
  */
 async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Promise<readonly Symptom[]> {
   if (!before?.servedApi || (await ports.probes.kubernetes.isServing(node, { signal }))) return [];
@@ -340,9 +350,9 @@ async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Prom
 }
 
 /**
- * Reports a node whose Kubernetes name or etcd member has changed.
+ * Reports a node whose Kubernetes name or etcd member ID has changed.
  *
- * A node may take the name that it has in the settings. That is how you rename it on purpose.
+ * A change to the name in the settings is allowed, so that users can rename a node.
  */
 function findNewIdentity(node: Node, before: Baseline | undefined, reading: NodeReading): readonly Symptom[] {
   if (before === undefined || reading.kind !== "read") return [];
@@ -382,7 +392,7 @@ function findRestarts(first: NodeFacts, now: NodeFacts): readonly Symptom[] {
 
 const maxDetails = 5;
 
-/** Quotes what the node says about its symptoms, or the last log lines of what failed. Undefined if there are none, or the node doesn't give them. */
+/** Returns the symptoms' details, or else the last log lines of the failed component, if any. Both are redacted. */
 export async function readFailureLog(context: NodeWatch, symptoms: readonly Symptom[]): Promise<string | undefined> {
   const { node, ports, signal } = context;
   const details = symptoms.flatMap(({ text, detail }) => (detail === undefined ? [] : [`${text}: ${detail}`]));
@@ -406,14 +416,18 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
   return undefined;
 }
 
-/** A rollback replaces the pod and its log. But the log may hold secrets that no config has, so it is never published. */
+/**
+ * Lists the logs of a failing network agent, which would be lost when a rollback replaces the pod.
+ *
+ * Returns nothing for a public report, because the logs may contain secrets that aren't in any config.
+ */
 function listAgentLogs({ isPublished }: NodeWatch, [first]: readonly Symptom[]): readonly LogSource[] {
   const pod = first?.pod;
   if (pod === undefined || !isNetworkAgent(pod) || isPublished !== false) return [];
   return Object.keys(pod.images).map((name) => ({ name, pod: podTitle(pod) }));
 }
 
-/** Like a Job, a pod can print the secrets of any node. */
+/** Redacts a pod's log like a Job's log, because a pod can print the secrets of any node. */
 async function redactPodLog(log: readonly string[], { ports, signal }: NodeWatch): Promise<readonly string[]> {
   const text = await ports.redactJobText(log, { signal });
   return text.kind === "redacted" ? text.lines.filter((line) => line.trim() !== "") : [];
@@ -427,7 +441,7 @@ function listSystemLogs(
   if (failed === undefined) return [];
 
   const name = failed.name ?? "kubelet";
-  // If a pod has no container, the kubelet knows why.
+  // If the container never started, the kubelet's log has the reason.
   const podSources = [{ name, pod: `kube-system/${name}-${kubernetesName}` }, { name: "kubelet" }];
   return failed.kind === "static-pod" ? podSources : [{ name }];
 }

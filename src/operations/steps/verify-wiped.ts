@@ -4,12 +4,18 @@ import { waitWhile } from "../execution/poll.ts";
 
 const silent = "it is unreachable";
 
-/** A machine without a config asks DHCP for an address. If that is another one, we would wait until the timeout. */
+/**
+ * How long to wait before suggesting that the wiped machine may have received another address from DHCP.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/operator_config.go.
+ */
 const usualSilenceMs = 50_000;
 
 /**
- * Waits until the machine is in maintenance mode. Talos stops its API before it wipes, so silence proves nothing.
- * @param next the last sentence of the hint
+ * Waits until the machine is in maintenance mode.
+ *
+ * An unreachable machine may not be wiped yet, because Talos stops its API first.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
+ * @param next the last sentence of the error's hint
  * @throws UserError `node_timeout`
  */
 export async function verifyWiped(context: StepContext, next: string): Promise<void> {

@@ -1,4 +1,4 @@
-/** Waits until a node is back or gone. It is back when Talos, Kubernetes and etcd all agree. */
+/** Waits for a node to come back or go down. A node is back when Talos, Kubernetes and etcd all report it healthy. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
@@ -17,7 +17,7 @@ import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { describeWaitFor, readSymptoms, unhealthy, unhealthyHint, watchForFinal } from "./verify-node.ts";
 
 export interface BackOptions {
-  /** Unix seconds. If set, the node must have rebooted since. */
+  /** The previous boot time, in Unix seconds. If set, the node must have rebooted since. */
   readonly bootTimeBefore?: number;
   readonly target?: NodeTarget;
   /** How long the node may make no progress. Default: the reboot timeout. */
@@ -26,9 +26,10 @@ export interface BackOptions {
 }
 
 /**
- * Waits until the node is up, has no symptoms and can take pods, and returns its facts.
+ * Waits until the node is up, has no symptoms and can run pods, and returns its facts.
  *
- * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` also if it can't come back by itself
+ * @throws UserError `node_rolled_back` if the node doesn't run the target
+ * @throws UserError `node_timeout` after the timeout, or earlier if the node needs manual intervention
  */
 export async function waitUntilBack(context: WaitContext, options: BackOptions): Promise<NodeFacts> {
   const { node } = context;
@@ -70,7 +71,7 @@ export async function waitUntilBack(context: WaitContext, options: BackOptions):
   );
 }
 
-/** Within one stage of a boot, only a full reading shows progress, or a service that keeps failing. */
+/** The interval between full readings within one boot stage. Only they show progress or a failing service. */
 const rereadSeconds = 15;
 
 /** Returns a function that reads the node. Until Talos is ready, it returns undefined while the status stays the same. */
@@ -89,7 +90,7 @@ function watchBoot({ node, ports, clock, signal }: StepContext, timeoutSeconds: 
   };
 }
 
-/** Explains why a node can't come back by itself: it has started without its config, or with another address. */
+/** Detects a node that needs manual intervention because it booted without its config, or with another address. */
 async function whyStaysAway(context: WaitContext, reading: NodeReading): Promise<Problem | undefined> {
   if (reading.kind === "read") return undefined;
   if (reading.kind === "problem") return findNewAddress(context, reading);
@@ -102,7 +103,11 @@ async function whyStaysAway(context: WaitContext, reading: NodeReading): Promise
   };
 }
 
-/** Reports a move only if the Node had the node's address before, so it isn't one that Kubernetes never sees. */
+/**
+ * Reports a node that Kubernetes now lists with another address.
+ *
+ * The Node must have had the configured address before, because some addresses are never visible in Kubernetes.
+ */
 async function findNewAddress(context: WaitContext, reading: NodeReading): Promise<Problem | undefined> {
   const { node, observation, kubernetesName, ports, signal } = context;
   const nodeIn = (kubernetes: KubernetesReading) =>
@@ -144,9 +149,10 @@ export async function whyOutOfService(context: WaitContext, reading: NodeReading
 }
 
 /**
- * Throws if the node doesn't run the target.
+ * Throws if the node doesn't run the target version and schematic.
  *
- * After a failed boot, Talos starts the old image. Only the version and schematic show it.
+ * A mismatch is the only sign that Talos fell back to the old image after a failed boot.
+ * See Talos v1.13.9, internal/app/machined/revert.go.
  */
 function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptions): void {
   if (target === undefined || runsTarget(facts, target)) return;
@@ -162,13 +168,13 @@ function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptio
   });
 }
 
-/** One lost answer doesn't mean that the node is off. */
+/** The number of consecutive failed reads after which a node counts as down. */
 const minFailedReads = 3;
 
 /**
- * Waits until the node no longer answers, or is in maintenance mode.
+ * Waits until the node is unreachable or in maintenance mode.
  *
- * Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon.
+ * Also waits until the Node is no longer Ready, so that no pod is scheduled there even without a cordon.
  */
 export async function waitUntilGone(context: WaitContext): Promise<void> {
   const { node, ports, limits, signal } = context;
@@ -195,7 +201,7 @@ async function isSeenGone(context: WaitContext, reading: NodeReading): Promise<b
   if (kubernetesName === undefined) return true;
 
   const kubernetes = await ports.probes.kubernetes.observe({ signal, podsOn: [] });
-  // The only control plane node takes the API with it. With any other node, the problem may be our own network.
+  // An API outage is expected if this was the only control plane node. Otherwise our own network may be down.
   const controlPlanes = observation.nodes.filter(({ node }) => node.role === "controlplane");
   if (kubernetes.kind === "problem") return node.role === "controlplane" && controlPlanes.length === 1;
   return findKubernetesNode({ node, reading }, kubernetes)?.ready !== true;

@@ -1,4 +1,4 @@
-/** Waits for the volumes that a drain has released. Those that were left on the node before aren't its business. */
+/** Waits for the volumes that a drain has released. Volumes that were already left over are ignored. */
 import type { KubernetesPod } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { StepContext } from "../execution/node-task.ts";
@@ -12,12 +12,12 @@ export interface NodeVolumes {
   readonly claims: readonly string[];
 }
 
-/** A volume that is only attached stops nothing, so it gets less time than a mounted one. */
+/** How long to wait for an unmounted volume to detach. The operation continues after this timeout. */
 const detachSeconds = 120;
 const pauseMs = 2_000;
 const firstPauseMs = 100;
 
-/** Reads a node's volumes. Like a drain, it waits out an outage of the Kubernetes API. */
+/** Reads a node's volumes. A Kubernetes API outage is retried until the drain timeout. */
 export function readVolumes(nodeName: string, context: StepContext): Promise<NodeVolumes> {
   const { ports, limits, signal } = context;
   const read = async () => {
@@ -36,11 +36,11 @@ function claimsOf(pods: readonly KubernetesPod[]): readonly string[] {
 /**
  * Waits until the volumes of the evicted pods are unmounted and detached, so that the pods can start elsewhere.
  *
- * The time starts again with each volume that is unmounted or detached. An unmounted volume doesn't stop the operation.
- * Its data is safe, and in a small cluster the CSI controller that would detach it can't run until the uncordon.
- * @param before as read before the first eviction
+ * The timeout restarts whenever a volume is unmounted or detached. A volume that is only attached isn't an error: its
+ * data is safe, and in a small cluster the CSI controller that would detach it can't run until the uncordon.
+ * @param before the node's volumes before the first eviction
  * @returns a note if volumes are still attached
- * @throws UserError `drain_blocked` if one is still mounted
+ * @throws UserError `drain_blocked` if a volume is still mounted
  */
 export async function waitForVolumes(
   nodeName: string,

@@ -1,4 +1,4 @@
-/** A healthy node may no longer do what it did. So the probes that it has passed before its change run again. */
+/** Detects regressions on a node that looks healthy, by rerunning the probes that passed before its change. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { openSource, type ProbeSubject } from "../../health/node-probes/open-source.ts";
@@ -23,20 +23,20 @@ import { type Baseline, openChangeOf } from "../state/operation-record.ts";
 import { noteUntested } from "./note-untested.ts";
 import { openTestPods } from "./run-test-pod.ts";
 
-/** Lists what the node has yet to get back, causes first. @throws UserError `lock_held` */
+/** Lists the node's current regressions, root causes first. @throws UserError `lock_held` */
 export type FindRegressions = (facts: NodeFacts) => Promise<readonly Regression[]>;
 
 interface RegressionWatch {
-  /** Default: all probe targets. */
+  /** Selects the probe targets to test. Default: all. */
   readonly isWanted?: (probeTarget: ProbeTarget) => boolean;
-  /** Called if a test pod had no room, which isn't a regression. Default: the report says so. */
+  /** Called if the pod limit left no room for a test pod, which isn't a regression. Default: adds a note. */
   readonly onNoRoom?: () => void;
 }
 
 const describeNoRoom = ({ name }: Node) =>
   `New pods weren't fully checked on ${name}, because the pod limit (maxPods) left no room for the test pod.`;
 
-/** Returns a function for each look at the node. It doesn't repeat a probe that has passed. */
+/** Returns a polling function that lists the node's regressions. A probe that has passed isn't repeated. */
 export function watchRegressions(
   node: Node,
   before: Pick<Baseline, "probeTargets" | "servedApi"> | undefined,
@@ -75,18 +75,26 @@ export function watchRegressions(
   });
 }
 
-/** A failure doesn't end when its node fills up. But it may have been a short one, so the change isn't blamed. */
+/**
+ * Keeps a probe's earlier failure if the node has become too full to run the probe again.
+ *
+ * The failure may have been temporary, so `otherCause` keeps it from being attributed to the change.
+ */
 function keepFailure(current: ProbeResult, earlier: readonly ProbeResult[]): ProbeResult {
   const failure = earlier.find(({ key, state }) => key === current.key && state === "fails");
   if (current.state !== "no-room" || failure === undefined) return current;
-  // A pod that the kubelet has rejected got past the API server.
+  // The kubelet rejected this pod, so the API server accepts pods again.
   if (failure.isByApiServer) return current;
   return { ...failure, otherCause: "and its pod limit (maxPods) leaves no room for another test pod" };
 }
 
 const maxPauseMs = 30_000;
 
-/** Repeats the last answer during a pause. A look can start three pods, and a regression may last a quarter of an hour. */
+/**
+ * Throttles `find` with growing pauses, during which the last result is returned.
+ *
+ * Each call can start three pods, and a regression may last 15 minutes.
+ */
 function withGrowingPauses(clock: Execution["clock"], find: FindRegressions): FindRegressions {
   let regressions: readonly Regression[] = [];
   let firstAt: number | undefined;
@@ -118,7 +126,7 @@ async function testOn(
   return runProbes(source, probeTargets);
 }
 
-/** Tests other nodes, through neither the API server nor the pods of the changed one. */
+/** Runs the probes on other nodes for comparison, avoiding the changed node's API server and pods. */
 async function testOnReferenceNodes(
   changed: Node,
   facts: NodeFacts,
@@ -132,7 +140,7 @@ async function testOnReferenceNodes(
   const server = await findOtherServer(changed, execution);
   const test = async (node: Node) => {
     const reading = await ports.probes.nodes.observe(node, { signal });
-    // A node that is down has its own reasons to fail a probe, so it shows nothing.
+    // An unhealthy node is useless as a reference, because it can fail for unrelated reasons.
     if (reading.kind !== "read" || findSymptoms({ node, reading }, undefined).length > 0) return [];
 
     const suspects = [facts.kubernetesName ?? changed.name];
@@ -144,7 +152,7 @@ async function testOnReferenceNodes(
   return tested.filter(({ isByApiServer }) => !(isByApiServer && mayHaveAskedChanged));
 }
 
-/** Undefined if there is no other API server, or the runner has no route to one. */
+/** Finds another control plane node whose API server the runner can reach, if there is one. */
 async function findOtherServer(changed: Node, { nodes, journal, ports, signal }: Execution): Promise<Node | undefined> {
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
   const candidates = chooseReferenceNodes(changed, controlPlane, journal.nodes());

@@ -44,7 +44,7 @@ function keepConfig(drift: NodeDrift): ConfigChange {
   return { ...configChangeOf({ ...drift, documents: [] }, false), config: drift.live.config };
 }
 
-/** Reboots for a config, but into the running Talos. Nothing is installed, so there is no image to check. */
+/** Plans a config change whose reboot discards a pending install. The intent has no image, as none is installed. */
 function discardWith(drift: NodeDrift, change: ConfigChange): NodeTask {
   const running = { version: drift.facts.version, schematicId: drift.facts.schematicId };
   const task = upgradeWith(drift, { ...running, image: "" }, change);
@@ -82,7 +82,7 @@ function upgradeWith(
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     status: async (view, ports, abortable) => {
       const status = await upgrade.status(view, ports, abortable);
-      // While the connection was lost, the node may have booted the new image before it got the config.
+      // During a lost connection, the node may have booted the new image before the config was staged.
       const needsConfig = status === "done" && stagesConfig && view.entry?.attempt !== undefined;
       if (needsConfig) await readOwnConfig({ node, entry: undefined, ports, ...abortable }, sha256(change.config));
       return status;
@@ -104,7 +104,8 @@ function installerOf(config: MachineConfig): NodeTask["previousImage"] {
 /**
  * Validates the config on the node in a dry run, so that a rejection can't leave a drained node with a new image.
  *
- * It skips a node with another config on disk, because a dry run would cancel the revert of a try.
+ * Skips a node with another config on disk, because even a dry run cancels the rollback timer of try mode.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 async function checkAccepted(context: NodeContext, { config }: ConfigChange): Promise<void> {
   const { node, reading, ports, signal } = context;

@@ -18,7 +18,7 @@ export interface SyncGoals {
 /**
  * Compares the nodes with the repository once more.
  *
- * Succeeds only if every node answers and matches the repository. Never rejects.
+ * Succeeds only if every node is reachable and matches the repository. Never rejects.
  */
 export async function compareAgain(sync: SyncGoals, execution: Execution): Promise<ExecutionResult> {
   try {
@@ -32,7 +32,7 @@ export async function compareAgain(sync: SyncGoals, execution: Execution): Promi
 async function requireMatch({ goals, hasInactiveChanges }: SyncGoals, execution: Execution): Promise<string> {
   const { drifts } = await readDrifts(goals, execution);
   const { absent = [] } = execution.intent;
-  // A sync of some nodes leaves the Kubernetes version alone.
+  // A sync of selected nodes doesn't change the Kubernetes version.
   const withKubernetes = goals.length + absent.length === execution.nodes.length;
 
   const differences = drifts.flatMap((drift) => findDifference(drift, withKubernetes) ?? []);

@@ -2,10 +2,10 @@ import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { prepareSync } from "./prepare-sync.ts";
 
-/** These notes assume a single step. The gates of `sync` check each of its steps instead. */
+/** Diff notes that `sync` hides because they assume a single upgrade step. Its gates check each step instead. */
 const plannedBySync = ["kubernetes_change", "version_path_refused", "version_skips_minor"];
 
-/** Brings Talos, the configs and Kubernetes to what the repository says. */
+/** Updates Talos, the machine configs and Kubernetes to match the repository. */
 export const syncOperation: OperationDefinition<OperationCommandOf<"sync">> = {
   traits: {
     lock: "optional",

@@ -29,7 +29,7 @@ export function gateTalosRounds(
   );
 }
 
-/** Refuses to change a node on which another tool has staged a config. The plan can't show it, and must not drop it. */
+/** Refuses to change a node with a config staged by another tool, which the plan can neither show nor discard. */
 export function gateStagedByOthers(forecasts: readonly Forecast[]): readonly GateFinding[] {
   const staged = forecasts.filter(
     ({ drift, task }) => drift.facts.stagedConfig && !replacesStaged(drift) && !task?.unchanged,
@@ -65,7 +65,7 @@ export async function gateKubernetesRounds(
     .filter(({ node }) => node.role === "controlplane")
     .map(({ node }) => ({ node, disrupts: true, drains: false, leavesEtcd: false }));
   const findings = [
-    // Without nodes, it checks only the path. Their Talos versions change until then.
+    // Omit the nodes to check only the version path, because earlier rounds may change their Talos versions.
     ...gateKubernetesVersion({ ...observation, nodes: [] }, first.to),
     ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
     ...gateOperation(cluster, { traits: kubernetesTraits, nodes, consents, absent }),
@@ -86,8 +86,8 @@ export async function gateKubernetesRounds(
 }
 
 /**
- * Checks that the node can be the canary, which needs a change that can be undone.
- * @param forecasts the rounds of that node
+ * Checks that the node can be the canary, which requires a change that can be rolled back.
+ * @param forecasts the node's rounds
  */
 export function gateCanary(name: string, forecasts: readonly Forecast[], runnerNode?: string): readonly GateFinding[] {
   const refuse = (why: string, hint: string): readonly GateFinding[] => [
@@ -99,7 +99,7 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
       hint,
     },
   ];
-  // What follows the node's Talos and config, from a Kubernetes upgrade on, is the same with and without a canary.
+  // The canary doesn't affect a Kubernetes upgrade after the `nodes` round, so ignore the rounds from there on.
   const nodesAt = forecasts.findIndex(({ round }) => round.kind === "nodes" && !round.isRevert);
   const end = forecasts.findIndex(({ round }, index) => index > nodesAt && round.kind === "kubernetes");
   const own = end === -1 ? forecasts : forecasts.slice(0, end);
@@ -126,10 +126,10 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
 }
 
 /**
- * Reports that the maintenance windows are closed. That is the plan's warning, and the reason why the operation pauses.
+ * Reports that no maintenance window is open. The result serves as a plan finding and as the reason for a pause.
  *
- * The hint doesn't say whether the sync goes on by itself, because a plan may still need its approval. `explainPause`
- * adds that once the operation has paused.
+ * The hint doesn't say whether the sync resumes automatically, because the plan may still need approval. `explainPause`
+ * adds that information once the operation has paused.
  * @returns undefined if nothing has to wait
  */
 export function gateWindow({ windows }: Cluster, now: number) {

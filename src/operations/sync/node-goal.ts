@@ -33,39 +33,39 @@ import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
 import { findPostponed, type PostponedOption, stillPostponed } from "./postpone-options.ts";
 
-/** What the repository says about a node. */
+/** A node's desired state, and the options for reaching it. */
 export interface NodeGoal {
   readonly desired: DesiredState;
-  /** Undefined if the config has no install image. */
+  /** The desired Talos image. Undefined if the config has no install image. */
   readonly target: UpgradeTarget | undefined;
   readonly rebootMode: RebootMode;
   readonly skipsDrain?: boolean;
   /** The node was unhealthy when the sync was planned. */
   readonly needsRepair: boolean;
-  /** What a failed operation has changed, if the sync may take that back. */
+  /** The values that a failed operation changed, if this sync may revert them. */
   readonly failedValues?: ChangedValues;
 }
 
-/** What a node lacks, apart from the Kubernetes version. */
+/** How a node differs from its goal, apart from the Kubernetes version. */
 export interface NodeDrift extends NodeGoal {
   readonly facts: NodeFacts;
   readonly live: LiveNode;
-  /** The config that the node has. In a forecast, that is the one from the earlier rounds. */
+  /** The node's current config. In a forecast, the config that the earlier rounds leave. */
   readonly current: MachineConfig;
   /** The desired config with the live Kubernetes versions, or the live config if Git has none. */
   readonly complete: MachineConfig;
-  /** The flags and feature gates in `complete` that those Kubernetes versions don't know yet. */
+  /** The flags and feature gates in `complete` that the live Kubernetes versions don't support yet. */
   readonly postponed: readonly PostponedOption[];
-  /** What the node can get now: `complete` without `postponed`. */
+  /** The config that can be applied now: `complete` without `postponed`. */
   readonly config: MachineConfig;
   readonly documents: readonly DocumentDiff[];
-  /** That config is safe only after the upgrade of the control plane. */
+  /** `config` is only safe to apply after the control plane has been upgraded. */
   readonly awaitsControlPlane: boolean;
 }
 
 /**
- * Finds what a node lacks to reach its goal, apart from the Kubernetes version.
- * @throws UserError `config_invalid`, or as `factsOf`
+ * Compares a node with its goal, ignoring the Kubernetes version.
+ * @throws UserError `config_invalid`, or the errors of `factsOf`
  */
 export function findDrift(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeDrift {
   const { node } = goal.desired;
@@ -80,7 +80,7 @@ export function findDrift(goal: NodeGoal, live: LiveNode, observation: ClusterOb
   return { ...goal, facts, live, current, complete, postponed, config, documents, awaitsControlPlane };
 }
 
-/** Predicts the drift after a Kubernetes upgrade: the node then lacks the options that have waited for this version. */
+/** Predicts the drift after a Kubernetes upgrade, when the options postponed until `version` become due. */
 export function afterKubernetes(drift: NodeDrift, version: string): NodeDrift {
   const postponed = stillPostponed(drift.postponed, version);
   if (postponed.length === drift.postponed.length) return drift;
@@ -96,18 +96,18 @@ function chooseConfig({ desired, needsRepair }: NodeGoal, live: MachineConfig, o
     : keepKubernetes(desired, live, observation);
 }
 
-/** Checks for another config on disk that the repository's replaces. One that another tool has staged is left alone. */
+/** Checks whether the sync replaces a staged config. If Git has no configs, another tool owns the staged config. */
 export function replacesStaged({ desired, facts }: NodeDrift): boolean {
   return facts.stagedConfig && hasConfig(desired);
 }
 
 /**
- * Checks whether an unhealthy node can get Git's Kubernetes images with its config. An upgrade would need a healthy
- * cluster.
+ * Checks whether Git's Kubernetes images can be applied directly to an unhealthy node, as part of its config. A regular
+ * Kubernetes upgrade would require a healthy cluster.
  *
- * That is safe within a minor version. Across minor versions, only a failed API server may go back. For example, an
- * upgrade to 1.35 starts with the API server on m01, which crashes, and Git goes back to 1.34. The kubelet and all else
- * on m01 still have 1.34, so the API server may return to the kubelet's version.
+ * This is safe within a minor version. Across minor versions, only a failed API server may be rolled back. For example,
+ * an upgrade to 1.35 starts with the API server on m01, which crashes, and Git is reverted to 1.34. All other
+ * components on m01 still run 1.34, so the API server may return to the kubelet's version.
  */
 function canRestoreImages(node: DesiredNode, config: MachineConfig, observation: ClusterObservation): boolean {
   const kubelet = readVersion(imagePlace(config, "kubelet").node);
@@ -125,7 +125,7 @@ function canRestoreImages(node: DesiredNode, config: MachineConfig, observation:
 /**
  * Returns the desired config with the Kubernetes versions that the node has now.
  *
- * Changes the tree, not its text. Parsed again, a secret would be plain text that any message can quote.
+ * Edits the parsed tree, because reparsing edited text would turn secrets into plain values that messages can quote.
  */
 function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
   const { name } = desired.node;
@@ -173,8 +173,8 @@ export function imageIn(config: MachineConfig, component: Component): string | u
 }
 
 /**
- * Turns a node's drift into the change that is sent to the node. Its config has the secrets in plain text.
- * @param awaitsImage the node gets the desired image only later
+ * Turns a node's drift into a config change. The result contains secrets in plain text.
+ * @param awaitsImage the desired Talos image is installed in a later round
  */
 export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigChange {
   const { desired, config, live, documents, facts } = drift;
@@ -204,10 +204,12 @@ export async function timeConfig(drift: NodeDrift): Promise<"before" | "with" | 
   if (drift.awaitsControlPlane && documents.length > 0) return "after";
   if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
 
-  // Talos validates even a staged config by the rules of the version that runs.
+  // The running Talos version validates even a staged config.
+  // See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
   if (!(await isAlsoValid(config, { on: facts.version, writtenFor: target.version }))) return "after";
 
-  // The installer gets the active config. An older installer refuses fields that it doesn't know.
+  // The installer parses the active config, and an older installer rejects unknown fields.
+  // See Talos v1.13.9, cmd/installer/cmd/installer/install.go.
   const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
   if (isDowngrade) return "before";
 

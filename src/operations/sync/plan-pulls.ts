@@ -5,10 +5,10 @@ import type { ImagePull } from "../steps/pull-first.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
 /**
- * Lists the images of all remaining rounds.
+ * Lists the installer images of the remaining rounds that can be pulled now.
  *
- * A node's config round may bring the registry mirror or credentials, so its images after that round have to wait.
- * An unhealthy node may be unable to pull ahead.
+ * Images that follow a node's config round are skipped, because that config may add a registry mirror or credentials.
+ * Unhealthy nodes are skipped too, because they may be unable to pull.
  */
 export function planPulls(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly ImagePull[] {
   const keyOf = (round: Round, name: string) => `${name} ${round.kind} ${"version" in round ? round.version : ""}`;

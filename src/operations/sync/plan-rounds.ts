@@ -1,4 +1,12 @@
-/** Orders the work of a sync into rounds. After each one, every node's Talos version supports its Kubernetes version. */
+/**
+ * Orders the work of a sync into rounds. A round is one rollout across a set of nodes:
+ * - `talos` upgrades to an intermediate Talos version.
+ * - `nodes` upgrades to the target Talos version if needed, and usually applies the config.
+ * - `config` only applies the config.
+ * - `kubernetes` upgrades Kubernetes by one step.
+ *
+ * After each round, every node's Talos version supports its Kubernetes version.
+ */
 
 import { isRevert, kubernetesChanges } from "../../diff/changed-values.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
@@ -18,7 +26,7 @@ import { driftIn, listRevertDrifts } from "./split-revert.ts";
 export interface KubernetesDrift {
   /** The versions of all components, lowest first. */
   readonly running: readonly string[];
-  /** Undefined if Kubernetes doesn't change. */
+  /** The version to upgrade to. Undefined if Kubernetes doesn't change. */
   readonly target: string | undefined;
   /** The lowest version apart from the kubelets. */
   readonly served?: string;
@@ -33,7 +41,7 @@ export interface Route {
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeDrift) => desired.node.name;
 
-/** Orders the work into rounds. Those that take a failed change back come first. */
+/** Orders the work into rounds, starting with the rounds that revert a failed change. */
 export async function planRounds(drifts: readonly NodeDrift[], kubernetes: KubernetesDrift): Promise<Route> {
   const reverts = [...(await revertRounds(drifts, kubernetes))];
   let rest = drifts;
@@ -55,7 +63,7 @@ async function revertRounds(drifts: readonly NodeDrift[], { running }: Kubernete
   return findings.length > 0 ? [] : rounds.map((round) => ({ ...round, isRevert: true }));
 }
 
-/** Returns the target if it is the version from before a failed upgrade. That round needs the unhealthy nodes repaired. */
+/** Returns the Kubernetes target if it reverts a failed upgrade, unless unhealthy nodes must be repaired first. */
 function findKubernetesRevert(drifts: readonly NodeDrift[], { running, target }: KubernetesDrift): string | undefined {
   if (target === undefined || drifts.some(({ needsRepair, documents }) => needsRepair && documents.length > 0))
     return undefined;
@@ -107,11 +115,11 @@ async function planRoute(drifts: readonly NodeDrift[], kubernetes: KubernetesDri
 }
 
 /**
- * Adds config rounds around each Kubernetes round, because a component exits on a flag or feature gate that it lacks.
+ * Adds config rounds around each Kubernetes round, because a component exits on an unknown flag or feature gate.
  *
- * For example, one commit raises Kubernetes from 1.33 to 1.34, and adds a feature gate that is new in 1.34. The nodes
- * get that gate in a config round after the upgrade. If the commit removes a flag that 1.34 refuses, a node that still
- * has the flag gets a config round before the upgrade.
+ * For example, one commit upgrades Kubernetes from 1.33 to 1.34, and adds a feature gate that is new in 1.34. The gate
+ * is applied in a config round after the upgrade. If the commit removes a flag that 1.34 rejects, nodes that still have
+ * the flag get a config round before the upgrade.
  */
 async function withOptionRounds(planned: readonly Round[], start: readonly NodeDrift[]): Promise<readonly Round[]> {
   if (planned.every(({ kind }) => kind !== "kubernetes")) return planned;
@@ -142,7 +150,7 @@ async function withOptionRounds(planned: readonly Round[], start: readonly NodeD
   return rounds;
 }
 
-/** Checks that the node has an option that a Kubernetes version refuses, and can get its new config now. */
+/** Checks whether the node has an option that `version` rejects, and its new config can be applied now. */
 async function dropsRefusedOption(drift: NodeDrift, version: string): Promise<boolean> {
   const { desired, current, documents } = drift;
   if (documents.length === 0 || findRefused({ node: desired.node, config: current }, version).length === 0)
@@ -190,7 +198,7 @@ export function nodesFirst(rounds: readonly Round[], first: readonly string[] = 
   return [...moved, ...rounds.slice(movable.length)];
 }
 
-/** Lists a round for each minor version on the way, the round to the target, and the config rounds around them. */
+/** Lists a round for each intermediate Talos minor version, the `nodes` round, and the config rounds around them. */
 async function talosRounds(drifts: readonly NodeDrift[]): Promise<Round[]> {
   const skipped = ({ facts, target }: NodeDrift) => minorsInBetween(facts.version, target?.version ?? facts.version);
   const steps = [...new Set(drifts.flatMap(skipped))]
@@ -210,11 +218,11 @@ async function talosRounds(drifts: readonly NodeDrift[]): Promise<Round[]> {
 }
 
 /**
- * Says where a node's config round goes among the Talos upgrades. `timeConfig` has the reasons.
+ * Returns the position of a node's config round among the Talos upgrades. See `timeConfig` for the rules.
  *
- * For example, m02 goes from Talos 1.11 over 1.12 to 1.13. A new registry mirror gives 0, because the first installer
- * needs it already. A document that only 1.13 can read gives 2. A new sysctl needs no round of its own.
- * @param steps the upgrades on the way, without the last one
+ * For example, m02 goes from Talos 1.11 via 1.12 to 1.13. A new registry mirror returns 0, because the first installer
+ * already needs it. A document that only 1.13 can read returns 2. A new sysctl needs no separate round.
+ * @param steps the intermediate upgrades
  * @returns the number of upgrades before the config round, or undefined if the config comes with the last upgrade
  */
 async function placeConfig(start: NodeDrift, steps: readonly Round[]): Promise<number | undefined> {
@@ -250,7 +258,7 @@ function kubernetesSteps({ running, target, served }: KubernetesDrift): string[]
   return [...minors.map(stepTo), target];
 }
 
-/** More than this is a typing error, which the gates report as skipped versions. */
+/** The maximum number of intermediate versions. More suggests a typo, which the gates report as skipped versions. */
 const maxSteps = 12;
 
 function minorsInBetween(from: string, to: string): readonly number[] {
@@ -285,11 +293,12 @@ function findConflict(drifts: readonly NodeDrift[], versions: readonly string[])
   return undefined;
 }
 
+/** The predicted work on one node in one round. */
 export interface Forecast {
   readonly round: Round;
   /** The node as the earlier rounds leave it. */
   readonly drift: NodeDrift;
-  /** Undefined in a Kubernetes round. */
+  /** The node's task. Undefined in a Kubernetes round. */
   readonly task?: NodeTask;
 }
 
@@ -303,7 +312,8 @@ export async function forecastTasks(rounds: readonly Round[], start: NodeDrift):
 
     drift = await predictDrift(round, drift);
     if (task === undefined) continue;
-    // A reboot ends a pending install, and an upgrade replaces the record. Otherwise it still names the previous Talos.
+    // Keep the install record, which identifies the previous Talos, unless an upgrade replaces it or a reboot resolves
+    // a pending install.
     const endsRecord = task.intent.disrupts && (task.intent.target ?? pendingInstall(drift.facts)) !== undefined;
     const install = endsRecord ? undefined : drift.facts.install;
     drift = { ...drift, facts: { ...drift.facts, stagedConfig: false, install } };

@@ -16,8 +16,8 @@ export interface PostponedOption extends ComponentOption {
 const minorOf = (version = "") => parseTalosVersion(version)?.minor ?? Number.NaN;
 
 /**
- * Lists the options that a component will know after the upgrade, but doesn't know yet.
- * @param config the desired config, with the Kubernetes versions that the node has until then
+ * Lists the options that a component only supports after the Kubernetes upgrade.
+ * @param config the desired config, but with the node's current Kubernetes versions
  */
 export function findPostponed(
   desired: DesiredState,
@@ -34,13 +34,13 @@ export function findPostponed(
     const first = firstMinorWith(option, target, inUse);
     if (first === undefined || first > minorOf(target)) return [];
 
-    // kube-proxy reads nothing until the manifests are applied, and then it has the next version already.
+    // kube-proxy's options take effect with the manifests, which also bring its next version.
     const needsMinor = component === "kube-proxy" ? first - 1 : first;
     return minorOf(running) < needsMinor ? [{ ...option, needsMinor }] : [];
   });
 }
 
-/** Keeps the options that still wait after an upgrade to this version. */
+/** Returns the options that remain postponed after an upgrade to `version`. */
 export function stillPostponed(options: readonly PostponedOption[], version: string): readonly PostponedOption[] {
   return options.filter(({ needsMinor }) => minorOf(version) < needsMinor);
 }

@@ -1,4 +1,4 @@
-/** Plans `sync`: what each node lacks, in which rounds it gets that, and the gates. */
+/** Plans `sync` and runs its gates. */
 
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
@@ -53,8 +53,8 @@ type SyncSpec = OperationSpec<OperationCommandOf<"sync">>;
 /**
  * Plans a sync without changing anything.
  *
- * It finds what each node lacks (its drift), orders that work into rounds, and predicts each round (the forecasts). The
- * gates and the approver see those forecasts. The canary and unhealthy nodes go first.
+ * Finds how each node differs from Git (its drift), orders the work into rounds, and predicts each round (the
+ * forecasts). The gates and the approver see the forecasts. The canary and unhealthy nodes go first.
  */
 export async function prepareSync(
   spec: SyncSpec,
@@ -134,7 +134,7 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
     rounds: route.rounds,
     forecasts,
     tasks,
-    /** What a node does in one round, for each round that changes it. */
+    /** One intent for each node and round in which the node changes. */
     steps,
     intent: withRepairs({ ...intent, workerLimit: cluster.operations }, steps, inputs.repairable),
     isDisruptive: kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts),
@@ -177,7 +177,7 @@ async function gateWork(
   ];
 }
 
-/** Says that the maintenance window is closed. It is no error, because the sync pauses until it opens. */
+/** Notes that the maintenance window is closed. This isn't an error, because the sync waits for the window. */
 function noteClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { clock }: PreparePorts): GateFinding[] {
   if (!work.isDisruptive || command.now || clock === undefined) return [];
 
@@ -204,9 +204,9 @@ function toSyncPlan(
 }
 
 /**
- * Finds each node's goal and drift, or the error that blocks it.
+ * Finds each node's goal and drift, or the error that blocks the node.
  *
- * A node that doesn't answer still has a goal, because a resumed sync waits for it.
+ * An unreachable node still has a goal, because a resumed sync waits for it.
  */
 async function findDrifts(
   { command, cluster }: SyncSpec,
@@ -253,7 +253,7 @@ function findKubernetesDrift(drifts: readonly NodeDrift[], { bound, observation,
   const absent = absences.map(({ name }) => name);
   const { nodes, kubernetes } = withoutAbsent(observation, absent);
 
-  // A repair can put an unhealthy node's images back by itself.
+  // Ignore unhealthy nodes whose config change already restores their Kubernetes images.
   const isRestored = (drift: NodeDrift) =>
     drift.needsRepair && drift.documents.length > 0 && compareKubernetes(drift.desired, drift.config).length === 0;
   const others = drifts.filter((drift) => !isRestored(drift));
@@ -315,7 +315,7 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
   });
 
   const disrupts = tasks.some(({ intent }) => intent.disrupts);
-  // The gates would take the version for a single step.
+  // Omit the version, or the gates would mistake several upgrades for a single step.
   const { version, ...target } = tasks.findLast(({ intent }) => intent.target)?.intent.target ?? {};
   const upgradesApiServer = node.role === "controlplane" && forecasts.some(({ round }) => round.kind === "kubernetes");
   const restartsApiServer = upgradesApiServer || tasks.some(({ intent }) => intent.restartsApiServer);
@@ -328,7 +328,7 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
   };
 }
 
-/** Lists the work of each round. A node's forecasts have the order of its rounds, also if it goes ahead of others. */
+/** Lists the tasks of each round. Relies on `nodesFirst` preserving the order of each node's own rounds. */
 function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly PlannedRollout[] {
   const byNode = Map.groupBy(forecasts, ({ drift }) => drift.desired.node.name);
   return rounds.map((round) => {

@@ -17,8 +17,8 @@ export interface RoundStart {
 const concurrency = 16;
 
 /**
- * Observes the cluster and finds each node's current drift. It retries while a node doesn't answer.
- * @throws UserError `plan_changed`, or `unreachable` if a node stays silent
+ * Observes the cluster and finds each node's current drift, retrying while a node is unreachable.
+ * @throws UserError `plan_changed`, or `unreachable` after the reboot timeout
  */
 export async function readDrifts(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
   const { observer, cluster } = execution;

@@ -20,15 +20,15 @@ import { approvedConfig, readDrifts } from "./read-drifts.ts";
 import { driftIn } from "./split-revert.ts";
 
 export interface SyncPlan extends SyncGoals {
-  /** For the rounds of nodes. A Kubernetes round has its own. */
+  /** The traits for Talos and config rounds. Kubernetes rounds use `kubernetesTraits`. */
   readonly traits: OperationTraits;
   readonly forecasts: readonly Forecast[];
-  /** The unhealthy nodes that it changes first. */
+  /** The unhealthy nodes that the sync changes first. */
   readonly repairs: OperationIntent["repairs"];
   order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
   /** The nodes that the plan doesn't reboot. */
   readonly stayUp: readonly string[];
-  /** @throws UserError `gate_refused` */
+  /** Plans a Kubernetes round from the current cluster state. @throws UserError `gate_refused` */
   planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
 }
 
@@ -56,7 +56,7 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
   }
 }
 
-/** Checks for a revert, or a round of unhealthy nodes. It waits for no download on the others. */
+/** Checks whether a round is a revert or has only unhealthy nodes. Such a round doesn't wait for pre-pulls. */
 function isRepairRound({ nodes, isRevert }: Round, { repairs = [] }: SyncPlan): boolean {
   return isRevert || nodes.every((name) => repairs.includes(name));
 }
@@ -78,7 +78,8 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
 
 async function runKubernetesRound(version: string, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
   const { journal } = execution;
-  // Planning waits for healthy nodes, so it would never tell that an inherited change has broken one.
+  // First verify the changes inherited from an earlier operation. Planning would only wait for a broken node, without
+  // attributing the failure to its change.
   const hasInherited = currentPart(journal.nodes()) === undefined && journal.nodes().some(baselineOf);
   const earlier = hasInherited ? await rollOut([], execution, { endsRound: false }) : undefined;
   if (earlier !== undefined && earlier.state !== "succeeded") return earlier;

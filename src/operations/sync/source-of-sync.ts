@@ -20,7 +20,7 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
   const { desired, live } = source;
   const liveConfig = parseLiveConfig(desired.node, live).config;
   const configs = desired.config && { live: liveConfig, desired: desired.config };
-  // The dry run reaches admission webhooks before any approval, so it gets the live image with only a new version.
+  // Derive the image from the live config, because the dry run reaches admission webhooks before any approval.
   const image = imageIn(liveConfig, "kube-proxy");
   const sourceSteps = steps.filter((step) => step.desired === desired);
   const manifestSyncs = sourceSteps.map(({ version, facts, documents }) => ({

@@ -1,4 +1,4 @@
-/** Splits the revert of a failed change from the rest of a commit, so that it can have the first rounds of a sync. */
+/** Separates the revert of a failed change from the rest of a commit, so that a sync can apply the revert first. */
 
 import { configChanges, isRevert, revertedConfig, talosChanges, type ValueChange } from "../../diff/changed-values.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
@@ -12,25 +12,25 @@ import { atVersion } from "./choose-task.ts";
 import type { NodeDrift } from "./node-goal.ts";
 
 /**
- * Limits the drift to the previous values that the node gets back.
+ * Limits the drift to the changes that revert a failed change.
  *
- * For example, a sysctl has failed. Alice reverts its commit, and Renovate has raised Talos in the meantime. The
- * result lacks only the previous sysctl, and has no target.
+ * For example, a sysctl change has failed. Alice reverts its commit, and Renovate has updated Talos in the meantime.
+ * The result contains only the sysctl's revert, and has no upgrade target.
  */
 function limitToRevert(drift: NodeDrift): NodeDrift {
   const { current, facts, failedValues = [] } = drift;
   const reverted = revertedConfig(current, drift.config, failedValues);
   const previous = previousTarget(drift);
-  // An older minor version may not read the config that stays.
+  // Without a config revert, stay within the minor version. An older Talos may be unable to read the config.
   const target = reverted || minorsBetween(facts.version, previous?.version ?? "") === 0 ? previous : undefined;
 
-  // A reboot for the config would start that install.
+  // Keep the config if an unrelated install is pending, because a reboot for the config would boot that install.
   const hasOtherInstall = target === undefined && pendingInstall(facts) !== undefined;
   const config = hasOtherInstall ? current : (reverted ?? current);
   return { ...drift, config, documents: compareConfigs(config, current), target };
 }
 
-/** Returns the drift's target, as far as it brings no version or schematic that is new to the node. */
+/** Returns the part of the upgrade target that is already running or reverts a failed version or schematic. */
 function previousTarget({ facts, target, failedValues = [] }: NodeDrift): NodeDrift["target"] {
   if (target === undefined || runsTarget(facts, target)) return target;
 
@@ -40,7 +40,7 @@ function previousTarget({ facts, target, failedValues = [] }: NodeDrift): NodeDr
   return revertsVersion || version.from === version.to ? target : atVersion(target, facts.version);
 }
 
-/** Lists the `limitToRevert` of each node that gets a previous value back. */
+/** Returns the drifts of the nodes that have something to revert, limited to that revert. */
 export function listRevertDrifts(drifts: readonly NodeDrift[]): readonly NodeDrift[] {
   const hasWork = (drift: NodeDrift) =>
     drift.documents.length > 0 || (drift.target && !runsTarget(drift.facts, drift.target)) || hasUnsavedRevert(drift);
@@ -51,9 +51,9 @@ export function listRevertDrifts(drifts: readonly NodeDrift[]): readonly NodeDri
 }
 
 /**
- * A killed revert can leave the previous config in try mode, so that Talos would bring the failed one back.
+ * Checks whether an interrupted revert left the previous config in try mode, so that the failed config would return.
  *
- * A node on which the change is only staged looks the same, so Git has to want a previous value too.
+ * A node on which the failed change is only staged looks the same, so Git must contain a revert too.
  */
 function hasUnsavedRevert({ desired, live, current, complete, failedValues = [] }: NodeDrift): boolean {
   const { persistent } = parseLiveConfig(desired.node, live);

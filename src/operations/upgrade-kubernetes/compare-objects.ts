@@ -9,7 +9,7 @@ export function changedFields(before: ManifestObject, after: ManifestObject): re
   return changedPaths(contentOf(before), contentOf(after), []);
 }
 
-/** The API server raises it with each change of a DaemonSet's pods. */
+/** An annotation that the API server increments whenever a DaemonSet's pod template changes. */
 const generation = "deprecated.daemonset.template.generation";
 
 function contentOf({ status: _status, metadata, ...content }: ManifestObject) {
@@ -35,14 +35,14 @@ interface Write {
   readonly preview?: ManifestObject;
 }
 
-/** Names the tools that have adopted the object, and the field managers that would lose a field to the write. */
+/** Lists the tools that have adopted the object, and the field managers whose fields the write would take over. */
 export function otherManagers(live: ManifestObject, { desired, preview }: Write = {}): readonly string[] {
   const remaining = managedFields(preview);
   const losing = managedFields(live)
     .filter(({ manager, subresource }) => !ownManagers.has(manager) && subresource !== "status")
     .filter((entry) => !remaining.some((other) => isDeepStrictEqual(entry, other)));
 
-  // A manifest that was rendered from a chart can have these marks itself.
+  // Ignore marks that the desired object has too, as in a manifest that was rendered from a chart.
   const adopters = [...adoptionMarks].filter(([mark]) => hasMark(live, mark) && !hasMark(desired, mark));
 
   const names = [...adopters.map(([, tool]) => tool), ...losing.map(({ manager }) => manager)];
@@ -55,12 +55,13 @@ export function hasOtherInventory({ metadata }: ManifestObject): boolean {
   return (metadata.annotations?.[ownerAnnotation] ?? inventoryName.name) !== inventoryName.name;
 }
 
-/** The programs that apply bootstrap manifests, and those that only keep records on an object. */
+/** The field managers that aren't a conflict: they apply bootstrap manifests, or only do bookkeeping. */
 const ownManagers = new Set([
   ...["talos", "machined", "talosctl", "omni", "talos-chatops"],
   ...["before-first-apply", "clusterrole-aggregation-controller", "kube-controller-manager", "kubectl-rollout"],
 ]);
 
+/** Maps a label or annotation to the tool that sets it on the objects that it manages. */
 const adoptionMarks = new Map([
   ["meta.helm.sh/release-name", "Helm"],
   ["kustomize.toolkit.fluxcd.io/name", "Flux"],

@@ -5,8 +5,9 @@ import { imagePlace } from "../../talos/images/kubernetes-images.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 
 /**
- * Reads the Kubernetes version from the file that the settings name, or from the desired configs.
- * @throws UserError `config_invalid` unless all images name the same one
+ * Reads the Kubernetes version from the file in `versions.kubernetes`, or from the desired configs.
+ * @throws UserError `config_invalid` unless all images have the same version, `version_invalid` if the setting is
+ * missing
  */
 export function desiredKubernetesVersion(nodes: readonly DesiredState[]): string {
   const versions = nodes[0]?.versions;

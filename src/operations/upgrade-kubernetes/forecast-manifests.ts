@@ -14,7 +14,7 @@ import { objectKey, objectName } from "./inventory.ts";
 export interface ExpectedManifest extends Manifest {
   /** The objects that come from the desired config. Their secrets are placeholders. */
   readonly edited?: readonly ManifestObject[];
-  /** The event that may change the objects in a way that only the node can tell. */
+  /** The event that may change the objects unpredictably, such as `the Talos upgrade`. */
   readonly unknownUntil?: string;
 }
 
@@ -42,14 +42,21 @@ export function forecastManifests(
   });
 }
 
-/** Chooses the node whose manifests count. The order of an operation won't do, because the etcd leader can move. */
+/**
+ * Chooses the node to read manifests from: the first control plane node by name.
+ *
+ * The rollout order isn't stable enough for this, because the etcd leader can change.
+ */
 export function manifestSource<Item>(items: readonly Item[], nodeOf: (item: Item) => Node): Item | undefined {
   const controlPlanes = items.filter((item) => nodeOf(item).role === "controlplane");
   const [first] = controlPlanes.map((item) => nodeOf(item).name).sort();
   return controlPlanes.find((item) => nodeOf(item).name === first);
 }
 
-/** Tells Talos' own manifests from the user's, which are named `99-<name>` or `<priority>-<URL>`. */
+/**
+ * Checks whether Talos generated the manifest. A user's manifests are named `99-<name>` or `<priority>-<URL>`.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest.go, and extra_manifest.go next to it.
+ */
 export const isGenerated = ({ id }: Manifest): boolean => /^[01]\d-[a-z0-9-]+$/.test(id);
 
 /** Checks whether the object is the DaemonSet of kube-proxy. */
@@ -62,18 +69,19 @@ function withProxyImage(object: ManifestObject, image: string | undefined): Mani
   return JSON.parse(JSON.stringify(object), (key, value) => (key === "image" ? image : value));
 }
 
-/** The paths and document kinds that Talos generates its own manifests from. kube-proxy changes anyway. */
+/** The config paths and kinds that affect generated manifests. kube-proxy is omitted, because it changes anyway. */
 const generatorSettings = [
   ...["cluster.controlPlane", "cluster.coreDNS", "cluster.network", "cluster.token", "machine.features"],
   ...["KubeClusterConfig", "KubeCoreDNSConfig", "KubeFlannelCNIConfig", "KubeNetworkConfig"],
 ];
 
-/** Those that name manifests for Talos to download. */
+/** The config paths and kinds that list manifests for Talos to download. */
 const downloadSettings = [
   ...["cluster.externalCloudProvider", "cluster.extraManifests", "cluster.network.cni"],
   "KubeExternalManifestConfig",
 ];
 
+/** Predicts the manifests after the config changes from `live` to `desired`. */
 function withConfig(current: readonly Manifest[], live: MachineConfig, desired: MachineConfig) {
   const before = inlineManifests(live);
   const after = inlineManifests(desired);
@@ -131,7 +139,7 @@ function withContents(manifest: Manifest, contents: ScalarNode | undefined): Exp
     return { ...manifest, unknownUntil: newConfig };
   }
 
-  // Comparing single objects would confirm a guess at one part of a secret manifest.
+  // Mark all objects as edited. Otherwise a pull request could confirm a guess at part of a secret manifest.
   if (contents?.isProposed) return { ...manifest, objects, edited: objects };
 
   const edited = objects.filter((object) => !manifest.objects.some((old) => isDeepStrictEqual(old, object)));

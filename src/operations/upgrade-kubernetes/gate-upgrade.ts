@@ -20,9 +20,9 @@ export function gateUpgrade(observation: ClusterObservation, { from, to }: Kuber
 }
 
 /**
- * Allows only the same or the next minor version.
+ * Allows an upgrade only to the same or the next minor version.
  *
- * Starts at the oldest component, which can be kube-proxy. The API server has its own gate.
+ * `from` is the version of the oldest component, which can be kube-proxy. The API server has its own gate.
  */
 function gatePath(from: string, to: string, { kubernetes }: ClusterObservation): readonly GateFinding[] {
   if (kubernetes.kind === "problem" || isStep(from, to) || !isStep(kubernetes.facts.version, to)) return [];
@@ -76,7 +76,7 @@ export interface ConfiguredNode {
   readonly config: MachineConfig;
 }
 
-/** Reports the flags, feature gates, admission plugins and APIs that are in use, but that `to` no longer takes. */
+/** Reports the flags, feature gates, admission plugins and APIs in use that version `to` no longer accepts. */
 export async function checkRemoved(
   from: string,
   to: string,
@@ -93,7 +93,7 @@ export async function checkRemoved(
   return minorsBetween(from, to) === 1 ? [...findings, ...(await checkKinds(to, probe, abortable))] : findings;
 }
 
-/** Lists the options that a node's components start with now, but not in the version `to`. */
+/** Lists the options that a node's components accept now, but reject in version `to`. */
 export function findRefused({ node, config }: ConfiguredNode, to: string): readonly ComponentOption[] {
   return readOptions(config, node.role).filter((option) => {
     const current = readVersion(imagePlace(config, option.component).node);

@@ -1,6 +1,8 @@
 /**
- * Since 1.13, Talos lists its bootstrap manifests in a ConfigMap, in the format of kubernetes-sigs/cli-utils.
- * Each key is `namespace_name_group_kind`. Two underscores stand for a colon in the name.
+ * Reads and writes the inventory: the ConfigMap in which Talos 1.13 and later list their bootstrap objects.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
+ *
+ * As in kubernetes-sigs/cli-utils, each key is `namespace_name_group_kind`, with `__` for a colon in the name.
  */
 
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -31,7 +33,7 @@ export function withOwner(object: ManifestObject): ManifestObject {
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** Lists the keys in the inventory's ConfigMap. A missing one has none. */
+/** Lists the keys in the inventory's ConfigMap, or nothing if the ConfigMap is missing. */
 export function readInventory(object: ManifestObject | undefined): readonly string[] {
   const data = object?.["data"];
   return typeof data === "object" && data !== null ? Object.keys(data) : [];
@@ -62,9 +64,9 @@ export function parseObjectKey(key: string): ObjectName | undefined {
 }
 
 /**
- * Checks whether an entry of the inventory names this object.
+ * Checks whether an inventory entry refers to the object.
  *
- * A manifest can set a namespace on a cluster-scoped object. The inventory has none for it.
+ * An entry without a namespace matches any namespace, because a manifest can set one on a cluster-scoped object.
  */
 export function sameObject({ group, kind, name, namespace }: ObjectName, object: ManifestObject): boolean {
   const actual = objectName(object);

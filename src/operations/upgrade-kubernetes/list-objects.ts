@@ -15,11 +15,11 @@ import { type PlannedObject, planManifests } from "./plan-manifests.ts";
 
 export interface ManifestSource {
   readonly node: Node;
-  /** Its live config. */
+  /** The node's live config. */
   readonly config: Uint8Array;
-  /** One entry for each time that the manifests are applied. */
+  /** One entry for each time that the manifests are written. `applies` selects server-side apply. */
   readonly manifestSyncs: readonly (ChangesBefore & { readonly applies: boolean })[];
-  /** The Kubernetes version at the end. */
+  /** The Kubernetes version after the operation. */
   readonly version: string;
 }
 
@@ -44,7 +44,7 @@ export function sourceOfUpgrade(
   return { node: source.intent.node, config: source.config, version: to, manifestSyncs };
 }
 
-/** Lists the names of the objects that are read from Git. Redacting one would confirm a guess at a secret. */
+/** Lists the object names that come from Git. They stay visible, because redaction would confirm a guessed secret. */
 export function editedNames(source: ManifestSource | undefined): readonly string[] {
   const manifests = source?.manifestSyncs.flatMap((manifestSync) => forecastManifests([], manifestSync)) ?? [];
   const objects = manifests.flatMap(({ edited = [] }) => edited);
@@ -62,7 +62,7 @@ export async function listObjects(
   spec: OperationSpec,
   options: Options,
 ): Promise<ObjectList> {
-  // The gates of the upgrade report an API that doesn't answer.
+  // The upgrade's gates already report an unreachable API.
   const isReadable = options.observation.kubernetes.kind === "read";
   if (source === undefined || !isReadable) return { objects: [], findings: [], parts: [] };
 
@@ -79,7 +79,7 @@ export async function listObjects(
   }
 }
 
-/** The most dangerous first, because a long list can be cut. */
+/** The display order of actions. The most dangerous come first, because a long list can be truncated. */
 const order: readonly ObjectChange["action"][] = ["delete", "overwrite", "create", "change", "may-change", "keep"];
 
 async function planManifestSyncs(
@@ -106,8 +106,10 @@ async function planManifestSyncs(
 }
 
 /**
- * Returns the digest parts of the writes. Digests are public: the keys in the live config prevent guessing a secret
- * offline, and the revision prevents comparing it with the guess of another push.
+ * Returns a digest part for each written object.
+ *
+ * Digests are public, so the parts are salted. The keys in the live config prevent guessing a secret offline, and the
+ * revision prevents comparing the digest with that of another push that contains a guess.
  */
 function partsOf(planned: readonly PlannedObject[], { config }: ManifestSource, revision: string): ObjectList["parts"] {
   const salt = `${revision}\n${Buffer.from(config)}`;
@@ -138,10 +140,11 @@ function gateProxy(
   return [{ code: "manifest_kept", severity: "error", message, evidence, hint }];
 }
 
+/** Warns about the objects that the operation leaves unchanged, grouped by the missing `--allow` values. */
 function gateKept(planned: readonly PlannedObject[]): readonly GateFinding[] {
   const kept = planned.filter(({ change }) => !isWritten(change));
 
-  // One consent deletes all of these objects.
+  // `--allow manifest-delete` deletes all of these objects, so don't suggest it if any of them holds data.
   const mayLoseData = kept.filter(isDeletion).some(({ change }) => kindsWithData.includes(change.kind));
   return [...Map.groupBy(kept, ({ needs }) => needs?.join())].map(([consents, objects]) => ({
     code: "manifest_kept",

@@ -30,13 +30,13 @@ export type DesiredImage = (node: Node, component: Component) => string | undefi
 
 export interface KubernetesTarget {
   readonly version: string;
-  /** The repository's image, with its registry and digest. It is used if it has this version. */
+  /** Returns the repository's image, with its registry and digest. Only used if the image has `version`. */
   readonly desiredImage?: DesiredImage;
 }
 
 export interface ComponentTarget {
   readonly component: Component;
-  /** Undefined if the config names no image. */
+  /** The configured image, or undefined if the config doesn't set one. */
   readonly current: string | undefined;
   readonly image: string;
 }
@@ -49,9 +49,9 @@ export interface KubernetesNodePlan extends PlannedTask {
 }
 
 export interface KubernetesPlan {
-  /** The lowest version of a component in the cluster, `v1.33.2`. */
+  /** The lowest version of a component in the cluster, such as `v1.33.2`. */
   readonly from: string;
-  /** `v1.34.1` */
+  /** The target version, such as `v1.34.1`. */
   readonly to: string;
   /** In execution order: control plane nodes first. */
   readonly nodes: readonly KubernetesNodePlan[];
@@ -86,7 +86,8 @@ export function planNode(
   const waiting = targets.filter(({ component, image }) => !isRunning(component, image, kubernetesNode, pods));
   const isControlPlane = node.role === "controlplane";
   const unchanged = changed.length === 0 && waiting.length === 0;
-  // Talos restarts the API server for a change of the scheduler, too.
+  // A scheduler change also restarts the API server, because their config files share one version.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/render_config_static_pods.go.
   const restartsApiServer = changed.some(({ component }) => ["kube-apiserver", "kube-scheduler"].includes(component));
   return {
     intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false, restartsApiServer },
@@ -133,11 +134,7 @@ function targetsOf(known: LiveKubernetesNode, to: KubernetesTarget): readonly Co
   });
 }
 
-/**
- * Checks whether the component runs this image.
- *
- * kube-proxy follows its manifest later, so only its config counts here.
- */
+/** Checks whether the component runs the image. Always true for kube-proxy, which the manifests update later. */
 function isRunning(
   component: Component,
   image: string,

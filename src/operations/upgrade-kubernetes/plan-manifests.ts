@@ -10,23 +10,23 @@ import { type ExpectedManifest, isGenerated } from "./forecast-manifests.ts";
 import { inventoryName, objectName, parseObjectKey, readInventory, sameObject, withOwner } from "./inventory.ts";
 
 export interface ManifestOptions extends Abortable {
-  /** Talos 1.13 and later use server-side apply and prune by an inventory. Older ones only create or replace. */
+  /** Use server-side apply and prune by the inventory (Talos 1.13 and later). Otherwise only create or replace. */
   readonly applies: boolean;
   readonly allow: Consents["allow"];
-  /** The digest parts of an operation that has started. An object that they don't list is kept. */
+  /** The approved digest parts of a running operation. Objects that aren't listed there are left unchanged. */
   readonly approved?: PlanDigest["parts"];
 }
 
 export interface PlannedObject {
   readonly change: ObjectChange;
-  /** Undefined for an object that no manifest has. */
+  /** The object in the manifest. Undefined if the object was removed from all manifests. */
   readonly desired?: ManifestObject;
-  /** The consents that it lacks, if it is kept for that reason. */
+  /** The `--allow` values that the write requires. Only set if the object is kept because some are missing. */
   readonly needs?: Consents["allow"];
 }
 
 export interface ManifestPlan {
-  /** Without the objects that match their manifests. */
+  /** The objects that differ, or may come to differ, from their manifests. */
   readonly objects: readonly PlannedObject[];
   /** Undefined if the inventory isn't written. */
   readonly inventory: ObjectChange | undefined;
@@ -72,7 +72,7 @@ async function planManifest(manifest: ExpectedManifest, planning: Planning): Pro
   const needs = planned.find((object) => object.needs)?.needs;
   if (needs === undefined || isGenerated(manifest)) return planned;
 
-  // The tool that took an app over may have removed parts of it. They must not come back in their old version.
+  // A tool that adopted the app may have deleted some of its objects. Don't recreate them in their old version.
   return planned.map((object) =>
     object.change.action === "create"
       ? keep({ ...object, needs }, "missing, but another tool now manages the objects of its manifest")
@@ -108,7 +108,7 @@ async function planObject(
   if (preview === "rejected") return [planned("keep", "Kubernetes rejects the update")];
 
   const fields = changedFields(live, preview);
-  // What a controller wrote between the read and the dry run would look like our change.
+  // Compare again if a controller wrote between the read and the dry run, which would look like our change.
   const isOutdated = fields.length > 0 && preview.metadata["resourceVersion"] !== live.metadata["resourceVersion"];
   if (isOutdated && tries < maxComparisons) return planObject(desired, manifest, planning, tries + 1);
 

@@ -111,7 +111,7 @@ function requireBuilt(result: DesiredResult) {
 }
 
 /**
- * Plans a Kubernetes round of `sync`. It waits while the cluster recovers from the round before.
+ * Plans a Kubernetes round of `sync`, waiting for the cluster to recover from the previous round.
  * @throws UserError `gate_refused`, `waiting`
  */
 export async function planKubernetesRound(
@@ -125,7 +125,7 @@ export async function planKubernetesRound(
   const planOn = async (observation: ClusterObservation) => {
     const options = { access, consents, absent, signal };
     const planned = await planAndGate(target, orderNodes(nodes, observation, place), observation, options);
-    // In a resumed upgrade, an unhealthy node may need a revert. Only the rollout can tell, so the rollout does the waiting.
+    // A resumed upgrade leaves the waiting to the rollout, which can tell whether an unhealthy node needs a rollback.
     const isResumed =
       currentPart(execution.journal.nodes()) !== undefined && planned.plan.nodes.length === nodes.length;
     return {
@@ -255,13 +255,14 @@ function staged({ name }: Node): GateFinding {
   return { code: "staged_config", severity: "error", message, evidence, hint, node: name };
 }
 
-/** Gives the manifests to the first node as its work, if no node has any. An old kube-proxy may still need them. */
+/** Marks the first node as changed if no node is, so that the manifests still update objects such as kube-proxy. */
 function withManifests(plans: readonly KubernetesNodePlan[], summary: string): readonly KubernetesNodePlan[] {
   const [first, ...others] = plans;
   if (first === undefined || plans.some(({ unchanged }) => !unchanged)) return plans;
   return [{ ...first, unchanged: false, summary }, ...others];
 }
 
+/** Checks whether the repository has the target version. If not, returns a suggested change and a warning. */
 async function compareWithRepository(
   plan: KubernetesPlan,
   { files, cluster }: KubernetesSpec,

@@ -12,7 +12,7 @@ interface UpdateStrategy {
   readonly rollingUpdate?: { readonly maxUnavailable?: number | string; readonly maxSurge?: number | string };
 }
 
-/** The API omits counts that are zero. */
+/** A Deployment or DaemonSet. The API omits counts that are zero. */
 interface Workload extends ManifestObject {
   readonly spec?: { readonly replicas?: number; readonly updateStrategy?: UpdateStrategy };
   readonly status?: {
@@ -29,9 +29,9 @@ interface Workload extends ManifestObject {
 }
 
 /**
- * Tells whether a workload's rollout is done, has failed, or what it waits for.
+ * Returns whether a workload's rollout is done, has failed or is waiting.
  *
- * @param stranded the pods on absent workers that are down. A DaemonSet is done when only they hold it up.
+ * @param stranded the pods on skipped workers that are down. A DaemonSet's rollout doesn't wait for these pods.
  */
 export function rolloutStatus(workload: Workload | undefined, stranded: readonly KubernetesPod[] = []): RolloutStatus {
   if (workload === undefined) return waiting("it doesn't exist");
@@ -81,7 +81,7 @@ function daemonSetStatus(workload: Workload, stranded: readonly KubernetesPod[])
   // Unless its pods tolerate the taint of a dead Node, that Node counts as misscheduled instead of desired.
   const desired = all - Math.max(0, lost - (status.numberMisscheduled ?? 0));
 
-  // With OnDelete, no controller replaces old pods. Nor does it while the lost ones fill its quota.
+  // Old pods aren't replaced with `OnDelete`, or while the stranded pods use up `maxUnavailable`.
   const isHeld = lost > 0 && lost >= unavailableQuota(spec?.updateStrategy, all);
   const replacesPods = spec?.updateStrategy?.type !== "OnDelete" && !isHeld;
   if (replacesPods && updated < desired) return waiting(`${updated} of ${desired} pods are updated`);
@@ -93,7 +93,7 @@ function isPodOf({ metadata }: Workload, { owner, namespace, name }: KubernetesP
   return owner === "DaemonSet" && namespace === (metadata.namespace ?? "default") && isNamedAfter;
 }
 
-/** Counts the unavailable pods at which a rollout stands still. A surge has no such limit. Percentages are rounded up. */
+/** Returns how many unavailable pods stall a rollout, or infinity with `maxSurge`. Percentages are rounded up. */
 function unavailableQuota(strategy: UpdateStrategy | undefined, nodes: number): number {
   const { maxUnavailable = 1, maxSurge = 0 } = strategy?.rollingUpdate ?? {};
   const count = (limit: number | string) =>

@@ -22,9 +22,9 @@ export interface RepositorySources {
 }
 
 export interface OutdatedImage {
-  /** `cluster.apiServer.image` */
+  /** The config path, such as `cluster.apiServer.image`. */
   readonly path: string;
-  /** Undefined if the repository doesn't set it. */
+  /** The repository's current value, or undefined if it isn't set. */
   readonly before: string | undefined;
   readonly after: string;
   readonly file: string | undefined;
@@ -61,7 +61,7 @@ function outdatedVersion(to: string, written: DesiredVersion | undefined): reado
 }
 
 /**
- * Suggests the edits that bring the repository to the new version, and lists the values that they don't reach.
+ * Suggests edits that update the repository to the new version. `unplaced` lists the values that the edits miss.
  * @returns undefined if the repository is up to date
  */
 export async function suggestChange(
@@ -77,12 +77,12 @@ export async function suggestChange(
   return { changes, unplaced: [...values.values()] };
 }
 
-/** A value is an image, or only its version. */
+/** Extracts the version from an image reference or a plain version. */
 const versionIn = (value: string | undefined) => versionOf(value) ?? asRelease(value);
 
 type Change = SuggestedChange["changes"][number];
 
-/** Finds the lines with the old version: the image's own line, or else those that name its variables. */
+/** Finds the lines to edit: the image's own line, or else the lines that define its template variables. */
 async function findChanges(
   to: string,
   outdated: readonly OutdatedImage[],
@@ -158,7 +158,8 @@ const hasWord = (text: string, word: string): boolean => new RegExp(`(?<!\\w)${w
 /**
  * Renders the repository as it would be with the changes.
  *
- * Only the settings of the default branch are trusted. So their variables are edited in memory, not read again.
+ * Variables in the settings are edited in memory instead of reloaded, because only the default branch's settings are
+ * trusted.
  */
 async function tryChanges(
   to: string,

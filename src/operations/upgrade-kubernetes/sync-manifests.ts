@@ -13,7 +13,7 @@ import { inventoryName, objectKey, objectName, parseObjectKey, readInventory, wi
 import { type ManifestOptions, type PlannedObject, planManifests } from "./plan-manifests.ts";
 import { countPods, rolloutStatus } from "./rollout-status.ts";
 
-/** The API server needs a moment to serve a new CRD. */
+/** How long to retry an unknown kind. The API server needs a moment to serve a new CRD. */
 const kindSeconds = 60;
 
 export interface SyncOptions extends Timing, ManifestOptions {
@@ -27,7 +27,7 @@ export interface SyncOptions extends Timing, ManifestOptions {
   readonly stabilizationSeconds: number;
   /** Lists the pods on absent workers that are down. No rollout waits for them. */
   readonly readStranded?: () => Promise<readonly KubernetesPod[]>;
-  /** Asked each time a rollout has advanced. With a result, the wait ends. The rollout goes on. */
+  /** Called when a rollout advances. Returning a result ends the wait, while Kubernetes continues the rollout. */
   readonly findInterruption?: () => Promise<ExecutionResult | undefined>;
 }
 
@@ -49,13 +49,13 @@ export async function syncManifests(
   const updated = objects.filter(({ change }) => isWritten(change)).flatMap(({ desired }) => desired ?? []);
   const deleted = objects.map(({ change }) => change).filter(({ action }) => action === "delete");
 
-  // The inventory lists an object before it is created and until it is deleted, so an interruption loses none.
+  // Add inventory entries before creating and remove them after deleting, so that an interruption orphans nothing.
   if (inventory) await editInventory((keys) => [...keys, ...updated.map(objectKey)], sync);
   for (const object of updated.toSorted((a, b) => stageOf(a) - stageOf(b))) await write(object, sync);
   for (const name of deleted) await underLock(() => control.removeObject(name, sync), sync);
   if (inventory) await editInventory((keys) => keys.filter((key) => !isAmong(key, deleted)), sync);
 
-  // An interrupted run may have written a workload that is still rolling out.
+  // Also wait for unchanged workloads, because an interrupted run may have started their rollout.
   const all = manifests.flatMap((manifest) => manifest.objects);
   const ours = all.filter((object) => !kept.some(({ desired }) => desired === object));
   const workloads = ours.filter(isWorkload);
@@ -101,10 +101,10 @@ function describeKept(kept: readonly PlannedObject[]): string {
 }
 
 /**
- * Waits for a rollout as long as it makes progress, because its length depends on the number of nodes.
+ * Waits for a rollout as long as it makes progress, because its duration depends on the number of nodes.
  *
- * Only a new best counts, so pods that come and go can't keep it waiting.
- * @returns the result if the operation has to stop or pause first
+ * Only a new maximum of updated plus available pods counts as progress, so flapping pods can't extend the wait.
+ * @returns the operation's result if it has to stop or pause first
  */
 async function waitForRollout(object: ManifestObject, sync: Sync): Promise<ExecutionResult | undefined> {
   const { name, namespace = "default" } = object.metadata;
@@ -137,7 +137,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
 
     best = pods.updated + pods.available;
     updatedAtFirst ??= pods.updated;
-    // A pod that is only available again would be progress in each new job too.
+    // Only pause after more pods were updated. A flapping pod would look like progress in every resumed run.
     const interruption = pods.updated > updatedAtFirst ? await sync.findInterruption?.() : undefined;
     if (interruption !== undefined) return interruption;
   }
@@ -170,7 +170,7 @@ async function requireStable(workloads: readonly ManifestObject[], sync: Sync): 
 const read = (name: ObjectName, sync: Sync) => retryKubernetes(() => sync.control.readObject(name, sync), sync);
 const underLock = <T>(send: () => Promise<T>, sync: Sync) => retryKubernetes(() => sync.holdLock().then(send), sync);
 
-/** Ranks an object for the order of writes. Dependencies come first, as in Talos. */
+/** Ranks an object for the order of writes, so that its dependencies are written first. */
 function stageOf({ kind }: ManifestObject): number {
   if (["Namespace", "CustomResourceDefinition", "ClusterRole"].includes(kind) || kind.endsWith("Class")) return 0;
   return ["ConfigMap", "Secret", "ServiceAccount"].includes(kind) ? 1 : 2;

@@ -112,7 +112,7 @@ async function readConfig(
   const source = { ...execution, node, entry: execution.journal.entry(node.name) };
   const { config, persistentConfig } = await readOwnConfig(source, sha256(plan.config));
 
-  // A person may have put back one of our own earlier configs, and with it an old API server.
+  // A user may have restored a config that we sent earlier, and with it an old API server image.
   const earlier = plan.targets.slice(0, plan.targets.indexOf(target)).filter(({ current, image }) => current !== image);
   const hasEarlierImages = earlier.every(({ image }) => Buffer.from(config).includes(image));
   if (!hasEarlierImages || persistentConfig !== undefined) throw changedSincePlan(node);
@@ -168,7 +168,7 @@ async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: Com
   return current.ready ? undefined : "its pod is not Ready";
 }
 
-/** Ignores an unreachable Kubernetes API. The new API server may be the only one. */
+/** Ignores an unreachable Kubernetes API, because the cluster's only API server may be restarting. */
 const ignoreOutage = ignoreCodes("kubernetes_unreachable");
 
 async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }: Execution) {

@@ -26,7 +26,7 @@ import { type ComponentUpdate, updateComponent } from "./update-component.ts";
 
 const parts: readonly WorkName[] = [...components, "manifests"];
 
-/** Returns the part of a Kubernetes upgrade that the journal is at. Undefined before the first component. */
+/** Returns the component (or `manifests`) in progress according to the journal. Undefined before the first one. */
 export function currentPart(entries: readonly NodeRecord[]): WorkName | undefined {
   return parts.find((part) => entries.some(({ phase }) => phase.work === part));
 }
@@ -48,7 +48,7 @@ export async function upgradeKubernetes(
 ): Promise<ExecutionResult> {
   let snapshotting: Promise<void> | undefined;
   const snapshot = () => {
-    // Workers that start together share one attempt. After a lost connection, there is another one.
+    // Concurrent workers share one attempt. Clear it afterward, so that a lost connection can be retried.
     snapshotting ??= snapshotOnce(observation, execution).finally(() => {
       snapshotting = undefined;
     });
@@ -87,9 +87,10 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
 }
 
 /**
- * Lists the components from the one that the journal is at.
+ * Lists the components that remain to be updated, starting with the component in progress.
  *
- * @throws UserError `plan_changed` if a node lacks an image that it has got. The other components would overtake that one.
+ * @throws UserError `plan_changed` if a finished component has lost its new image, because the remaining components
+ * would then be upgraded out of order
  */
 function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Component[] {
   const position = parts.indexOf(currentPart(journal.nodes()) ?? "kube-apiserver");
@@ -106,13 +107,16 @@ function listRemaining({ plan, execution: { journal } }: Upgrade): readonly Comp
   return components.slice(position);
 }
 
-/** Returns when the last control plane node has had its stabilization time. Only the first one was held for that. */
+/** Returns when the last control plane node's stabilization time ends. The rollout only waited on the first node. */
 function endOfWatch({ plan, execution: { clock, cluster } }: Upgrade): number {
   const changed = plan.nodes.filter(({ intent, unchanged }) => intent.node.role === "controlplane" && !unchanged);
   return clock.now() + (changed.length > 1 ? watchSeconds({ role: "controlplane" }, cluster.operations) * 1000 : 0);
 }
 
-/** Pulls the new images. The kubelet is a Talos service, so it uses another image store than pods. */
+/**
+ * Pulls the new images. The kubelet is a Talos service, so its image goes into the system store.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/kubelet.go.
+ */
 function pullImages({ plan, execution }: Upgrade): Promise<ExecutionResult | undefined> {
   const pulls = plan.nodes.flatMap(({ intent: { node }, targets }) =>
     targets
@@ -165,6 +169,7 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
   });
 }
 
+/** Lists the pods on skipped workers that are down. */
 async function readStranded({ observation, execution }: Upgrade) {
   const down = findAbsentNodes(observation, execution.intent.absent).filter(({ ready }) => !ready);
   const podsOn = (name: string) => execution.ports.kubernetesControl.podsOn(name, { signal: execution.signal });

@@ -29,12 +29,14 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
         const target = upgradeTarget(node, spec.command, spec.cluster, facts, configs);
         return upgradeNode(node, await lookUp(target, facts.schematicId), options);
       },
-      // Before Talos 1.13, a staged upgrade reboots a second time by itself.
+      // Before Talos 1.13, a staged upgrade reboots a second time, without regard to the reboot mode.
+      // See Talos v1.11.5, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
       ignoresRebootMode: spec.command.stage,
     });
   },
 };
 
+/** Replaces the config changes in a node's diff with a note that `upgrade` doesn't apply them. */
 function withoutConfig(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
   if (node.kind !== "changed") return node;
 

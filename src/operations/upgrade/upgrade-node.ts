@@ -39,10 +39,12 @@ export interface UpgradeOptions {
  * Plans the work that brings one node to the target image.
  *
  * From Talos 1.13 on, pull, install and reboot are separate steps. Older versions do all of them in one call.
+ * See Talos v1.13.9, api/machine/lifecycle.proto.
  */
 export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeOptions): NodeTask {
   const { stage, mode, facts } = options;
   // Before Talos 1.13, even a staged upgrade reboots.
+  // See Talos v1.11.5, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
   const staysUp = stage && facts !== undefined && hasInstallApi(facts);
   const isDone = (current: NodeFacts) => {
     if (pendingInstall(current) === undefined) return runsTarget(current, target);
@@ -78,7 +80,7 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
   };
 }
 
-/** Plans that a node keeps the Talos that it runs. Nothing is installed, so there is no image to check. */
+/** Plans a task that keeps the node's running Talos. Nothing is installed, so the intent has no image to check. */
 export function keepRunning(node: Node, options: UpgradeOptions & { readonly facts: NodeFacts }): NodeTask {
   const { version, schematicId } = options.facts;
   const task = upgradeNode(node, { version, schematicId, image: "" }, options);
@@ -122,7 +124,7 @@ function wasRolledBack(running: NodeFacts, entry: NodeRecord | undefined, target
   const { image, start, disruption } = entry?.attempt ?? {};
   if (image !== target.image || entry?.phase.kind === "failed" || start === undefined) return false;
 
-  // A reboot may also have settled another install.
+  // The reboot may instead have served to resolve another pending install. See `rebootFirst`.
   const { install } = running;
   const wasInstalled = install !== undefined && install.state !== "started" && isInstallOf(install, target);
   if (!wasInstalled || pendingInstall(running) !== undefined) return false;
@@ -130,6 +132,7 @@ function wasRolledBack(running: NodeFacts, entry: NodeRecord | undefined, target
   return disruption !== undefined && disruption.by !== "rollback" && hasRebooted(start.bootTime, running.bootTime);
 }
 
+/** Waits for a node that Talos rolled back, so that `waitUntilBack` throws `node_rolled_back`. */
 async function reportRollback(context: NodeContext, target: UpgradeTarget): Promise<void> {
   try {
     await context.step("wait", (detail) => waitUntilBack(context, { target, detail }));
@@ -160,14 +163,15 @@ async function installAndReboot(
 }
 
 /**
- * Upgrades a node that has run an installer since its last boot. It may reboot several times, but is drained once.
+ * Upgrades a node that has run an installer since its last boot. The node is drained once, but may reboot repeatedly.
  *
  * An installer keeps only the default boot entry. For example, m02 runs v1.13.7 and has v1.13.8 staged, which is now
- * the default. Installing v1.13.9 would delete v1.13.7, the only Talos known to work. So m02 first reboots into v1.13.7
- * with a rollback, and then gets v1.13.9.
+ * the default. Installing v1.13.9 would delete v1.13.7, the only version known to work. So m02 first reboots into
+ * v1.13.7 with a rollback, and then installs v1.13.9.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
  *
- * If the earlier install was interrupted, nobody knows the default entry. m02 then reboots to find out, and goes back
- * if it has started v1.13.8.
+ * If the earlier install was interrupted, the default entry is unknown. m02 then reboots to find out, and is rolled
+ * back if it boots v1.13.8.
  */
 async function rebootFirst(
   context: NodeContext,
@@ -199,7 +203,7 @@ async function rebootFirst(
   });
 }
 
-/** Goes back if the node has started an image that is no longer the target. The gates checked the step from `before`. */
+/** Rolls back if the node booted neither the target nor `before`. The gates only checked the path from `before`. */
 async function rollBackIfUnwanted(context: NodeContext, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
   if (runsTarget(now, target) || runsSystem(now, before)) return now;
 
@@ -233,7 +237,9 @@ async function upgradeAtOnce(
   { stage, mode, beforeReboot }: UpgradeOptions,
 ): Promise<void> {
   const { node, ports, limits, signal } = context;
-  // Talos drains the node itself, and gives up if it can't. Only a staged upgrade skips that.
+  // An unstaged upgrade makes Talos drain the node, which fails without the Kubernetes API. Staging skips the drain.
+  // See Talos v1.11.5, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go and
+  // pkg/kubernetes/kubernetes.go.
   const isStaging = stage || !context.task.intent.drains || context.observation.kubernetes.kind !== "read";
 
   await context.pullAhead(target.image);

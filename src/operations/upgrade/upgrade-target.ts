@@ -48,7 +48,7 @@ export function desiredUpgrade({ node, image, schematic }: DesiredState): Upgrad
   return targetOf(image, `The install image of ${node.name}`, schematic?.text, schematic?.id);
 }
 
-/** Builds the installer image of a version. Keeps the node's schematic, and so its extensions. */
+/** Returns the installer image for a version, keeping the node's schematic and therefore its extensions. */
 function imageAtVersion(version: string, factory: string, facts: NodeFacts): string {
   const parsed = parseTalosVersion(version);
   if (parsed === undefined) {
@@ -58,7 +58,11 @@ function imageAtVersion(version: string, factory: string, facts: NodeFacts): str
   return imageForNode(formatTalosVersion(parsed), factory, facts);
 }
 
-/** Reads the version and schematic id from an image. The schematic's `text` is added if `textId` is that id. */
+/**
+ * Parses the version and schematic ID from an image.
+ * @param what the subject of the error message
+ * @param text a schematic, which is included if its ID, `textId`, matches the image
+ */
 function targetOf(image: string, what: string, text: string | undefined, textId: string | undefined): UpgradeTarget {
   const reference = parseImageReference(image);
   const version = parseTalosVersion(reference?.tag ?? "");

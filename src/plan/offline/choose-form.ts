@@ -1,4 +1,7 @@
-/** Git doesn't always say in which form a config is generated. A guess at the form must not look like a change. */
+/**
+ * Chooses the "form" for an offline diff: the Talos version whose config format is generated.
+ * Git doesn't always specify the form, and a wrong guess must not show up as a change.
+ */
 
 import { builtOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -9,10 +12,10 @@ import type { Revision } from "../open-revision.ts";
 type Render = (revision: Revision) => Promise<readonly Desired[]>;
 
 /**
- * Renders both revisions.
+ * Renders both revisions, each in a form that fits its patches.
  *
- * A topf generates only the forms that are older than itself. So patches that don't fit the form of their Talos get an
- * older one, and a warning. A form that the base fits is taken as the least that the repository's topf knows.
+ * topf can't generate forms that are newer than its own release. If the patches don't fit the form of their Talos
+ * version, older forms are tried, with a warning. If the base renders without errors, its form is the oldest to try.
  */
 export async function renderInFittingForm(head: Revision, base: Revision, render: Render) {
   const [first, second] = await Promise.all([render(head), render(base)]);
@@ -28,7 +31,7 @@ export async function renderInFittingForm(head: Revision, base: Revision, render
   return { now: olderNow?.nodes ?? now, old: olderOld?.nodes ?? old, notes };
 }
 
-/** From the last form with a single document on, the newest first. */
+/** The forms to try, newest first, back to the last form without separate Kubernetes documents. */
 const topfForms = releases
   .filter(({ minor }) => hasFeature(`1.${minor + 1}`, "kubernetes-documents"))
   .map(({ minor }) => `v1.${minor}.0`)
@@ -36,14 +39,14 @@ const topfForms = releases
 
 const versionOf = (side: readonly Desired[]) => side.flatMap(builtOf).find((node) => node.talosVersion)?.talosVersion;
 
-/** If only the other side names its Talos version, this side gets the same form. */
+/** Renders `revision` again in the form of `others`, if only `others` specify a Talos version. */
 async function inFormOf(others: readonly Desired[], revision: Revision, nodes: readonly Desired[], render: Render) {
   const assumedVersion = versionOf(others);
   if (assumedVersion === undefined || versionOf(nodes) !== undefined) return nodes;
   return render({ ...revision, context: { ...revision.context, assumedVersion } });
 }
 
-/** Returns the nodes in the form with the fewest errors, if that isn't their own. */
+/** Returns the form with the fewest errors and its nodes, or undefined if no form has fewer errors than `own`. */
 async function tryOlderForms(forms: readonly string[], revision: Revision, own: readonly Desired[], render: Render) {
   const { cluster, context } = revision;
   if (cluster.detected === undefined || cluster.config.topf === undefined || countErrors(own) === 0) return undefined;
@@ -56,7 +59,7 @@ async function tryOlderForms(forms: readonly string[], revision: Revision, own: 
   return best;
 }
 
-/** A node that can't be built is worse than any that can. */
+/** The error count for a node that can't be built, which ranks it below any node that can. */
 const errorsOfFailure = 1000;
 
 function countErrors(nodes: readonly Desired[]): number {

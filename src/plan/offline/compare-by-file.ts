@@ -1,4 +1,4 @@
-/** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
+/** Shows the changed Talos files that the node diffs don't cover, so that no edit is reported as "no changes". */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
@@ -24,7 +24,7 @@ import { listUnknownNames } from "./note-gaps.ts";
 /** What a comparison of nodes has covered. */
 export interface Coverage {
   readonly nodes: readonly NodeDiff[];
-  /** Those of them that were built from the head. */
+  /** The nodes that were built from the head. */
   readonly built: readonly DesiredNode[];
   /** The files that were read to build the nodes, in either revision. */
   readonly read: ReadonlySet<string>;
@@ -40,9 +40,9 @@ export interface FileComparison {
 }
 
 /**
- * Accounts for each changed file that matters to Talos. A file is left out only if the nodes' diffs prove its effect.
+ * Compares the changed Talos files one by one, omitting files whose full effect is shown in the node diffs.
  *
- * It returns no files if only some nodes are selected.
+ * Returns no files if only some nodes are selected.
  */
 export async function compareByFile(
   request: PlanRequest,
@@ -68,7 +68,7 @@ export async function compareByFile(
   const paths = await findChangedFiles(base, head, { includes: (path) => mayMatter(path, inputs), signal });
   const { changes, unreadable } = await readFileChanges(paths, { head, base }, inputs, { signal });
 
-  // What a failed node has read is in no diff.
+  // If a node failed to build, reading a file doesn't prove that any diff covers it.
   const covered = isComplete ? used : tracedFiles(nodes);
   const isOwn = (path: string) => used.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
   const own = changes.filter((change) => pathsOf(change).some(isOwn));
@@ -87,7 +87,7 @@ export async function compareByFile(
     const isShown = hasEdits(diff) ? !isProven : isReencrypted;
     if (!isShown) continue;
 
-    // The nodes' diffs judge the fields of a file that they have read.
+    // The node diffs already have the field notes for the files that they cover.
     const isUnjudged = !diff.isSecret && !isCovered;
     if (isUnjudged) unjudged.push(change);
     const onFields = isUnjudged ? noteFields(change, changes) : [];
@@ -103,7 +103,7 @@ export async function compareByFile(
   return { files: shown, notes: [...noteLostSettings(unjudged), ...notes, ...upgrades] };
 }
 
-/** Compares the Jobs that a pull request changes. A live plan has no other diffs of files. */
+/** Compares the Job files that a pull request changes. These are the only file diffs in a live plan. */
 export async function compareJobs(
   { cluster, files: head, defaultBranch: base, changedPaths = [], proposedJobs }: PlanRequest,
   abortable: { readonly signal: AbortSignal },
@@ -116,7 +116,11 @@ export async function compareJobs(
   return [...(await Promise.all(changes.map(compareFile))), ...unreadable.map(unreadableFile)];
 }
 
-/** Keeps a version that no node gets out of the headline. With tuppr, or without settings, the nodes may get it. */
+/**
+ * Removes the notes about versions that won't be applied, which keeps them out of the headline.
+ *
+ * The notes stay for tuppr's files and for detected clusters, where the version may still reach the nodes.
+ */
 async function withoutStrayUpgrades(diff: FileDiff, change: FileChange, built: BuiltCluster): Promise<FileDiff> {
   const isForTuppr = change.head?.kind === "tuppr" || change.program === "tuppr";
   if (built.cluster.detected || isForTuppr) return diff;
@@ -144,7 +148,7 @@ function mayBeHidden(change: FileChange, cluster: Cluster, built: readonly Desir
   return hasOtherVersion || editsGuessedBranch(change, cluster);
 }
 
-/** Says that an edit has no effect. That is the answer that Git can't give. */
+/** Creates the note that an edit has no effect, which a Git diff can't show. */
 function noteSame(change: FileChange, covered: ReadonlySet<string | undefined>): Note {
   const [file = ""] = pathsOf(change);
   const message = covered.has(file)
@@ -154,10 +158,11 @@ function noteSame(change: FileChange, covered: ReadonlySet<string | undefined>):
 }
 
 /**
- * Checks whether the nodes' diffs may lack the effect of a script's edit.
- *
- * They do if detection failed, or lacks a value that the script names. They may if a command that builds configs
- * is edited, and no node changes or a step couldn't be followed.
+ * Checks whether the node diffs may be missing the effect of an edited script. This is the case if:
+ * - there are no nodes, or some weren't compared,
+ * - no node changes, and the script mentions an unknown variable,
+ * - layout detection has different doubts about the two revisions, or
+ * - a command that builds configs was edited, and either no node changes or detection has doubts.
  */
 function mayMissScript(
   [text, other]: readonly [string, string],
@@ -184,7 +189,7 @@ function tracedFiles(nodes: readonly NodeDiff[]): ReadonlySet<string | undefined
   ]);
 }
 
-/** A node that has read the file reports its mistakes, and knows more than the file alone tells. */
+/** Drops a file's notes if a node already reports on the file, because the node has more context. */
 function withoutRepeatedNotes(diff: FileDiff, nodes: readonly NodeDiff[]): FileDiff {
   const reports = nodes.flatMap((node) =>
     node.kind === "invalid" ? [node.error.location] : node.notes.map((note) => note.location),

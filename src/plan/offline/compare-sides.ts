@@ -1,4 +1,4 @@
-/** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
+/** Compares a node's head and base revisions (its "sides"). Only problems that the head introduces are errors. */
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterKeys, DesiredNode } from "../../desired/config/desired-node.ts";
@@ -21,9 +21,9 @@ interface ClusterSides {
   readonly head: Cluster;
   readonly base: Cluster;
   readonly baseNodes: readonly Desired[];
-  /** Of both revisions. */
+  /** The cluster's keys from both revisions. */
   readonly keys: ClusterKeys;
-  /** The head's errors that don't depend on any value. */
+  /** The head's errors that are in the files as written, and can't be caused by an unknown value. */
   readonly writtenErrors: ReadonlySet<UserError>;
 }
 
@@ -53,7 +53,7 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
   return { diff, configs: { name, desired: head.desired } };
 }
 
-/** If a detected layout gives a node the config of the other role, and the change didn't cause that, it is wrong. */
+/** Returns an error if a node's role mismatch comes from a wrongly detected layout instead of from the change. */
 function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { detected }: Cluster) {
   const mismatchOf = ({ notes }: DesiredNode) => notes.find(({ code }) => code === "role_mismatch");
   const mismatch = mismatchOf(head);
@@ -68,7 +68,7 @@ const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
 
 const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "file_too_large", "layout_unknown"];
 
-/** Checks whether the repository's own tools may have no such problem. */
+/** Checks whether an error may be a limitation of talos-chatops that the repository's own tools don't have. */
 function isOwnLimit({ code, location }: UserError, { detected }: Cluster): boolean {
   const lacksSetting = detected !== undefined && code === "settings_invalid" && location?.file !== ".minijinja.toml";
   return lacksSetting || ownLimits.includes(code);
@@ -80,11 +80,11 @@ function isHeadsFault(error: UserError, builtBase: Desired | undefined, clusters
   if (builtBase === undefined && isOldError) return false;
   if (head.detected === undefined) return true;
 
-  // A talconfig names its files, so nothing was guessed.
+  // A talconfig lists its files explicitly, so a missing file isn't a detection mistake.
   const isNewTalconfig = baseNodes.length === 0 && head.config.talhelper !== undefined;
   if (isNewTalconfig && error.code === "file_missing") return true;
 
-  // Only a base that builds shows that the layout was understood.
+  // The detected layout is only trusted if it builds at least one node of the base.
   const wasUnderstood = baseNodes.some(({ kind }) => kind === "built");
   return wasUnderstood && (writtenErrors.has(error) || !hasMoreGaps(head, base));
 }
@@ -96,7 +96,7 @@ function hasMoreGaps(side: Cluster, other: Cluster): boolean {
   return gapsOf(side).some((gap) => !shared.includes(gap));
 }
 
-/** Describes an added node. Errors that other nodes had don't count, and none does if the layout is in doubt. */
+/** Describes an added node. Errors are excused if other nodes already had them, or if the layout is uncertain. */
 function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSides) {
   const others = baseNodes.flatMap(builtOf);
   const oldNotes = others.flatMap(({ notes }) => notes);
@@ -118,7 +118,7 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
-  // Whether a value differs from an unknown one is unknown too, so no danger and no reboot follows from that.
+  // A difference from an unknown value may not be a change, so don't derive warnings or reboots from it.
   const known = alignUnknown(base.config, head.config);
   const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
   const notes = "notes" in judged ? judged.notes : [];
@@ -130,7 +130,7 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
   return diff.kind === "changed" ? { ...diff, reboot, notes: all } : { ...diff, notes: all };
 }
 
-/** Checks whether only an unchanged install image names the version. An upgrade needn't update that image. */
+/** Checks whether the Talos version comes only from an unchanged install image, which upgrades may leave outdated. */
 function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cluster): boolean {
   return detected !== undefined && head.talosVersion === undefined && talosVersionOf(head) === talosVersionOf(base);
 }
@@ -142,7 +142,7 @@ function doubtVersion(note: Note): Note {
   return { ...note, severity: "warning", hint };
 }
 
-/** Names a node's new address, which needn't be in its config. A node without one is contacted by its name. */
+/** Notes a changed node address, which the config may not show. A node's address defaults to its name. */
 function noteAddress(head: Node, base: Node): readonly Note[] {
   const hasNone = [head, base].every(({ name, address }) => address === name);
   const isUnknown = [head, base].some(({ address }) => hasPlaceholder(address));
@@ -152,7 +152,7 @@ function noteAddress(head: Node, base: Node): readonly Note[] {
   return [{ code: "address_changed", severity: "info", message }];
 }
 
-/** Reports that the head loses the secrets bundle that the settings name. Without settings, that may be on purpose. */
+/** Reports that the head removes the configured secrets bundle. Skips detected clusters, where it may be intended. */
 function noteLostBundle(head: DesiredNode, base: DesiredNode, { detected }: Cluster): readonly Note[] {
   const findStandIn = ({ config }: DesiredNode) =>
     config.documents.flatMap(({ root }) => scalarsOf(root)).find(({ text }) => isStandIn(text));

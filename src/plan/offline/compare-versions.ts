@@ -4,7 +4,7 @@ import { readVersions } from "../../desired/layouts/versions/read-versions.ts";
 import { noteVersionChange } from "../../diff/note-version-change.ts";
 import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
 
-/** Names the new versions of a cluster without configs. A version that the head makes unreadable is an error. */
+/** Notes the version changes of a cluster without configs. It is an error if the head makes a version unreadable. */
 export async function compareVersions(
   { config: { versions = {} } }: Cluster,
   { head, base }: Revisions,

@@ -27,7 +27,7 @@ import { pairNodes } from "./pair-nodes.ts";
 export interface BaseComparison {
   readonly compared: readonly Compared[];
   readonly notes: readonly Note[];
-  /** How many nodes are left out, because one of their sides can't be built and the head isn't to blame. */
+  /** The number of nodes that were skipped because of a build failure that the change didn't cause. */
   readonly uncompared: number;
   /** The names of the placeholders in the head's configs. */
   readonly placeholders: readonly string[];
@@ -56,7 +56,7 @@ export async function compareWithBase(
   };
   const { now, old, notes } = await renderInFittingForm(head, base, render);
 
-  // A file that couldn't be fetched says nothing about its revision, so it must not excuse a node.
+  // A GitHub failure says nothing about the revision, so fail the plan instead of skipping the node.
   for (const result of [...now, ...old]) {
     if (result.kind === "failed" && result.error.code === "github_failed") throw result.error;
   }
@@ -82,14 +82,14 @@ export async function compareWithBase(
   };
 }
 
-/** Returns the base's cluster. Settings of the head may already list a node whose file only the head has. */
+/** Returns the base's cluster, without the nodes whose files exist only in the head. */
 async function withoutNewNodes(
   { cluster, files, base }: PlanRequest & { readonly base: RepositoryFiles },
   options: { readonly signal: AbortSignal },
 ) {
   if (cluster.findsNodes || cluster.detected) return clusterAt(cluster, base, options);
 
-  // An optional patch can be new for an old node.
+  // Ignore optional patches, because adding such a patch doesn't make a node new.
   const config = { ...cluster.config, patches: cluster.config.patches.filter(({ optional }) => !optional) };
   const { nodes } = await discoverNodes(config, files, options);
   const added = (await keepNewNodes(nodes, config, base, options)).map(fileNameOf);

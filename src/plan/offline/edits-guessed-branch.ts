@@ -2,18 +2,18 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { FileChange } from "../../diff/files/compare-file.ts";
 import { listUnknownNames } from "./note-gaps.ts";
 
-/** Checks whether a template's edit is in an `if` or `for` that an unknown value decides. No node may show it then. */
+/** Checks whether a template edit is in an `if` or `for` that depends on an unknown value, so diffs may miss it. */
 export function editsGuessedBranch({ head, base }: FileChange, cluster: Cluster): boolean {
   const names = new Set([...listUnknownNames(cluster), ...(cluster.detected?.unset ?? [])]);
   const [now, old] = [head, base].map((version) => guessedText(version?.text ?? "", names));
-  // Offline, a Go template takes each variable of the shell for set.
+  // Offline rendering treats every environment variable in a Go template as set.
   const testsShell = [head, base].some((version) =>
     /\{\{-? *(if|with|range) [^}]{0,500}\b(env|expandenv) /.test(version?.text ?? ""),
   );
   return now !== old || (testsShell && cluster.detected !== undefined);
 }
 
-/** Joins the blocks whose conditions use one of the names, with all their branches. */
+/** Concatenates the Jinja blocks whose conditions depend on one of `names`, including all their branches. */
 function guessedText(template: string, names: ReadonlySet<string>): string {
   const guessed = new Set(names);
   const usesName = (tag: string) => tag.match(/\w+/g)?.some((word) => guessed.has(word)) ?? false;

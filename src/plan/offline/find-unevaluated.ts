@@ -12,17 +12,17 @@ export interface Unevaluated {
   /** The variables whose values reach the nodes by way of tuppr. */
   readonly variables: readonly string[];
   isInput(path: string): boolean;
-  /** Names the program that reads a file. A script has no name. */
+  /** Returns the name of the program that reads a file. Undefined if only a script reads it, or nothing does. */
   programOf(path: string): string | undefined;
 }
 
 interface Build {
   readonly clusters: readonly Cluster[];
-  /** There are nodes, and all were built. A node that fails may not have got to all of its files. */
+  /** There are nodes, and all were built. A node that failed may not have read all of its files. */
   readonly isComplete: boolean;
 }
 
-/** Finds the inputs of programs in both revisions. After an incomplete build, all that a layout could read counts too. */
+/** Finds the inputs of other programs in both revisions. After an incomplete build, adds all possible layout inputs. */
 export async function findUnevaluated(
   { head, base }: Revisions,
   { clusters, isComplete }: Build,

@@ -1,4 +1,4 @@
-/** Short notes on what an offline diff did without. */
+/** Creates the notes about gaps in an offline diff: skipped nodes, unknown values and open layout questions. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
@@ -43,7 +43,7 @@ export function noteUncompared(nodes: readonly UncomparedNode[]): readonly Note[
   });
 }
 
-/** Names a cluster's open questions and unknown values. */
+/** Returns notes about a cluster's moved nodes, open layout questions and unknown values. */
 export function noteGaps(cluster: Cluster): readonly Note[] {
   const questions = (cluster.config.todo ?? []).map(withoutAdvice).map(withoutArguments);
   const messages = questions.slice(0, maxQuestions);

@@ -1,4 +1,4 @@
-/** A config doesn't change with the SOPS file that it refers to, so an offline diff has to look at that file. */
+/** Detects changed SOPS values, which an offline diff would miss because the config's reference stays the same. */
 
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
@@ -13,7 +13,7 @@ import type { Origin } from "../../talos/tree/config-node.ts";
 
 type SopsPlace = ReturnType<typeof parseSopsPlace>;
 
-/** Names the encrypted values in manifests, files and pods whose ciphertext changes. */
+/** Returns a note for each encrypted value in a config's manifests, files or pods whose ciphertext has changed. */
 export async function noteUnreadable(
   nodes: readonly DesiredNode[],
   { head, base }: Revisions,
@@ -27,7 +27,7 @@ export async function noteUnreadable(
   return (await Promise.all(noting)).flat();
 }
 
-/** A reference with a version changes with its value, so the node's diff has it. */
+/** Lists the SOPS references to check. Versioned references are skipped, as the node diff shows their changes. */
 function listEncrypted(nodes: readonly DesiredNode[]) {
   const found = new Map<string, { readonly place: SopsPlace; readonly origin?: Origin }>();
   for (const { id, root } of nodes.flatMap(({ config }) => config.documents)) {

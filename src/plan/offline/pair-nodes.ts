@@ -4,7 +4,7 @@ import type { Desired } from "../../desired/layouts/desire-nodes.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { scalarAt } from "../../talos/tree/config-node.ts";
 
-/** One node in two revisions. At least one of them has it. */
+/** A node in the head and base revisions. At least one side is set. */
 export interface NodeSides {
   /** The name in the head, or in the base if the node is removed. */
   readonly name: string;
@@ -12,10 +12,10 @@ export interface NodeSides {
   readonly base?: Desired;
 }
 
-/** Finding a rename compares each new node with each removed one. */
+/** The maximum number of added or removed nodes for rename detection, which takes quadratic time. */
 const maxCandidates = 25;
 
-/** Pairs the nodes of two revisions by name. Of the others, it pairs those that are the same machine. */
+/** Pairs the nodes of two revisions by name, and then pairs the remaining nodes that look like the same machine. */
 export function pairNodes(heads: readonly Desired[], bases: readonly Desired[]): readonly NodeSides[] {
   const baseByName = new Map(bases.map((base) => [base.name, base]));
   const headNames = new Set(heads.map(({ name }) => name));
@@ -32,7 +32,7 @@ export function pairNodes(heads: readonly Desired[], bases: readonly Desired[]):
   ];
 }
 
-/** Maps a new node to a removed one, if neither of them matches a second node. */
+/** Maps each added node to the removed node that is the same machine. Ambiguous matches are skipped. */
 function findRenames(added: readonly Desired[], removed: readonly Desired[]): ReadonlyMap<Desired, Desired> {
   const matches = added.flatMap((head) =>
     removed
@@ -43,7 +43,7 @@ function findRenames(added: readonly Desired[], removed: readonly Desired[]): Re
   return new Map(matches.filter((match) => match.every((node) => countOf(node) === 1)));
 }
 
-/** Pairs the members of a group in their order, if it keeps its size but none of its addresses. */
+/** Pairs the members of a node group by position, if the group keeps its size but all its addresses change. */
 function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
   const byGroup = (nodes: readonly Desired[]) =>
     Map.groupBy(nodes, (one) => (one.kind === "built" ? groupOf(one.desired.node) : undefined));

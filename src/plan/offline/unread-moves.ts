@@ -1,4 +1,4 @@
-/** The base can keep its patches where only an older tool or older settings look. Their move doesn't make them new. */
+/** Detects patches moved from a folder that only an older tool or older settings read, so they don't look new. */
 
 import { posix } from "node:path";
 import { belongsToNeighbor } from "../../desired/cluster/neighbors.ts";
@@ -14,7 +14,7 @@ import type { PlanRequest } from "../plan-request.ts";
 interface Move {
   readonly from: string;
   readonly to: string;
-  /** As the base has it. */
+  /** The file's contents in the base revision. */
   readonly text: string;
 }
 
@@ -55,7 +55,7 @@ export async function findUnreadMoves(
   return moves.filter((move) => !patches.some((path) => isBelow(targetOf(move), path)));
 }
 
-/** Finds the folder that a file moves into: `all` for `disabled/gpu/a.yaml` → `all/gpu/a.yaml`. */
+/** Finds the folder that a file moves into, such as `all` for `disabled/gpu/a.yaml` → `all/gpu/a.yaml`. */
 function targetOf({ from, to }: Move): string {
   let [source, target] = [posix.dirname(from), posix.dirname(to)];
   while (source !== target && posix.basename(source) === posix.basename(target)) {
@@ -79,7 +79,7 @@ export function withMoves(base: RepositoryFiles, moves: readonly Move[]): Reposi
   };
 }
 
-/** Says what the diff assumes, because Git doesn't show which folders the owner's tool read. */
+/** Notes the assumption that the moved files were in use. Git doesn't show which folders the user's tool read. */
 export function noteMoves(moves: readonly Move[]): Note {
   const folders = shortList([...new Set(moves.map(({ from }) => `${posix.dirname(from)}/`))], 3);
   return {

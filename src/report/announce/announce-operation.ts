@@ -1,6 +1,6 @@
 /**
- * The announce journey: follows an operation's progress, and shows it in the history, in Events and in silences.
- * Nothing in here can stop the operation. What fails is a warning.
+ * Announces an operation's progress through the history, Kubernetes Events and Alertmanager silences. Nothing here can
+ * stop the operation: every failure is only a warning.
  */
 
 import type { OperatePorts, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
@@ -16,9 +16,9 @@ import { keepHistory } from "./keep-history.ts";
 import { postNodeEvents } from "./post-node-events.ts";
 
 /**
- * Executes an operation, and announces it if it changes the cluster. It returns when its records are complete.
+ * Executes an operation, and announces it if it changes the cluster. Resolves once all records are written.
  *
- * The caller sends the notice for the outcome, because an operation can also end before it starts.
+ * The caller sends the notice for the outcome, because an operation can also be refused before it starts.
  */
 export async function announceOperation<Result>(
   ports: OperatePorts,
@@ -67,9 +67,9 @@ async function follow(start: OperationStart, progress: Progress, announcer: Anno
 }
 
 /**
- * Each scheduled run resumes a paused operation, so only the first start is news.
+ * Sends the "started" notification, but not on resuming, because every scheduled run resumes a paused operation.
  *
- * A sync that has to wait for a maintenance window starts when that opens.
+ * A sync that has to wait for a maintenance window counts as started when the window opens.
  */
 async function sendStart(start: OperationStart, progress: Progress, announcer: Announcer): Promise<void> {
   const { plan, isResumed, pausedFor } = start;
@@ -78,7 +78,7 @@ async function sendStart(start: OperationStart, progress: Progress, announcer: A
   if (isNews && !hasToWait) await sendEnding(progress, announcer, beforeChanges(plan, announcer.cluster));
 }
 
-/** Sends the notice for an operation's state to the targets in the settings, if it has one. */
+/** Sends the notice for an operation's start or ending to the notification targets, if that state has a notice. */
 export async function sendEnding(ending: Ending, announcer: Announcer, aftermath?: Aftermath): Promise<void> {
   const notice = describeEnding(ending, announcer, aftermath);
   const deliveries = notice === undefined ? [] : await announcer.notifier.send(notice);

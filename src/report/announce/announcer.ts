@@ -1,4 +1,4 @@
-/** What the parts of the announce journey share. */
+/** The types and the write queue that the progress listeners of `announceOperation` share. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
@@ -15,27 +15,27 @@ export interface Announcer extends NoticeOrigin {
   readonly cluster: Cluster;
   readonly audit: AuditTrail;
   readonly notifier: Notifier;
-  /** Who has asked for this run of the operation. For `continue`, that can be another person. */
+  /** The user who requested this run. For `continue`, this may not be the original requester. */
   readonly requester: string;
   readonly approvedBy: readonly string[];
   readonly warn: (message: string) => void;
 }
 
 export interface ProgressListener {
-  /** It returns at once. */
+  /** Handles a progress update. Must not block. */
   update(before: Progress, after: Progress): void;
-  /** It returns within seconds, and never throws. */
+  /** Finishes up after the operation. Must resolve within seconds, and must not throw. */
   end(last: Progress): Promise<void>;
 }
 
 export interface WriteQueue {
-  /** Runs the write after the earlier ones. @returns why it has failed */
+  /** Runs a write after all earlier writes. Resolves to an error message, or to undefined on success. */
   add(write: (abortable: Abortable) => Promise<void>): Promise<string | undefined>;
-  /** Waits for the writes, and drops those that are left after the time for one. */
+  /** Waits up to `writeMs` for the queued writes, and aborts the rest. */
   drain(): Promise<void>;
 }
 
-/** The Kubernetes API may be down with the node that is being changed. */
+/** The timeout for a write. The Kubernetes API may be down along with the node that is being changed. */
 const writeMs = 10_000;
 
 /** Creates a queue for writes to Kubernetes that the operation doesn't wait for. */

@@ -5,9 +5,9 @@ import { describeJournal, type JournalContext } from "../describe-journal.ts";
 const toStartEarlier = "To start earlier, run `<command> --now`.";
 
 /**
- * Adds to the reason of a pause for a maintenance window whether the sync goes on by itself.
+ * Adds a hint to a pause for a maintenance window, which says whether the sync will resume automatically.
  *
- * It asks `describeJournal`, so the operation's own reports agree with `status` and the dashboard.
+ * This uses `describeJournal`, so that the operation's own reports agree with `status` and the dashboard.
  */
 export function explainPause(
   reason: Reason,

@@ -1,4 +1,4 @@
-/** Silences the alerts that the settings name while nodes are down on purpose. */
+/** Silences the configured Alertmanager alerts during planned node downtime. */
 
 import type { OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
@@ -6,14 +6,14 @@ import type { NoticeDelivery } from "../../operations/ports/notifier.ts";
 import { describeDeliveries } from "../notice/describe-deliveries.ts";
 import type { Announcer, Progress, ProgressListener } from "./announcer.ts";
 
-/** If this process dies, the alerts return after this time. After a success, it lets the last node's alerts clear. */
+/** A silence's duration. Alerts return after this time if the process dies, and have time to clear after a success. */
 export const silenceSeconds = 600;
 const renewEveryMs = 60_000;
 
 /**
- * Returns the follower that holds the silences from the first node that goes down until the operation ends.
+ * Returns a listener that renews the silences from when the first node goes down until the operation ends.
  *
- * They end at once if a node fails, or if the operation stops before it is done.
+ * The silences end immediately if a node fails, or if the operation stops before it is done.
  */
 export function holdSilences(
   { plan }: OperationStart,
@@ -53,7 +53,7 @@ export function holdSilences(
   };
 }
 
-/** A node is only marked as failed after its revert, which can take as long as a reboot. */
+/** Checks whether a node failed or is rolling back. The state only changes after the rollback, which may be slow. */
 function hasFailed({ state, steps }: Progress["nodes"][number]): boolean {
   return state === "failed" || steps.some(({ name }) => name === "revert");
 }

@@ -1,4 +1,4 @@
-/** Writes an operation's entry in the history: at the start, so that a kill leaves a trace, and as its nodes change. */
+/** Writes an operation's history entry. The first write is at the start, so that a killed process leaves a trace. */
 
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
@@ -9,7 +9,7 @@ import { listChangedFields } from "../plan/plan-facts.ts";
 import { isLarge } from "../text/node-tables.ts";
 import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
 
-/** Adds the entry for an operation that starts, and returns the follower that keeps it up to date. */
+/** Adds the entry for a starting operation, and returns a listener that keeps the entry up to date. */
 export async function keepHistory(
   { plan, isResumed, hasLock }: OperationStart,
   first: Progress,
@@ -36,12 +36,12 @@ export async function keepHistory(
   return {
     update(before, after) {
       const hasNewState = () => after.nodes.some(({ state }, index) => state !== before.nodes[index]?.state);
-      // etcd keeps each version of the ConfigMap for a while, which is too much for each of 1,000 nodes.
+      // Skip per-node updates in a large cluster, because etcd keeps every version of the ConfigMap for a while.
       if (!isLarge(after.nodes) && hasNewState()) void save(after);
     },
     async end(last) {
       await queue.drain();
-      // Repeated attempts to resume would push everything else out.
+      // Drop the entry of a run that only waited. Repeated attempts to resume would fill the history.
       const hasOnlyWaited = last.state === "paused" && last.workedMs === last.resumed?.workedMs;
       const write = hasOnlyWaited ? audit.removeEntry : audit.saveEntry;
       const problem = await createWriteQueue().add((abortable) => write(entryOf(last), abortable));
@@ -60,7 +60,7 @@ function listChanges({ nodes }: Progress, plan: OperationPlan): readonly History
     const isIdle = state === "unchanged" || (unchanged && steps.length === 0);
     if (isIdle) return [];
 
-    // Its plan says "already runs v1.13.9", but an earlier run has left steps to do, such as the uncordon.
+    // The node's summary is "already runs v1.13.9", but an earlier run left steps to do, such as the uncordon.
     if (unchanged) return [{ name, state, summary: "finishes the change of an earlier run" }];
     return [{ name, state, summary: redactor.text(summary), fields: nameFields(name, index, plan) }];
   });
@@ -73,7 +73,7 @@ function listChanges({ nodes }: Progress, plan: OperationPlan): readonly History
   });
 }
 
-/** Names the config fields of the plan's task at this position. Only `apply` and `sync` apply the diff. */
+/** Lists the config fields that the plan's task at `index` changes. Only `apply` and `sync` apply the diff. */
 function nameFields(name: string, index: number, { command, safe, taskKinds }: OperationPlan): string | undefined {
   const appliesConfig = taskKinds ? taskKinds[index] !== "kubernetes" : command.name === "apply";
   const diff = appliesConfig ? safe.nodes.find((node) => node.name === name) : undefined;

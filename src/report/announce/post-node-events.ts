@@ -14,7 +14,7 @@ type News = Pick<NodeEvent, "type" | "reason" | "message">;
 /** The steps that change nothing get no Event. */
 const readOnlySteps: readonly StepName[] = ["check", "diff", "verify", "wait"];
 
-/** Returns the follower that posts an Event when a step starts on a node, and when the node is done or has failed. */
+/** Returns a listener that posts an Event when a step starts on a node, and when the node is done or has failed. */
 export function postNodeEvents(
   { plan }: OperationStart,
   { audit, requester, clock }: Announcer & { readonly clock: Clock },

@@ -1,4 +1,4 @@
-/** Finds out each night whether the last operation still needs a person. No other process may be left to say so. */
+/** Checks each night whether the last operation requires action. Its own process may have died without reporting. */
 
 import type { Abortable } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
@@ -12,9 +12,9 @@ import { isStuck } from "../sync-state.ts";
 export type Review =
   /** An operation is running or will resume, or nothing is on record. */
   | { readonly kind: "nothing-to-say" }
-  /** The last operation didn't succeed, but nothing is left of it, or it was given up. */
+  /** The last operation didn't succeed, but its journal is gone or was discarded. */
   | { readonly kind: "over" }
-  /** `isNews`: nobody has been told, because it was killed in a terminal or its next run got lost. */
+  /** `isNews` means that nobody was notified, because the CLI was killed or the next run never resumed the operation. */
   | { readonly kind: "unfinished"; readonly operation: Unfinished; readonly isNews: boolean };
 
 interface Unfinished extends Pick<OperationRecord, "id" | "command"> {
@@ -34,9 +34,9 @@ const maxHandoverMs = 3_600_000;
 const killed = "The operation's process ended without a result, so a node may be down or cordoned";
 
 /**
- * Judges the signed journal, and ends the history's entry of a process that has died.
+ * Classifies the last operation from its signed journal, and closes the history entry of a process that died.
  *
- * Others can write the history, so it can neither hide an unfinished operation nor add text to a notice.
+ * Others can write the history, so the history must not hide an unfinished operation or add text to a notice.
  *
  * @throws UserError `kubernetes_unreachable`, `kubernetes_failed`
  */

@@ -24,12 +24,12 @@ const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
   unknown: { icon: "❓", text: "no outcome recorded", color: "yellow" },
 };
 
-/** The entry stays after the sync has run or was aborted, so its text is in the past tense. */
+/** The badge of a scheduled sync. It uses the past tense, because the entry remains after the sync has run. */
 const scheduled: Badge = { icon: "🗓️", text: "was scheduled", color: "cyan" };
 
 const none = "No operations have been recorded yet.";
 const maxRows = 30;
-/** Others can write the history. One entry must not fill a comment or the dashboard's section. */
+/** The length limit for an entry. Others can write the history, and one entry must not fill a comment or a section. */
 const maxEntryLength = 3000;
 
 /** Lists the newest operations in Markdown. A table would be too wide for a phone. */
@@ -101,7 +101,7 @@ function peopleOf({ requester, approvedBy }: Entry): string {
   return `Requested by ${requester}${approvedBy.length === 0 ? "" : `, approved by ${approvedBy.join(", ")}`}`;
 }
 
-/** A node that still waits in an entry without an end may have been changed since, so it gets no state. */
+/** Formats an entry's changes, one per line. `waiting` isn't shown, because it may be stale in an unfinished entry. */
 function changesOf({ changes, state: outcome }: Entry): readonly string[] {
   return changes.map(({ nodes, summary, fields, state }) => {
     const isPlain = state === "waiting" || (state === "done" && outcome === "succeeded");

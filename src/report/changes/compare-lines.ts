@@ -25,7 +25,7 @@ function part(kind: LinePart["kind"], lines: readonly OutlineLine[]): readonly L
   return lines.length === 0 ? [] : [{ kind, lines }];
 }
 
-/** One pass. Lines match if they have the same path, text and order on both sides. */
+/** Compares the lines in linear time. Lines match if they have the same path, text and order on both sides. */
 function compareByPath(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LinePart[] {
   const inLive = new Set(live.map(identify));
   const inDesired = new Set(desired.map(identify));

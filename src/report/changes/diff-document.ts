@@ -29,9 +29,9 @@ export function diffDocument(document: SafeDocumentDiff): readonly DiffBlock[] {
 }
 
 /**
- * Checks whether a block belongs only to the other part of the report.
+ * Checks whether a block belongs only to the other part of a plan that `splitPlan` divided.
  *
- * A block with lines from both parts of a report is shown in both.
+ * A block with lines from both parts is shown in both.
  */
 export function isShownElsewhere(block: DiffBlock, { changes, elsewhere = [] }: SafeDocumentDiff): boolean {
   const touches = ({ path }: SafeChange) =>
@@ -63,7 +63,10 @@ function diffLines(live: readonly OutlineLine[], desired: readonly OutlineLine[]
   return blocks;
 }
 
-/** One block per value, so that nodes can share a change even if the next line differs. Keeps multi-line text whole. */
+/**
+ * Splits adjacent changed lines into one block per value, so that nodes can share a change even if the next line
+ * differs. A run with multi-line text isn't split.
+ */
 function splitRun(run: LineBlock): readonly LineBlock[] {
   const oldPaths = run.removed.map((line) => formatPath(line.path));
   const newPaths = run.added.map((line) => formatPath(line.path));
@@ -99,7 +102,7 @@ function splitRun(run: LineBlock): readonly LineBlock[] {
   }));
 }
 
-/** The root document is pruned, so adjacent lines from another section aren't real context. */
+/** Removes context lines from other sections. They are only adjacent because the root (v1alpha1) document is pruned. */
 function withinSection(block: LineBlock, document: SafeDocumentDiff): LineBlock {
   const changed = [...block.removed, ...block.added];
   const isOtherSection = (line: OutlineLine, beside: OutlineLine | undefined) =>
@@ -131,7 +134,7 @@ function assignChanges(changes: readonly SafeChange[], blocks: readonly LineBloc
   return assigned;
 }
 
-/** For every path at or above a changed line, the first block that has such a line. */
+/** Maps every path at or above a changed line to the index of the first block with such a line. */
 function blockByPath(
   blocks: readonly LineBlock[],
   linesOf: (block: LineBlock) => readonly OutlineLine[],

@@ -20,7 +20,7 @@ export function encodeDocument(document: SafeDocumentDiff): EncodedDocument {
   return { live: encodePruned(liveBranches, live), desired: encodePruned(desiredBranches, desired) };
 }
 
-/** Pruning can remove every key of a section. `machine: {}` would claim that the section is empty. */
+/** Encodes a pruned document. Writes `machine:` instead of `machine: {}` if pruning emptied the section. */
 function encodePruned(branches: MapNode, whole: MapNode): readonly OutlineLine[] {
   return encode(branches).map((line) => {
     const section = line.path.length === 1 ? whole.entries.get(String(line.path[0])) : undefined;
@@ -35,6 +35,7 @@ function encode(root: MapNode | undefined): readonly OutlineLine[] {
   return outlineYaml(encodeYaml(root, { secret: () => "<secret>" }));
 }
 
+/** Removes the branches that are equal on both sides, down to a depth of `levels`. */
 function differingBranches(live: MapNode, desired: MapNode, levels: number): [MapNode, MapNode] {
   if (levels === 0) return [live, desired];
   const liveEntries = new Map<string, ConfigNode>();
@@ -50,7 +51,7 @@ function differingBranches(live: MapNode, desired: MapNode, levels: number): [Ma
   return [inOrder(live, liveEntries), inOrder(desired, desiredEntries)];
 }
 
-/** Keys in the order of the document they came from. */
+/** Builds a map node from `branches`, with the keys in the same order as in `map`. */
 function inOrder(map: MapNode, branches: ReadonlyMap<string, ConfigNode>): MapNode {
   const entries = [...map.entries.keys()].flatMap((key) => {
     const branch = branches.get(key);

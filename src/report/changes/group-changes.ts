@@ -37,7 +37,7 @@ export interface ChangeGroup {
   readonly removed: number;
 }
 
-/** One plan is rendered for the comment, the check run and the job summary. */
+/** The cached groups of each plan, which is rendered for the comment, the check run and the job summary. */
 const known = new WeakMap<SafePlan, readonly ChangeGroup[]>();
 
 /** Groups changes so that a shared change is shown once. The group with the most nodes comes first. */
@@ -72,7 +72,7 @@ interface SharedBlock {
 function collectBlocks(plan: SafePlan): readonly SharedBlock[] {
   const shared = new Map<string, SharedBlock>();
   for (const node of plan.nodes) {
-    // Nobody reviews the config of a node that goes away.
+    // The config of a removed node isn't worth reviewing.
     if (node.kind !== "changed" || node.presence === "removed") continue;
     for (const document of node.documents) {
       for (const [index, block] of diffDocument(document).entries()) {
@@ -124,7 +124,7 @@ function count(blocks: readonly SharedBlock[], list: (block: SharedBlock) => rea
   return blocks.reduce((sum, block) => sum + list(block).length, 0);
 }
 
-/** Blocks of one section form a hunk if their context lines touch. */
+/** Groups blocks into hunks. Blocks of the same section share a hunk if their context lines touch. */
 function joinNeighbors(blocks: readonly SharedBlock[]): readonly SharedBlock[][] {
   const hunks: SharedBlock[][] = [];
   let last: SharedBlock | undefined;
@@ -162,7 +162,7 @@ function describeHunk(blocks: readonly SharedBlock[]): Hunk {
   };
 }
 
-/** The lines of a file don't say which file it is. */
+/** Formats a hunk's path. Adds the file's name for an entry of `machine.files`, because the lines don't show it. */
 function breadcrumbOf(path: ConfigPath, document: SafeDocumentDiff | undefined): string {
   const breadcrumb = formatPath(path);
   if (!/^machine\.files\[\d+\]$/.test(breadcrumb)) return breadcrumb;
@@ -191,12 +191,12 @@ function trimContext(lines: readonly HunkLine[]): readonly HunkLine[] {
   return lines.slice(from, end < 0 ? undefined : last + 1 + end);
 }
 
-/** The column after the indentation and list dashes. */
+/** Returns the column after a line's indentation and list dashes. */
 function columnOf(line: HunkLine): number {
   return /^ *(?:- )*/.exec(line.text)?.[0].length ?? 0;
 }
 
-/** The deepest path that contains all changed lines. */
+/** Returns the deepest path that contains all changed lines. */
 function enclosingPath(paths: readonly ConfigPath[]): ConfigPath {
   const [first = [], ...others] = paths;
   const differs = first.findIndex((step, index) => others.some((path) => path[index] !== step));

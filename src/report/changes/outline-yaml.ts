@@ -6,7 +6,7 @@ export interface OutlineLine {
   readonly path: ConfigPath;
 }
 
-/** Works only on the output of `encodeYaml`: block style, no folding. */
+/** Splits YAML into lines, each with its path. Only supports the output of `encodeYaml`: block style, no folding. */
 export function outlineYaml(text: string): readonly OutlineLine[] {
   const outline = new Outline();
   return text

@@ -1,4 +1,4 @@
-/** The dashboard's table of nodes, and what happens to them. It uses our own words, and quotes no node. */
+/** The dashboard's node table and status lines. They must not include free text from a node. */
 
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
@@ -27,10 +27,10 @@ interface NodesContext extends SectionContext {
   readonly redactor: Pick<Redactor, "text">;
 }
 
-/** Writes the table, and a line for each thing that runs, waits or needs a person. */
+/** Renders the node table, followed by a line for anything that is running, is waiting or requires action. */
 export function composeNodes(report: Report, sync: SyncState, context: NodesContext): string {
   const operation = pendingOperation(sync, context);
-  // An operation takes nodes down on purpose, and may be the answer to a push that has asked.
+  // A running operation takes nodes down on purpose, and may be syncing the push that required approval.
   const isRunning = operation?.state === "running";
   const lines = [
     operation && describeOperation(operation, context),
@@ -43,7 +43,7 @@ export function composeNodes(report: Report, sync: SyncState, context: NodesCont
   return packSection([...nodeTable(columns, report.nodes), ...paragraphs], "Checked", context);
 }
 
-/** Writes the sections about the nodes and the history after an operation has ended, without a reading of the cluster. */
+/** Renders the node and history sections after an operation has ended, without reading the cluster. */
 export function composeEnding(ending: Ending, context: SectionContext): Sections {
   const status = statusOf(ending, inComment);
   const line = `The last operation ${statuses[status].phrase || "was stopped"}.`;
@@ -54,13 +54,13 @@ export function composeEnding(ending: Ending, context: SectionContext): Sections
   };
 }
 
-/** A fourth column doesn't fit a phone. */
+/** The columns after the node's name. One more wouldn't fit on a phone screen. */
 const columns: readonly Column<Safe<NodeReport>>[] = [
   stateColumn,
   { title: "Talos, Kubernetes", text: describeVersions },
 ];
 
-/** A node can report any text as its version. */
+/** Formats the Talos and Kubernetes versions. Only the version numbers are kept, because a node can report any text. */
 function describeVersions({ version, desiredVersion, kubernetesVersion }: Safe<NodeReport>): string {
   const plain = (text = "") => /^v?\d{1,3}\.\d{1,3}\.\d{1,3}(-(alpha|beta|rc)\.\d{1,3})?/.exec(text)?.[0] ?? "?";
   // An arrow to an older version would announce a downgrade, although the node may only run an open pull request.

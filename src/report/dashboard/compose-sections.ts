@@ -50,7 +50,7 @@ export interface GitComparison {
   readonly differences: readonly Difference[];
 }
 
-/** Says which nodes differ from Git. Only the table says how they are, so that two readings can't disagree. */
+/** Renders which nodes differ from Git. Node health is left to the node table, so that the two can't disagree. */
 export function composeGit(comparison: GitComparison, context: SectionContext): string {
   const branch = `the default branch at ${linkRevision(comparison.plan.revision, context)}`;
   const paragraphs = describeComparison(comparison, branch).map((line) => paragraph(line, "Git"));
@@ -73,7 +73,7 @@ const differenceEndings = {
     " only in the config's installer image. This doesn't affect the running system, and the next sync will update it.",
 };
 
-/** Writes one line for each reason. */
+/** Returns one status line for each reason why nodes differ from Git. */
 export function describeDifferences(differences: readonly Difference[], branch: string): readonly string[] {
   return groupDifferences(differences).map(({ first, nodes }) => {
     if ("trial" in first)
@@ -98,12 +98,12 @@ export function composeOperations({ operations }: Safe<HistoryReport>, context: 
   return packSection(pieces, undefined, context);
 }
 
-/** A reason can quote a node, and so can the name of a field that only the node had. */
+/** Removes an entry's reason and field names, because both can contain text from a node. */
 function withoutQuotes({ reason: _, changes, ...entry }: Safe<PastOperation>): Safe<PastOperation> {
   return { ...entry, changes: changes.map((change) => ({ ...change, fields: undefined })) };
 }
 
-/** Returns undefined for a snapshot that wasn't kept. Its location can name a host, so it isn't shown. */
+/** Renders the snapshot section, or undefined if the snapshot wasn't kept. Omits the location, which may name a host. */
 export function composeSnapshot(snapshot: Safe<KeptSnapshot>, context: SectionContext): string | undefined {
   const { name, bytes, encrypted, temporary, discarded } = snapshot;
   if (temporary || discarded) return undefined;
@@ -129,7 +129,7 @@ export function composeAccess({ expires, shortLived, isDue }: Certificate, now: 
   return statusLine(isDue || hasExpired ? "reported" : "done", text);
 }
 
-/** Takes the place of a section, so that an old answer doesn't pass for the present one. */
+/** Renders the placeholder for a section that couldn't be read, so that stale data doesn't look current. */
 export function composeUnread(status: Status, lead: string, reason: SafeText, context: SectionContext): string {
   const why = context.isPublished
     ? `See ${link("the workflow run", context.runUrl)} for details`
@@ -137,10 +137,10 @@ export function composeUnread(status: Status, lead: string, reason: SafeText, co
   return packSection([paragraph(statusLine(status, `${lead} ${why}.`), "why")], "Attempted", context);
 }
 
-/** The rest is for the last lines. */
+/** The size limits for a section's pieces. 1,000 characters are reserved for the omission notice and the footer. */
 const limits = { maxUnits: maxSectionLength - 1000, maxBytes: 4 * maxSectionLength, maxParts: 1 };
 
-/** Fits pieces into one section. With a `verb`, the section ends with the time of the reading. */
+/** Packs pieces into one section. A `verb` such as "Checked" adds the footer "Checked on <time>". */
 export function packSection(
   pieces: readonly Piece[],
   verb: string | undefined,

@@ -1,6 +1,6 @@
 /**
- * The issue that shows a cluster. No job has the credentials for all of it, so each replaces only the sections that it
- * has read. The text of the others is kept for people. No operation depends on it.
+ * Renders a cluster's dashboard issue. No job has the credentials for every section, so each job replaces the sections
+ * that it read and keeps the rest. The text is informational: no operation depends on it.
  */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -14,7 +14,7 @@ const sections = {
   nodes: { title: "", unread: statusLine("unknown", "The nodes haven't been checked yet.") },
   reviews: { title: "", unread: "" },
   problems: { title: "", unread: "" },
-  /** Hidden: the silent nodes that a person was told about. */
+  /** A hidden list of the unreachable nodes that users were already notified about. */
   told: { title: "", unread: "" },
   git: {
     title: "Git",
@@ -30,13 +30,12 @@ const sections = {
 
 export type SectionName = keyof typeof sections;
 
-/** Markdown. */
+/** The Markdown of each section, by name. */
 export type Sections = Partial<Record<SectionName, string>>;
 
-/** Writes the issue's title. */
 export const dashboardTitle = ({ name }: Pick<Cluster, "name">): string => `Talos dashboard: ${name}`;
 
-/** Renders the issue's text, from new sections and the others of its earlier text. An empty section is left out. */
+/** Renders the issue body from the sections in `news`, taking the rest from the `earlier` body. Omits empty sections. */
 export function renderDashboard(cluster: Cluster, news: Sections, earlier: string, context: ReportContext): string {
   const parts = Object.entries(sections).flatMap(([name, { title, unread }]) => {
     const text = news[name as SectionName] ?? findSection(name, earlier) ?? unread; // Object.entries loses the key type
@@ -53,32 +52,32 @@ const verdicts = {
   fine: "✅ **No action required.**",
 } as const;
 
-/** Says whether a person is needed, and the first reason. */
+/** Renders the dashboard's first line: whether action is required, and the first reason. */
 function composeVerdict(parts: readonly string[]): string {
   const verdict = judgeCluster(parts.flatMap(readStatusLines));
   return verdict.kind === "fine" ? verdicts.fine : `${verdicts[verdict.kind]} ${verdict.reason.text}`;
 }
 
-/** Writes the section `told`. */
+/** Renders the hidden section `told`, with at most 100 nodes. */
 export function composeTold(nodes: readonly string[]): string {
   return nodes.length === 0 ? "" : `<!-- ${nodes.slice(0, 100).map(encodeURIComponent).join(" ")} -->`;
 }
 
-/** Checks whether the dashboard's text lists a node in that section. */
+/** Checks whether the section `told` of a dashboard's body lists a node. */
 export function isTold(node: string, body: string): boolean {
   return findSection("told", body)?.includes(` ${encodeURIComponent(node)} `) === true;
 }
 
-/** Links to the comments on problems that last. The first bold text of each is its title. */
+/** Renders links to the comments about open problems. Each comment's first bold text is used as its title. */
 export function composeProblems(comments: readonly { readonly body: string; readonly url: string }[]): string {
   const titleOf = (body: string) => /\*\*(.{1,300}?)\.?\*\*/.exec(body)?.[1] ?? "A problem was reported";
   return comments.map(({ body, url }) => statusLine("reported", `${link(titleOf(body), url)}.`)).join("\n\n");
 }
 
-/** All sections fit into the 65,536 characters of an issue. */
+/** The length limit for a section, chosen so that the dashboard fits into an issue's 65,536 characters. */
 export const maxSectionLength = 10_000;
 
-/** A longer text isn't ours, and could keep the issue from being saved. */
+/** Extracts a section from the issue body. Ignores an oversized section, which isn't ours and could block saving. */
 function findSection(name: string, body: string): string | undefined {
   const text = new RegExp(`<!-- ${name} -->(.*?)<!-- /${name} -->`, "s").exec(body)?.[1];
   return text !== undefined && text.length <= maxSectionLength ? text : undefined;

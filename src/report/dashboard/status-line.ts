@@ -1,4 +1,4 @@
-/** A line of the dashboard ends with its status, because another job may have to write the first line from it. */
+/** Each status line ends with a hidden marker, from which a later job can recompute the dashboard's first line. */
 
 import { type Status, statuses } from "../status.ts";
 
@@ -8,7 +8,7 @@ export interface StatusLine {
   readonly text: string;
 }
 
-/** Writes a line with the sign of its status. */
+/** Renders a line with the icon and the hidden marker of its status. */
 export function statusLine(status: Status, text: string): string {
   return `${statuses[status].sign ?? "✋"} ${text} <!-- status ${status} -->`;
 }

@@ -61,7 +61,7 @@ function lead({ cluster }: Report, headline: string): Piece {
   return paragraph(`${bold(cluster)}: ${headline}`, "the cluster's state");
 }
 
-/** Writes a table of the nodes, with those columns that have a text. */
+/** Renders a table of the nodes, without empty columns. */
 export function nodeTable(all: readonly Column<Safe<NodeReport>>[], nodes: Report["nodes"]): readonly Piece[] {
   const columns = nonEmptyColumns(all, nodes);
   const rows = problemsFirst(nodes).map((node) => ({

@@ -5,7 +5,7 @@ import type { EtcdMemberReport, NodeReport } from "../../health/cluster-report.t
 import { bytesText, roleText } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
 
-/** A `notice` needs no immediate action. */
+/** How a value is highlighted. `notice` means that no immediate action is required. */
 export type Tone = "good" | "notice" | "bad";
 
 export interface Column<Row> {

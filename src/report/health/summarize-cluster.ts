@@ -21,7 +21,7 @@ export function nodesHeadline({ nodes, findings }: Report): string {
   return `${nodes.length === 1 ? "1 node is" : `${nodes.length} nodes are`} healthy${caveatOf(nodes)}${apps}`;
 }
 
-/** Only a silent Kubernetes leaves a condition unknown. */
+/** Returns a caveat if a healthy node has unknown conditions, which only happens when Kubernetes is unreachable. */
 function caveatOf(nodes: Report["nodes"]): string {
   const isUnsure = nodes.some(({ healthy, conditions = [] }) => healthy && conditions.length > 0);
   return isUnsure ? ", as far as Talos can tell" : "";
@@ -38,7 +38,11 @@ export function healthHeadline(report: Report): string {
   return [report.healthy ? "healthy" : "health unknown without the role os:admin", ...counts].join(", ");
 }
 
-/** Talos gives a kubeconfig only to os:admin. With any other role, an unreadable Kubernetes isn't a sign of trouble. */
+/**
+ * Checks whether Kubernetes is unreadable because the talosconfig lacks os:admin, which isn't a cluster problem.
+ *
+ * Only that role can get a kubeconfig. See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
+ */
 function lacksKubernetesAccess({ kubernetes, credential }: Report): boolean {
   return kubernetes.problem !== undefined && !credential.roles.some((role) => role === "os:admin");
 }
@@ -59,12 +63,12 @@ export function statusRemarks(report: Report): readonly Omit<HealthArea, "name">
   ];
 }
 
-/** Summarizes etcd: its outage if there is one, or else its votes. */
+/** Summarizes etcd: the outage if there is one, or else the healthy members and the quorum. */
 export function etcdHeadline(report: Report): string {
   return outageOf(report) ?? describeVotes(report);
 }
 
-/** In these states, a count of healthy members would mislead. */
+/** The headlines for etcd outages, in which a count of healthy members would be misleading. */
 const outageNames: Partial<Record<GateCode, string>> = {
   etcd_no_leader: "no leader",
   etcd_not_bootstrapped: "not bootstrapped",

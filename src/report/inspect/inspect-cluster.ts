@@ -1,4 +1,4 @@
-/** The inspect journey: reads a cluster and reports its health. It changes nothing. */
+/** Reads a cluster for `status`, `health` and `etcd status`, without changing anything. */
 
 import pMap from "p-map";
 import { selectNodes } from "../../chatops/select-nodes.ts";
@@ -59,7 +59,7 @@ export interface InspectPorts {
   /** Called as soon as the addresses of the nodes are known. */
   readonly openAccess: (nodes: readonly Node[]) => Promise<InspectAccess>;
   readonly factory?: ImageFactory;
-  /** Learns the plaintext secrets in the repository. */
+  /** Redacts the report. `inspectCluster` adds the repository's plaintext secrets to this redactor. */
   readonly redactor: Redactor;
   /** Unix milliseconds. */
   readonly now: number;
@@ -70,7 +70,7 @@ const concurrency = 8;
 /**
  * Reads the nodes, Kubernetes and the lock, and returns a redacted health report.
  *
- * A missing answer is part of the report.
+ * An unreachable node or API is part of the report, not an error.
  * @throws UserError for invalid settings, selectors or credentials
  */
 export async function inspectCluster(
@@ -133,7 +133,10 @@ export async function inspectCluster(
   }
 }
 
-/** Lists the workers that the settings excuse. While an operation is unfinished, it may be why one is silent. */
+/**
+ * Lists the workers that are excluded, or powered off as the settings allow. While an operation is unfinished, no
+ * worker counts as powered off, because the operation may have taken the worker down.
+ */
 function findAbsent(
   cluster: Cluster,
   nodes: readonly IdentifiedNode[],
@@ -183,7 +186,7 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
   return { kind: "operation", ...holder, expired: state.expired, command };
 }
 
-/** A read-only command starts no test pod, so only the journal shows a node that looks well and has failed one. */
+/** Reports changed nodes that haven't passed verification. Only the journal knows, since inspecting starts no test pod. */
 function findUnverified(stored: LockReading | undefined): readonly GateFinding[] {
   if (stored?.kind !== "free" || stored.record === undefined || stored.record.status.kind === "discarded") return [];
 
@@ -197,7 +200,7 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
     });
 }
 
-/** Reports the apps that an operation waits for. While it runs, those of its latest drain still have time. */
+/** Reports evicted apps that haven't recovered. While the operation is running, only overdue apps count. */
 async function findMissingApps(stored: LockReading | undefined, source: AppSource): Promise<readonly GateFinding[]> {
   if (stored === undefined || stored.kind === "unknown") return [];
 
@@ -212,7 +215,7 @@ async function findMissingApps(stored: LockReading | undefined, source: AppSourc
   return [{ ...finding, hint: `${finding.hint} ${missingAppsHint.replace("<command>", () => command)}` }];
 }
 
-/** Until they have run, the cluster stays as the Jobs before have left it, for example with Ceph's `noout`. */
+/** Reports `when: after` Jobs that haven't run. Until they do, effects of `before` Jobs remain, such as Ceph's `noout`. */
 function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
   if (stored === undefined || !("record" in stored) || !stored.record?.carryover.afterJobsDue) return [];
 
@@ -230,7 +233,7 @@ function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
   ];
 }
 
-/** Reports the nodes that still have a change that has failed on another node. It reads only their configs. */
+/** Reports the nodes that still have a change that failed on another node. Only those nodes' configs are read. */
 async function findBadChanges(
   stored: LockReading | undefined,
   observation: ClusterObservation,
@@ -248,7 +251,7 @@ async function findBadChanges(
   return describeBadChanges(stored.badChanges, new Map(await pMap(affectedNodes, read, { concurrency })), observation);
 }
 
-/** Renders the Talos that each node should run. Needs no secret store. A node that can't be rendered has no target. */
+/** Renders each node's desired Talos image, without using a secret store. Nodes that fail to render are omitted. */
 async function readTargets(
   cluster: Cluster,
   nodes: readonly IdentifiedNode[],

@@ -1,5 +1,3 @@
-/** Reads what was done to a cluster. It changes nothing. */
-
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
@@ -49,7 +47,7 @@ export async function readHistory(
   }
 }
 
-/** Says what has become of an entry that its process has never ended. */
+/** Corrects the state of an entry that still says `running` to `interrupted` or `unknown`, unless it really is running. */
 function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock?: LockState): PastOperation {
   if (entry.state !== "running") return entry;
   if (newer.some(({ id }) => id === entry.id)) return { ...entry, state: "interrupted" };
@@ -59,7 +57,7 @@ function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock?:
   return lock.kind === "operation" && !lock.expired ? entry : { ...entry, state: "interrupted" };
 }
 
-/** An operation without changes of its own, such as `bootstrap`, is about every node. */
+/** Keeps only the changes to the chosen nodes. An operation without per-node changes, like `bootstrap`, is always kept. */
 function limitTo(chosen: ReadonlySet<string>, operation: PastOperation): readonly PastOperation[] {
   const changes = operation.changes
     .map((change) => ({ ...change, nodes: change.nodes.filter((name) => chosen.has(name)) }))

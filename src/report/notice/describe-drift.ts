@@ -1,4 +1,4 @@
-/** What the nightly comparison tells people. */
+/** The messages of the nightly drift check. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Availability } from "../../health/assess-availability.ts";
@@ -12,13 +12,13 @@ import { link, mention, type ReportContext } from "../text/markdown.ts";
 
 export interface DriftReport {
   readonly nodes: readonly string[];
-  /** Those of the nodes that run a pull request which was closed. */
+  /** The nodes that run changes from a pull request that was closed without merging. */
   readonly abandoned?: readonly { readonly nodes: readonly string[]; readonly pullRequest: number }[];
   /** The logins to mention. */
   readonly people: readonly string[];
-  /** The name of the push that has asked for a person already. */
+  /** The name of a push that is blocked or requires approval, which users were already notified about. */
   readonly stuckPush?: string;
-  /** Markdown. Without it, the comment links to the run. */
+  /** The diff as Markdown. If undefined, the comment links to the run instead. */
   readonly diff?: string;
 }
 
@@ -48,7 +48,7 @@ export function describeTrial(nodes: readonly string[], pullRequest: number, sta
   return `${escapeMarkdown(shortList(nodes, 4))} ${nodes.length === 1 ? "runs" : "run"} #${pullRequest}, which ${statuses[status].phrase}`;
 }
 
-/** Writes the notice for the nodes that don't answer. Without any, it resolves an earlier one. */
+/** Builds the notice about unreachable nodes. If `nodes` is empty, the notice resolves the earlier one. */
 export function describeSilence(nodes: readonly string[], cluster: Cluster, service: Availability): Notice {
   const subject = { topic: "nodes", cluster: cluster.name } as const;
   if (nodes.length === 0) return { ...subject, event: "resolved", title: "The nodes are reachable again", text: "" };

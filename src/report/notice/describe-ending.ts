@@ -17,9 +17,9 @@ export interface NoticeOrigin {
   readonly threadUrl?: string;
 }
 
-/** What is known besides the progress. Its texts are redacted. */
+/** The state of the cluster after an operation, as context for the notice. All texts are redacted. */
 export interface Aftermath {
-  /** Missing if nothing has looked at the cluster. */
+  /** The cluster's availability. Undefined if the cluster wasn't checked. */
   readonly service?: Availability;
   /** The nodes that were unreachable when the operation ended, and are reachable now. */
   readonly recovered?: readonly string[];
@@ -31,7 +31,7 @@ export interface Aftermath {
 
 const maxWarnings = 2;
 
-/** Writes the notice for an operation's start or outcome. Undefined if nobody needs to hear of it. */
+/** Builds the notice for an operation's start or outcome. Undefined if that status sends no notice. */
 export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: Aftermath = {}): Notice | undefined {
   const { reader, url, threadUrl } = origin;
   const status = statusOf(ending, reader);
@@ -83,7 +83,7 @@ function findStoppedNode(ending: Ending): string | undefined {
   return (nodes.find(({ state }) => state === "failed") ?? halfway)?.name ?? unsettledNodesOf(ending)[0];
 }
 
-/** Without an observation, an operation that has stopped may have left the cluster in any state. */
+/** Describes the cluster's availability. If it wasn't checked after an operation went wrong, reports it as unknown. */
 function describeCluster({ state }: Ending, event: Notice["event"], { service }: Aftermath): string | undefined {
   const urgency = { needsPerson: needsPerson({ event }) };
   if (service !== undefined) return describeService(service, urgency);
@@ -111,7 +111,7 @@ function adviseResuming(ending: Ending): string | undefined {
     : undefined;
 }
 
-/** `Done: m01, m03. Not started: w01.` A single node is in the title or in the reason already. */
+/** Lists nodes by state: `Done: m01, m03. Not started: w01.` Omits a single node that the title or reason names. */
 function countNodes(ending: Ending): string {
   const nodes = nodesOf(ending).filter(({ state, expectsNoWork }) => state !== "unchanged" && !expectsNoWork);
   const isUntouched = nodes.every(({ state }) => state === "not-started");
@@ -132,7 +132,7 @@ function countNodes(ending: Ending): string {
     .join(" ");
 }
 
-/** For an operation that changes no node, such as a `continue` that only verifies one. */
+/** Describes the requester and duration. This is the fallback text, such as for a `continue` that only verifies. */
 function describeRequest(ending: Ending): string {
   if (!("requester" in ending)) return "";
 

@@ -20,7 +20,7 @@ const names: Readonly<Record<TaskTopic, string>> = {
   sync: "The scheduled sync",
 };
 
-/** Writes the notice for a scheduled run. Without failures, it resolves an earlier one. */
+/** Builds the notice for a scheduled run. If `failures` is empty, the notice resolves the earlier one. */
 export function describeTask({ topic, cluster, url }: ScheduledTask, failures: readonly SafeText[]): Notice {
   const name = `${names[topic]}${cluster === undefined ? "" : ` of ${cluster}`}`;
   if (failures.length === 0) return { event: "resolved", topic, cluster, title: `${name} works again`, text: "", url };

@@ -1,4 +1,4 @@
-/** Looks at the cluster when an operation has ended, for the notice. */
+/** Checks the cluster after an operation has ended, so that the notice can say how urgent a problem is. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
@@ -17,14 +17,14 @@ import type { Aftermath } from "./describe-ending.ts";
 interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
   readonly cluster: Cluster;
   readonly reader: Reader;
-  /** A run that is being cancelled has no time to look. */
+  /** Aborts the check, because a cancelled run has no time for it. */
   readonly signal: AbortSignal;
 }
 
-/** Enough for a dead node's connection to time out. */
+/** The time limit for the check, which is long enough for the connection to a dead node to time out. */
 const observeMs = 30_000;
 
-/** Reads what the notice for a result needs. It reads nothing if nobody gets one, and leaves out what doesn't answer. */
+/** Reads the cluster state for a result's notice. Reads nothing if no notice is sent, and omits what is unreachable. */
 export async function readAftermath(result: OperationResult, given: AftermathContext): Promise<Aftermath> {
   const { cluster, reader } = given;
   const event = eventOf(result.progress, reader);
@@ -54,7 +54,7 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
   return { service, changes: listChanges(prepared), waitsFor, recovered: prepared.redactor.data(recovered) };
 }
 
-/** Returns what a plan knows, for a notice that is sent before any node changes. */
+/** Derives the availability and the changes from a plan, for a notice that is sent before any node changes. */
 export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<Pick<Aftermath, "service" | "changes">> {
   return {
     service: judgeCluster(plan.observation, cluster, { unverified: listUnreachable(plan) }),
@@ -98,7 +98,7 @@ function hasFailedVerification({ steps }: NodeProgress): boolean {
   return steps.findLast(({ name }) => name === "verify" || name === "revert")?.state === "failed";
 }
 
-/** The settings may name a worker that couldn't be identified, which must not cost the notice. */
+/** Lists the optional workers. Empty if the settings name an unidentified worker, so that the notice is still sent. */
 function listOptional(...args: Parameters<typeof findOptionalWorkers>): readonly string[] {
   try {
     const { excluded, mayBeOff } = findOptionalWorkers(...args);

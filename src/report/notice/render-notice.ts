@@ -1,11 +1,11 @@
-/** The comment or issue that calls a person. It is short, because GitHub sends its text as a mail or a push message. */
+/** The comment or issue that notifies users. It is short, because GitHub sends it as an email or push notification. */
 
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { helpText, link, mention, type ReportContext } from "../text/markdown.ts";
 
 export interface NoticeContext extends Pick<ReportContext, "docsUrl"> {
-  /** Logins. */
+  /** The logins to mention. */
   readonly people: readonly string[];
   /** The comment with the operation's progress. */
   readonly detailsUrl?: string;

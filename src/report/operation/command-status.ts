@@ -4,12 +4,12 @@ import type { SafeText } from "../../diff/redaction/redacted.ts";
 import { bold, codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, type ReportContext } from "../text/markdown.ts";
 
-/** In a plan's comment, what follows this line outlives the status. */
+/** Separates a comment's status from its plan. The text after this marker is kept when the status is replaced. */
 export const planMarker = "<!-- plan -->";
 
 const collapsed = { open: `<details><summary>Plan</summary>\n\n${planMarker}`, close: "\n\n</details>" };
 
-/** The states in the heading of a command that hasn't ended. A later job finds the comment by them. */
+/** The heading states of an unfinished command. Later jobs parse these texts to find the comment. */
 export const openStates = {
   approval: "✋ needs approval",
   starts: "🚀 starting",
@@ -17,13 +17,13 @@ export const openStates = {
   running: "🔄 running",
 } as const;
 
-/** A state that starts with one of these is kept when a `continue` replaces it. */
+/** The icons of the states that `keepFailure` preserves when `continue` replaces the status. */
 const failureIcons = ["❌", "🛑"];
 
 /** GitHub allows 65,536 characters, including the comment's marker. */
 const maxLength = 65_000;
 
-/** The failures that a `continue` has replaced follow this line, newest first. */
+/** Marks the start of the earlier failed attempts, which are listed newest first. */
 const failuresMarker = "\n<!-- failures -->\n";
 
 /** Replaces the status of a command's comment. Earlier failures and its plan are collapsed below, if they fit. */
@@ -49,7 +49,7 @@ export function keepFailure(comment: string): string {
   return [failuresMarker + failure, failures, below].join("\n\n");
 }
 
-/** Splits what is above the collapsed plan. `status` is without the heading. */
+/** Parses the part of a comment above the collapsed plan. `status` is the text without the heading. */
 function splitStatus(comment: string) {
   const [top = ""] = comment.replaceAll("\r\n", "\n").split(collapsed.open);
   const [current = "", failures = ""] = top.split(failuresMarker);
@@ -66,7 +66,7 @@ export function isUnderWay(comment: string, { cluster }: { readonly cluster: str
 }
 
 /**
- * Ends the status of a command whose own job can't. The last progress stays below it, folded.
+ * Sets the final status of a command whose own job couldn't. The last progress is kept below, collapsed.
  *
  * @param text Markdown
  */

@@ -1,5 +1,3 @@
-/** What the table of an operation's nodes doesn't say about their upgrades. */
-
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { shortId, shortList } from "../../shared/plain-text.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
@@ -10,9 +8,9 @@ import type { Piece } from "../text/pack-pieces.ts";
 import type { OperationPlanView } from "./operation-plan.ts";
 
 /**
- * Writes the diff's remarks without the new versions that the table has.
+ * Renders a plan's remarks, omitting the version upgrades that the node table already shows.
  *
- * Their installers are still named, because a pull request can take one from another registry.
+ * The installer images of those upgrades are still listed, because a pull request could switch to another registry.
  */
 export function composeUpgrades({ plan, nodes: rows }: OperationPlanView, context: ReportContext): readonly Piece[] {
   const summaries = new Map(rows.map(({ name, summary }) => [name, summary]));

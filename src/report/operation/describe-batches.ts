@@ -37,7 +37,7 @@ function describeSizes(batches: readonly PlannedBatch[]): string {
   return shorten(runs.map(({ key, items }) => (items.length === 1 ? key : `${items.length} × ${key}`))).join(", ");
 }
 
-/** Groups neighbours that have the same key. */
+/** Groups consecutive items that have the same key. */
 function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string) {
   const runs: { readonly key: string; readonly items: Item[] }[] = [];
   for (const item of items) {

@@ -1,6 +1,6 @@
 import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 
-/** How an operation goes on after a pause. `approvedUntil` is in Unix milliseconds, or infinite. */
+/** How an operation resumes after a pause. `approvedUntil` is in Unix milliseconds, or infinite. */
 export type PauseOutlook =
   | { readonly kind: "scheduled" | "by-command"; readonly approvedUntil: number }
   | { readonly kind: "needs-approval" };

@@ -8,7 +8,7 @@ import { codeSpan } from "../text/escape-markdown.ts";
 
 /** Names the nodes that still differ from the pull request, and the command that changes them, as Markdown. */
 export function describeRemaining(nodes: readonly SafeNodeDiff[], subject: HintSubject): string {
-  // `upgrade` leaves the old image in a node's config. To name that node again would hide the ones that matter.
+  // `upgrade` leaves the old image in a node's config. Listing that node again would hide those not yet upgraded.
   const upgrades = nodes.filter(needsUpgrade);
   const [named, work] = upgrades.length > 0 ? [upgrades, "an upgrade"] : [nodes, "the new config"];
 

@@ -1,7 +1,7 @@
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { bytesText, plural } from "../../shared/plain-text.ts";
 
-/** Says where a new snapshot is, and never calls a temporary one saved. */
+/** Describes where a new snapshot is stored. A temporary snapshot must never be described as saved. */
 export function describeSnapshot({
   name,
   location,

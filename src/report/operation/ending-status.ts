@@ -1,4 +1,4 @@
-/** Decides what an ending means for the user. The comment, the notifications and the dashboard all ask here. */
+/** Decides what an operation's ending means for the user. Comments, notifications and the dashboard all use this. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
@@ -7,14 +7,14 @@ import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import { inComment, type Reader } from "../complete-hint.ts";
 import { needsPerson, type Status, statuses } from "../status.ts";
 
-/** An operation's progress, or the little that is known about one that never had any. */
+/** An operation's progress, or only its command, state and reason if no progress is available. */
 export type Ending =
   | Safe<OperationProgress>
   | Pick<Safe<OperationProgress>, "command" | "cluster" | "hasNeighbors" | "state" | "reason">;
 
-/** A workflow run resumes these pauses, and nothing is wrong. */
+/** The codes of routine pauses, which a workflow run resumes automatically. */
 const plannedPauses: readonly string[] = [timeLimitCode, "superseded", "held"];
-/** A person has just caused these refusals. */
+/** The codes of refusals that a user has just caused, which therefore need no notification. */
 const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_refused"];
 
 /** Decides what kind of notice an outcome gets, if any. */
@@ -46,7 +46,7 @@ export function statusOf(ending: Ending, reader: Reader): Status {
       if (reason?.isScheduled) return "scheduled";
       return !isInTerminal && plannedPauses.includes(code) ? "waits" : "stuck";
     case "handed-over":
-      // It has a reason if no run could take over.
+      // A handover only has a reason if no run could take over.
       return reason ? "stuck" : "waits";
     case "cancelled": {
       const isBetweenNodes = unsettledNodesOf(ending).length === 0;

@@ -18,7 +18,7 @@ export interface OperationResultJson extends OperationExtras {
   readonly kind: "operation";
   readonly cluster: string;
   readonly revision: string;
-  /** In canonical form. */
+  /** The command in canonical form. */
   readonly command: string;
   readonly risk: Risk;
   readonly requester: string;
@@ -31,13 +31,13 @@ export interface OperationResultJson extends OperationExtras {
   /** ISO 8601. */
   readonly startedAt?: string;
   readonly endedAt?: string;
-  /** Why it was refused, failed or was cancelled. */
+  /** Why the operation was refused, failed or was cancelled. */
   readonly reason?: (Omit<Safe<Reason>, "code"> & { readonly code: string }) | undefined;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
-  /** As planned, if the settings have `maxUnavailable` or `topologyKey`. */
+  /** The planned batches, if the settings have `maxUnavailable` or `topologyKey`. */
   readonly batches?: Safe<PlannedBatches>;
-  /** How long the plan expects it to take. */
+  /** The operation's expected duration. */
   readonly estimate?: TimeEstimate;
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
   readonly stages?: readonly Safe<PlannedStage>[];

@@ -31,7 +31,7 @@ export interface OperationPlanView {
   readonly testPod?: Safe<UnredactedPlan["testPod"]>;
   readonly batches?: Safe<PlannedBatches>;
   readonly estimate?: TimeEstimate;
-  /** Set if it is expected to need several jobs. */
+  /** The expected number of workflow jobs, if the operation needs more than one. */
   readonly runCount?: number;
   readonly findings: readonly Safe<GateFinding>[];
   /** For `continue`: the operation, and how far it got. */
@@ -44,7 +44,7 @@ export interface OperationPlanView {
   readonly consequences: readonly SafeText[];
   readonly plan: SafePlan;
   readonly next: NextStep;
-  /** As `HintSubject.hasNeighbors`. */
+  /** See `HintSubject.hasNeighbors`. */
   readonly hasNeighbors?: boolean;
 }
 
@@ -60,7 +60,7 @@ export type NextStep =
     }
   /** A second person approves by comment. */
   | { readonly kind: "comment-approval" }
-  /** After a merge. Both are Markdown from `describeNotice`. */
+  /** The plan follows a merge. `state` and `text` are Markdown from `describeNotice`. */
   | { readonly kind: "notice"; readonly state: string; readonly text: string }
   /** No approval is required. */
   | { readonly kind: "starts" }
@@ -80,7 +80,7 @@ export interface CommandDetails {
   readonly risk: Risk;
   readonly next: NextStep;
   readonly approvalNote?: string;
-  /** Default: a comment. */
+  /** Where the commands in hints will be typed (default: in a comment). */
   readonly reader?: Reader;
 }
 
@@ -96,7 +96,7 @@ export function describePreparation(
     return { name, role, summary, disruptive, unchanged };
   });
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
-  // A terminal shows the plan again before it asks, unless the command has `--yes`.
+  // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
   const isPinned = reader.kind === "comment" || findings.some(needsPlanId);
   const consenting = {
     ...subject,
@@ -172,7 +172,7 @@ function describeRevert({ canaries = [], verification }: UnredactedPlan, subject
   return `If ${subject} doesn't stay healthy for at least ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 
-/** Each kind of change has its own canary, so there can be many. */
+/** Lists the first few nodes. There can be many canaries, because each kind of change has its own. */
 function nameSome(nodes: readonly Node[]): string {
   const names = nodes.map(({ name }) => name);
   return names.length > 2 ? shortList(names, 2) : names.join(" and ");
@@ -221,11 +221,11 @@ export function consequencesTitle({ risk }: OperationPlanView): string {
 type Actions = readonly { readonly unchanged: boolean }[];
 
 /**
- * Checks whether executing the plan would do anything.
- *
- * An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps,
- * and one that takes over may have the Jobs that the unfinished operation has left. A sync that accepts a bad change
- * has to tell the cluster.
+ * Checks whether executing the plan would do anything. Even if no node changes, there is work for:
+ * - an operation without nodes or stages, such as a snapshot
+ * - a resumed operation, which still has its final steps
+ * - an operation that takes over the remaining Jobs of an unfinished operation
+ * - a sync that accepts a faulty change, which must be recorded in the cluster
  */
 export function hasWork(plan: {
   readonly nodes: Actions;

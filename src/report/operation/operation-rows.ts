@@ -39,7 +39,7 @@ export function positionAmong(action: Action, all: readonly Action[]): string {
   return String(changing.indexOf(action) + 1);
 }
 
-/** Chooses the icon and the color by how much the action disturbs. */
+/** Chooses the icon and the color by how disruptive the action is. */
 export function actionStyle({ unchanged, disruptive }: Action): OrderRow["style"] {
   if (unchanged) return { icon: "🟢", color: "dim" };
   if (disruptive) return { icon: "🔁", color: "yellow" };

@@ -1,4 +1,4 @@
-/** One log line for each event between two progress updates. */
+/** Helpers for reporting progress: log lines, durations, and whether and how an operation can be resumed. */
 
 import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
@@ -21,7 +21,7 @@ type Step = Safe<StepProgress>;
 export function progressEvents(before: Progress | undefined, after: Progress): readonly string[] {
   if (after.stages) return after.steps.flatMap((step, index) => stageEvents(before?.steps[index], step));
 
-  // An update keeps the nodes that haven't changed, and their order.
+  // Unchanged nodes keep their object identity and position between updates.
   const changed = after.nodes.filter((node, index) => node !== before?.nodes[index]);
   const known = (name: string) => before?.nodes.find((node) => node.name === name);
   return [
@@ -30,7 +30,7 @@ export function progressEvents(before: Progress | undefined, after: Progress): r
   ];
 }
 
-/** A stage can take minutes, so each new detail is an event. */
+/** Returns a log line if a stage's state or detail changed. Details are logged because a stage can take minutes. */
 function stageEvents(before: Step | undefined, step: Step): readonly string[] {
   const { name, state, detail = "started" } = step;
   if (before?.state === state && before.detail === step.detail) return [];
@@ -49,10 +49,10 @@ function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProg
   return [...steps, `${name}: ${state}${reason}`];
 }
 
-/** The step events already show these states. */
+/** The node states that aren't logged, because the step events already show them. */
 const quiet: ReadonlySet<string> = new Set(["waiting", "running"]);
 
-/** These can take minutes, so each new reason to wait is an event. */
+/** The steps that can take minutes, for which each new reason to wait is logged. */
 const waits: ReadonlySet<string> = new Set(["check", "drain", "job-after", "job-before", "verify", "wait"]);
 
 function stepEvents(who: string, before: readonly Step[], after: readonly Step[]): readonly string[] {
@@ -69,7 +69,7 @@ function stepEvents(who: string, before: readonly Step[], after: readonly Step[]
   });
 }
 
-/** A percentage or a countdown would flood the log. */
+/** Returns a step's detail without digits, so that a changing percentage or countdown doesn't flood the log. */
 function withoutNumbers({ detail }: Step): string | undefined {
   return detail?.replaceAll(/\d+/g, "");
 }
@@ -88,7 +88,7 @@ export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgr
   return when === "always" || (when === "until-etcd-runs" && !isRestored);
 }
 
-/** Completes the commands in all hints of an operation. If `continue` can't resume it, they name its own command. */
+/** Completes the commands in an operation's hints. If `continue` can't resume, the original command is suggested. */
 export function completeProgress(progress: Progress, reader: Reader): Progress {
   return completeHints(progress, { ...progress, resumesByRerun: resumesByRerun(progress) }, reader);
 }
@@ -111,15 +111,15 @@ const lastingFailures: readonly string[] = [
 
 /** Checks whether resuming the operation can finish it. */
 export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
-  // The other pauses have their own hints, or end by themselves.
+  // Other pauses have their own hints, or resume automatically.
   if (state === "paused") return reason?.code === waitingCode;
   if (state !== "failed" && state !== "cancelled") return false;
   return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
 }
 
 /**
- * Removes what the operation's own reason says already: the failed node's reason, and what a pause waits for.
- * For a refusal, the errors stay instead, because they have the evidence.
+ * Removes node reasons, findings and steps that repeat the operation's own reason, and all `info` findings. For a
+ * refusal, the reason is removed instead, because the findings include the evidence.
  */
 export function withoutRepeats(progress: Safe<OperationProgress>): Safe<OperationProgress> {
   const { reason, state } = progress;

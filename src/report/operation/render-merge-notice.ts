@@ -1,4 +1,4 @@
-/** What people are told about the sync of a push or a merge, besides the progress. */
+/** The comments and notifications about the sync of a push or a merge, other than its progress. */
 
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Availability } from "../../health/assess-availability.ts";
@@ -17,9 +17,9 @@ import { openStates, reviewText } from "./command-status.ts";
 
 export interface MergeNoticeContext extends ReportContext {
   readonly cluster: string;
-  /** As `HintSubject.hasNeighbors`. */
+  /** See `HintSubject.hasNeighbors`. */
   readonly hasNeighbors?: boolean;
-  /** The login of the person who is needed, if one is. */
+  /** The login to mention if action is required. */
   readonly mention: string | undefined;
   /** The commit of a push without a pull request. */
   readonly pushed?: string;
@@ -48,27 +48,27 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   waiting: "⏳ waiting",
 };
 
-/** Renders the comment that says what became of a merge. */
+/** Renders the comment with the status of a merge's sync. */
 export function renderMergeNotice(notice: MergeNotice, context: MergeNoticeContext): string {
   return `## ${mergeHeading(notice, context)}\n\n${describeNotice(notice, context).text}\n\n${footerLine([], context)}`;
 }
 
-/** Writes the heading of that comment, as Markdown. */
+/** Renders the heading of a merge notice, as Markdown. */
 export function mergeHeading(notice: MergeNotice, { cluster, pushed }: MergeNoticeContext): string {
   return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${stateOf(shownKind(notice), pushed)}`;
 }
 
-/** An error that has outlasted a run's patience blocks the sync, as the finding of a gate does. */
+/** Returns the kind to display. A sync that waits because of an error is shown as `blocked`, like a failed gate. */
 function shownKind(notice: MergeNotice): MergeNotice["kind"] {
   return notice.kind === "waiting" && notice.isError ? "blocked" : notice.kind;
 }
 
-/** The pushes share one issue, so the state says which one it is about. */
+/** Returns the heading's state. Direct pushes share one issue, so their state includes the commit. */
 function stateOf(kind: MergeNotice["kind"], pushed: string | undefined): string {
   return pushed === undefined ? states[kind] : `${states[kind]} (${pushed.slice(0, 7)})`;
 }
 
-/** The job that has executed a sync reports its failure, so that notice calls nobody a second time. */
+/** The status of each notice. `failed` notifies nobody, because the job that executed the sync already did. */
 const noticeStatuses: Readonly<Record<MergeNotice["kind"], Status>> = {
   asked: "asks",
   blocked: "blocked",
@@ -89,10 +89,10 @@ function statusOf(notice: MergeNotice): Status {
   return notice.kind === "suspended" && !notice.isFirst ? "aborted" : noticeStatuses[shownKind(notice)];
 }
 
-/** Checks whether a person should look at the sync. */
+/** Checks whether the notice requires a user's action. */
 export const needsPerson = (notice: MergeNotice): boolean => isCall(statuses[statusOf(notice)]);
 
-/** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
+/** Builds the message for the notification targets. Undefined if no action is required. */
 export function callPerson(
   notice: MergeNotice,
   context: MergeNoticeContext & { pullRequest: number | undefined },
@@ -119,7 +119,7 @@ export function callPerson(
 
 const abortedEarlier = "Automatic sync is suspended because an earlier operation was aborted";
 
-/** Finds why the sync needs a person, and the next step. */
+/** Finds why the sync requires action, and the next step. */
 function findCause(
   notice: MergeNotice,
   findings: readonly GateFinding[],

@@ -40,7 +40,7 @@ export interface ProgressContext extends ReportContext {
   readonly approvedBy?: readonly SafeText[];
   /** The run that resumes the operation. */
   readonly nextRunUrl?: string;
-  /** For an operation that has paused to wait. */
+  /** How the operation will resume, if it has paused to wait. */
   readonly outlook?: PauseOutlook;
   /** Where the snapshot is, and whether it outlives the job. */
   readonly snapshot?: SafeText;
@@ -76,7 +76,7 @@ export function renderProgress(whole: Progress, context: ProgressContext): strin
   const layout = { ...commentLimits, maxParts: 1, title: titleOf(progress), footer, fullText };
 
   const page = paginate(pieces, layout);
-  // If there is too little room, what is folded gives way to what is open.
+  // If the comment is too long, drop the collapsed sections first.
   return (isCutOff(page) ? paginate(foldedLast(pieces), layout) : page).join("");
 }
 
@@ -113,7 +113,7 @@ function leadText(progress: Progress, context: ProgressContext): string {
   return [request, timeText(progress)].filter(Boolean).join(" ");
 }
 
-/** Says since when the current run works, or how long all runs have worked. A pause shows no duration. */
+/** Returns the current run's start time, or the total working time once ended. Undefined during a pause. */
 function timeText(progress: Progress): string | undefined {
   const { startedAt, endedAt, resumed } = progress;
   if (progress.state === "paused") return undefined;
@@ -156,7 +156,7 @@ function composeCounts(progress: Progress, { now }: ProgressContext): readonly P
 
 const maxCurrentSteps = 3;
 
-/** Shows what the running steps wait for. Of many, the longest ones are the likeliest to be stuck. */
+/** Renders the running steps. If there are many, shows the longest-running steps, which are most likely stuck. */
 function composeNow(progress: Progress, { now }: ProgressContext): readonly Piece[] {
   const running = [
     ...progress.steps.map((step) => ({ who: "cluster", step })),
@@ -205,7 +205,7 @@ function composeTable(nodes: Progress["nodes"], { now }: ProgressContext): reado
   return tablePieces(["Node", "State", "Duration", ...(hasSizes ? ["Database"] : [])], rows);
 }
 
-/** The verification of a defragmented member reports its sizes before and after. */
+/** Returns an etcd member's size before and after defragmentation, from the detail of its `verify` step. */
 function sizesText(steps: readonly Step[]): string {
   return escapeMarkdown(steps.findLast(({ name, state }) => name === "verify" && state === "done")?.detail ?? "");
 }
@@ -228,7 +228,7 @@ function composeSteps(progress: Progress, { now }: ProgressContext): readonly Pi
   return foldedList("Steps", lines, "the steps");
 }
 
-/** Summarizes all attempts of one step. The verification of a rollback must not hide the one that failed. */
+/** Summarizes all attempts of a step. A failed attempt wins, so that a rollback's verification can't hide it. */
 function stepText(attempts: readonly Step[], now: number): string {
   const { name, state, detail } = attempts.reduce((shown, next) => (shown.state === "failed" ? shown : next));
   const duration = state === "skipped" ? "" : ` ${durationText(totalMs(attempts, now))}`;
@@ -238,7 +238,7 @@ function stepText(attempts: readonly Step[], now: number): string {
 
 const maxAlerts = 5;
 
-/** Writes an alert for each node with a reason. Of many, it folds all but the first. */
+/** Renders an alert for each node with a reason. Reasons beyond `maxAlerts` go into a collapsed list. */
 function composeReasons({ nodes }: Progress): readonly Piece[] {
   const reasons = (isLarge(nodes) ? byUrgency(nodes) : nodes).flatMap(({ name, reason, state }) => {
     if (reason === undefined) return [];

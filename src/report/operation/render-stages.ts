@@ -14,7 +14,7 @@ import { totalMs } from "./progress-events.ts";
 type Stages = readonly Safe<PlannedStage>[];
 type Graph = readonly Safe<GraphEntry>[];
 
-/** Writes the planned stages as a table, with a flowchart for each order of installs. */
+/** Renders the planned stages as a table, with a flowchart for each stage's dependency graph. */
 export function composeStagePlan(stages: Stages): readonly Piece[] {
   const rows = stages.map((stage) => [
     positionAmong(stage, stages),
@@ -27,7 +27,7 @@ export function composeStagePlan(stages: Stages): readonly Piece[] {
   return [...tablePieces(["", "Stage", "Action"], rows), ...graphs];
 }
 
-/** Renders the planned stages as a table, with a tree for each order of installs. */
+/** Renders the planned stages for a terminal, with a tree for each stage's dependency graph. */
 export function terminalStagePlan(stages: Stages, options: TerminalOptions): string {
   const rows = stages.flatMap((stage): readonly Cell[][] => [
     [
@@ -43,7 +43,7 @@ export function terminalStagePlan(stages: Stages, options: TerminalOptions): str
 
 const withGraph = (stages: Stages) => stages.filter(({ graph }) => graph.length > 0);
 
-/** Names come from the pull request, so they appear only in labels, without Mermaid's syntax. */
+/** Renders a graph as a Mermaid flowchart. Names are untrusted, so they are sanitized and only used as labels. */
 function flowchart(graph: Graph): string {
   const idOf = (name: string) => `n${graph.findIndex((entry) => entry.name === name)}`;
   const labels = graph.map(({ name }) => `${idOf(name)}["${name.replace(/[^\w./-]/g, "_")}"]`);
@@ -51,7 +51,7 @@ function flowchart(graph: Graph): string {
   return ["flowchart TD", ...labels, ...arrows].join("\n  ");
 }
 
-/** Each entry appears once, below the last entry that it waits for. */
+/** Renders a graph as a tree. Each entry appears once, below the last of its dependencies. */
 function treeLines(graph: Graph, parent?: Graph[number]): readonly string[] {
   const children = graph.filter(
     ({ needs }, index) => graph.slice(0, index).findLast(({ name }) => needs.includes(name)) === parent,

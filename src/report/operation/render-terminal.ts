@@ -78,7 +78,7 @@ function consequenceText(operation: OperationPlanView, options: TerminalOptions)
   return lines.length === 0 ? "" : [title, ...lines].join("\n");
 }
 
-/** Warnings that leave the user something to do. */
+/** The codes of the warnings that are repeated in the result, because they require action. */
 const repeated: ReadonlySet<string> = new Set([
   "change_not_active",
   "change_not_verified",
@@ -151,7 +151,7 @@ const finalStates: Readonly<Record<NodeState, Cell>> = {
   running: { text: "unfinished", color: "yellow" },
 };
 
-/** Times differ for every node, so a large cluster's table has none. */
+/** Renders each node's outcome. A large cluster's table omits durations, which would prevent grouping equal rows. */
 function outcomeTable(nodes: readonly Safe<NodeProgress>[], options: TerminalOptions): string {
   const hasTimes = !isLarge(nodes);
   const rows = (hasTimes ? nodes : byUrgency(nodes)).map((node) => {
@@ -162,7 +162,7 @@ function outcomeTable(nodes: readonly Safe<NodeProgress>[], options: TerminalOpt
 }
 
 function outcomeCell({ state, steps, reason }: Safe<NodeProgress>): Cell {
-  // The last verification of a failed node can be that of its revert.
+  // A failed node's last verification may belong to its rollback.
   const outcome = state === "failed" ? "failed" : "done";
   const verified = steps.findLast((step) => step.name === "verify" && step.state === outcome)?.detail;
   return { text: reason === undefined ? logLine(verified ?? "") : logLine(`${reason.message} (${reason.code})`) };

@@ -1,9 +1,9 @@
 import type { OperationState, Reason } from "../../operations/state/operation.ts";
 
-/** An operation's state as people read it. Outputs and JSON say `paused` for a scheduled operation too. */
+/** An operation's state for display. Outputs and JSON use `paused` instead of `scheduled`. */
 export type ShownState = OperationState | "scheduled";
 
-/** Tells a sync that goes on by itself in its maintenance window from an operation that something holds up. */
+/** Returns the state to display: `scheduled` if the sync resumes automatically in its maintenance window. */
 export function shownState(progress: {
   readonly state: OperationState;
   readonly reason?: Pick<Reason, "isScheduled">;

@@ -1,4 +1,4 @@
-/** What matters in the progress of many nodes. The comment and the terminal only format it. */
+/** Sorts and counts the progress of many nodes, for both the comment and the terminal. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, NodeState, OperationProgress } from "../../operations/state/operation.ts";
@@ -6,7 +6,7 @@ import { durationText } from "../../shared/plain-text.ts";
 
 type Node = Safe<NodeProgress>;
 
-/** What needs attention comes first. */
+/** The node states, most urgent first. */
 const stateOrder: readonly NodeState[] = [
   "failed",
   "keeps-bad-change",
@@ -20,7 +20,7 @@ const stateOrder: readonly NodeState[] = [
   "unchanged",
 ];
 
-/** Shows the nodes that the plan has no work for as such, although they still wait to be checked again. */
+/** Marks waiting nodes without planned work as `unchanged` for display, although they will still be checked. */
 export function withIdleNodes(progress: Safe<OperationProgress>): Safe<OperationProgress> {
   const isIdle = ({ state, expectsNoWork }: Node) => state === "waiting" && expectsNoWork;
   return { ...progress, nodes: progress.nodes.map((node) => (isIdle(node) ? { ...node, state: "unchanged" } : node)) };
@@ -45,7 +45,7 @@ export function countStates(nodes: readonly Node[]): readonly { readonly state: 
   }));
 }
 
-/** Writes the time left. Undefined after a failure, and when the last batch is due. */
+/** Formats the estimated time left. Undefined after a failure, or once the estimate has run out. */
 export function timeLeftText({ state, nodes, timeLeft }: Safe<OperationProgress>, now: number): string | undefined {
   if (timeLeft === undefined || state !== "running" || nodes.some((node) => node.state === "failed")) return undefined;
 

@@ -48,7 +48,7 @@ function countsText(nodes: readonly Node[]): string {
     .join(", ");
 }
 
-/** If the terminal is too low, the current stage is the last line. */
+/** Renders one line per stage. If the stages don't fit, scrolls so that the current stage is visible. */
 function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
   const rows = stageCells(progress, options.now);
   const room = Math.max(1, options.height - 1);
@@ -60,9 +60,9 @@ function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions)
 }
 
 /**
- * Prefers failed and running nodes, then the next ones, then the most recently finished.
+ * Chooses the nodes that fit in `room` lines: failed and running first, then upcoming, then recently finished.
  *
- * Of a large cluster, it shows only the nodes that are at work or have failed.
+ * In a large cluster, only busy or failed nodes are shown. A final string summarizes the nodes that don't fit.
  */
 function chooseLines(nodes: readonly Node[], room: number): readonly (Node | string)[] {
   const candidates = isLarge(nodes) ? byUrgency(nodes).filter((node) => isActive(node) || isAtWork(node)) : nodes;
@@ -76,7 +76,7 @@ function chooseLines(nodes: readonly Node[], room: number): readonly (Node | str
   return [...candidates.filter((node) => preferred.has(node)), `  … and ${hidden.length} more: ${countsText(hidden)}`];
 }
 
-/** A node that waits for its turn can already pull an image. */
+/** Checks whether a step is running on the node. Even a waiting node can be pulling an image. */
 function isAtWork({ steps }: Node): boolean {
   return steps.at(-1)?.state === "running";
 }
@@ -94,7 +94,7 @@ function nodeLine(node: Node, width: number, options: LiveViewOptions): string {
 
 const stepSigns = { running: "●", done: "✓", failed: "✗", skipped: "–" } as const;
 
-/** The most recent steps that fit, followed by the current step's detail. */
+/** Renders the most recent steps that fit on one line, followed by the current step's detail. */
 function stepLine(name: string, steps: readonly Step[], options: LiveViewOptions): string {
   const texts = steps.filter(({ state }) => state !== "skipped").map((step) => stepText(step, options.now));
   const last = steps.at(-1);

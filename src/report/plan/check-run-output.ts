@@ -29,7 +29,7 @@ export interface CheckRunOutput {
   readonly annotations: readonly Annotation[];
 }
 
-/** GitHub accepts 50 per request, one request per second. The limit keeps the run short. */
+/** The limit on annotations, which keeps the run short. GitHub accepts 50 per request, at one request per second. */
 const maxAnnotations = 250;
 
 /** Renders the plan as a check run, with an annotation on each template line that causes a change. */
@@ -77,7 +77,7 @@ function noteAnnotations(plan: SafePlan): readonly Annotation[] {
   );
 }
 
-/** One annotation per line, even if it affects several values or nodes. */
+/** Creates one annotation per changed source line, even if the line affects several values or nodes. */
 function changeAnnotations(plan: SafePlan): readonly Annotation[] {
   const byLine = Map.groupBy(locatedChanges(plan), ({ origin }) => JSON.stringify([origin.file, origin.line]));
   return [...byLine.values()].flatMap((changes) => {

@@ -52,7 +52,7 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
 /** Diffs are collapsed after about one screen. */
 const maxOpenLines = 50;
 
-/** A highlight says the same in one line, unless all nodes of the group run the new version already. */
+/** Checks whether a group only changes image versions that a highlight already states, so its diff can be collapsed. */
 function isOnlyVersions({ nodes, documents }: ChangeGroup, plan: SafePlan): boolean {
   const names = new Set(nodes);
   const members = plan.nodes.filter(({ name }) => names.has(name));

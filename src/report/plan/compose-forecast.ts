@@ -11,14 +11,14 @@ import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 
-/** The sync of the whole plan, including its pending part. */
+/** A prediction of the sync of the whole plan, including changes that are already pending on the default branch. */
 export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly command: string;
   /** What a merge does with this plan. */
   readonly onMerge: Cluster["onMerge"];
   /** Who has to merge or review, such as `a reviewer of talos-main`. Missing if any person with permission will do. */
   readonly approver?: string;
-  /** Why the sync wouldn't start by itself. */
+  /** Why the sync would require confirmation instead of starting automatically. */
   readonly asksBecause?: string;
   /** Missing if the sync couldn't be planned. */
   readonly work?: {
@@ -26,19 +26,19 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
     readonly nodes: readonly string[];
     readonly reboots: number;
     readonly estimate?: TimeEstimate;
-    /** Set if it is expected to need several jobs. */
+    /** The expected number of workflow jobs, if the sync needs more than one. */
     readonly runCount?: number;
   };
   readonly objects?: readonly ObjectChange[];
-  /** The `writeId` of each of them that is written. A merge approves only these. */
+  /** The `writeId` of each object that the sync writes. A merge approves only these writes. */
   readonly writeIds?: readonly string[];
-  /** The other tools that manage a version which it changes. They keep a merge from starting it. */
+  /** Findings about other upgraders that manage a changed version. They prevent an automatic sync. */
   readonly conflicts?: readonly GateFinding[];
-  /** What its drains lose or leave out. */
+  /** Findings about the data that drains would delete, and the pods that they would skip. */
   readonly losses?: readonly GateFinding[];
-  /** Why it would be refused now. */
+  /** Why the sync would be refused now. */
   readonly blockers: readonly string[];
-  /** What it would wait for. */
+  /** What the sync would wait for. */
   readonly delays: readonly string[];
   /** Why the gates couldn't be checked. */
   readonly unknown?: string;
@@ -149,7 +149,7 @@ function reasonsText(label: string, reasons: readonly string[]): readonly string
   return reasons.length === 0 ? [] : [`${label} ${shortList([...new Set(reasons)].map(escapeMarkdown), 8, "; ")}.`];
 }
 
-/** Names the command that helps now, unless the first sentence has it. */
+/** Suggests the next command, unless `subjectText` already did. */
 function nextText(forecast: SyncForecast): readonly string[] {
   const { command, onMerge, blockers, unknown } = forecast;
   if (blockers.length > 0 || unknown) return [`For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`];

@@ -28,7 +28,7 @@ import {
 } from "./plan-facts.ts";
 import { linkSource } from "./source-lines.ts";
 
-/** Writes what comes before all else in a diff: its base if that is unusual, and its alerts. */
+/** Renders the top of a diff: the alerts, and a note if the base isn't the default branch. */
 export function composeLead(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const notes = collectNotes(plan).filter(({ note }) => isLead(note));
   const alerts = notes
@@ -44,9 +44,9 @@ export function composeLead(plan: SafePlan, context: ReportContext): readonly Pi
 const isLead = (note: SharedNote["note"]) => isAlert(note) || note.code === "other_base";
 
 /**
- * Writes what a diff means, its node table and its remarks.
+ * Renders a diff's highlights, node table, warnings and changed files.
  *
- * @param options.isBrief collapses or leaves out what the headline and the diffs repeat, and what is true of every pull request
+ * @param options.isBrief collapses or omits what repeats the headline or the diffs, or applies to every pull request
  */
 export function composeOverview(
   plan: SafePlan,
@@ -81,10 +81,10 @@ export function collapse(title: string, pieces: readonly Piece[]): readonly Piec
   return pieces.map((piece) => ({ ...piece, wrappers: [details, ...piece.wrappers] }));
 }
 
-/** These notes describe the repository, and not the change. */
+/** The codes of notes that describe the repository rather than the change. */
 const standingCodes = ["layout_gap", "error_in_base", "file_ignored"];
 
-/** A file with a diff is named there, and one with only a new version or ciphertext in a highlight. */
+/** Checks whether a file needs its own line, because neither a diff nor a highlight mentions it. */
 const needsLine = ({ content, documents }: SafeFileDiff) =>
   documents.length === 0 && content !== "version" && content !== "encrypted";
 
@@ -174,7 +174,7 @@ export function composeRemarks(plan: SafePlan, context: ReportContext): readonly
   return [...composeWarnings(plan, notes, context), ...listSection("Upgrades", upgrades)];
 }
 
-/** Of many problems. The table has the state of every node. */
+/** How many problems stay expanded when there are many. The table still shows every node's state. */
 const maxOpenProblems = 3;
 
 function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context: ReportContext): readonly Piece[] {
@@ -196,7 +196,7 @@ function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context:
   ];
 }
 
-/** A single remark needs no heading. */
+/** Renders remarks as a titled list, or a single remark as a plain paragraph. */
 function composeRemarkList(title: string, items: readonly string[]): readonly Piece[] {
   return items.length === 1 ? items.map((item) => paragraph(item, title.toLowerCase())) : listSection(title, items);
 }
@@ -222,7 +222,7 @@ function listItems(items: readonly string[], open: string, name: string): readon
   return items.map((item) => ({ wrappers, text: `- ${item}\n`, name }));
 }
 
-/** The table names every node anyway. */
+/** The most nodes that a remark lists by name. The table lists every node anyway. */
 const maxListed = 40;
 
 function boldNodes(nodes: readonly SafeText[], plan: SafePlan): string {

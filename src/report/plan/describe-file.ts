@@ -1,4 +1,4 @@
-/** The words about a file's diff that Markdown and the terminal share. */
+/** Descriptions of a file's diff, for both Markdown and the terminal. */
 import type { SafeFileDiff } from "../../diff/redaction/redacted.ts";
 import { plural } from "../../shared/plain-text.ts";
 

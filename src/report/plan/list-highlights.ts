@@ -1,4 +1,4 @@
-/** What a plan means, in a few lines above its table. Markdown and the terminal only format them. */
+/** Highlights summarize a plan in a few lines above its node table, in both Markdown and the terminal. */
 
 import type {
   SafeImage,
@@ -17,7 +17,7 @@ import { listTopics } from "./summarize-plan.ts";
 export interface Highlight {
   /** `Talos 1.13.8 → 1.13.9` */
   readonly title: string;
-  /** Empty if only a changed file tells of it. */
+  /** The affected nodes. Empty if the change is only known from a changed file. */
   readonly nodes: readonly SafeText[];
   readonly details?: string;
   readonly locations: readonly SafeLocation[];
@@ -33,7 +33,7 @@ export function listHighlights(plan: SafePlan): readonly Highlight[] {
   return [...upgrades, ...notes];
 }
 
-/** Checks whether the headline has already said this about the whole cluster. Only its details and links then follow. */
+/** Checks whether the headline already states this highlight for the whole cluster, so that its title can be omitted. */
 export function isInHeadline({ title, nodes }: Highlight, plan: SafePlan): boolean {
   return listTopics(plan).includes(title) && [0, plan.nodes.length].includes(nodes.length);
 }
@@ -70,7 +70,7 @@ function shortImage({ desiredImage, liveSchematic, upgrade }: SafeImage): string
   return upgrade === "version" && liveSchematic ? desiredImage?.replace(liveSchematic, shortId) : desiredImage;
 }
 
-/** Sidero's release notes say nothing about such an image. */
+/** Checks for a note about a third-party installer image, which Sidero's release notes don't cover. */
 const isForeignInstaller = ({ subject }: SafeNote) => subject?.kind === "foreign-installer";
 
 function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSchematic }: SafeImage) {
@@ -101,7 +101,7 @@ function listNotes(plan: SafePlan): readonly Highlight[] {
   });
 }
 
-/** A custom build has no release notes. */
+/** Matches the tag of an official release. A custom build has no release notes. */
 const release = /^v?(?<version>(?<minor>\d+\.\d+)\.\d+(-(alpha|beta|rc)\.\d+)?)$/;
 
 function findReleaseNotes(product: Product, tag = ""): Highlight["releaseNotes"] {

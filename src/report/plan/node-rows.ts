@@ -23,7 +23,7 @@ export interface ImageChange {
   readonly changesSchematic: boolean;
 }
 
-/** Nothing tells which nodes get a file that is compared on its own. */
+/** Replaces "unchanged" if the plan has standalone file diffs, because it is unknown which nodes those files affect. */
 const uncertainBadge: Badge = { icon: "⚪", text: "same rendered config", color: "dim" };
 
 /**

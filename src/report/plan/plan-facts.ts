@@ -36,7 +36,7 @@ export function differs(node: SafeNodeDiff): boolean {
   return node.kind === "changed" || needsUpgrade(node);
 }
 
-/** Notes that name the change in a few words, so that a headline can have them. */
+/** The codes of notes that are short enough to describe the change in the headline. */
 export const topicCodes = ["talos_change", "kubernetes_change", "secrets_reencrypted", "secrets_bundle_moved"];
 
 /** Checks whether a note says what the change is. A diff shows such notes first. */
@@ -66,7 +66,7 @@ export interface SharedNote {
   readonly note: SafeNote;
   /** Empty for a note on the whole plan. */
   readonly nodes: readonly SafeText[];
-  /** Each node can have the cause in a file of its own. */
+  /** The source locations, which can differ between nodes. */
   readonly locations: readonly SafeLocation[];
 }
 
@@ -78,7 +78,7 @@ export function collectNotes(plan: SafePlan): readonly SharedNote[] {
     ...[...plan.notes, ...(plan.files ?? []).flatMap(({ notes }) => notes)].map((note) => ({ note, nodes: [] })),
     ...plan.nodes.flatMap(({ name, notes }) => notes.map((note) => ({ note, nodes: [name] }))),
   ];
-  // An invalid node's grant offers no consent, but is the same grant.
+  // Ignore the hint of `grants_access`: for an invalid node it offers no `--allow`, but the grant is the same.
   const hintOf = ({ code, hint }: SafeNote) => (code === "grants_access" ? "" : hint);
   const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, hintOf(note)]));
 
@@ -91,7 +91,7 @@ export function collectNotes(plan: SafePlan): readonly SharedNote[] {
   return shared.sort((a, b) => severities.indexOf(a.note.severity) - severities.indexOf(b.note.severity));
 }
 
-/** Nodes share a note only if it names none of them, so its hint gets their names after the grouping. */
+/** Fills in `<nodes>` in a note's hint. This happens after grouping, because node names would make the notes differ. */
 function withNodeNames(note: SafeNote, nodes: readonly SafeText[]): SafeNote {
   if (note.hint === undefined || nodes.length === 0 || isLarge(nodes)) return note;
   return { ...note, hint: note.hint.replace("<nodes>", nodes.join(" ")) as SafeText }; // all parts are redacted
@@ -166,7 +166,7 @@ export function listRebooting(nodes: readonly SafeNodeDiff[]): readonly SafeNode
   return nodes.filter((node) => rebootCause(node) !== undefined);
 }
 
-/** Names an upgrade in a few words. A headline isn't escaped, so it has no tag that isn't a version. */
+/** Describes an upgrade in a few words. Headlines aren't escaped, so a tag that isn't a version becomes "unknown". */
 export function nameUpgrade({ upgrade, liveVersion, desiredVersion }: SafeImage): string {
   if (upgrade === "discard") return "A staged upgrade is discarded";
   if (upgrade === "schematic") return "New Talos image";
@@ -177,13 +177,13 @@ function versionText(tag = ""): string {
   return parseTalosVersion(tag) === undefined ? "unknown" : tag.replace(/^v/, "");
 }
 
-/** Checks whether a node doesn't run what Git says, also if it only stores that config. */
+/** Checks whether a node differs from Git, or has the right config stored but not in effect. */
 export function hasDrifted(node: SafeNodeDiff): boolean {
   const isInEffect = node.notes.every(({ code }) => code !== "config_not_in_effect");
   return node.kind === "changed" || node.kind === "withheld" || needsUpgrade(node) || !isInEffect;
 }
 
-/** Checks whether a node runs what Git says, and only its config names another installer, which `upgrade` leaves so. */
+/** Checks whether a node matches Git except for the installer image in its config, as is normal after `upgrade`. */
 export function lacksOnlyInstaller(node: SafeNodeDiff): boolean {
   return node.kind === "changed" && changesOnlyInstaller(node.documents) && !hasDrifted({ ...node, kind: "unchanged" });
 }
@@ -201,7 +201,7 @@ export function nameField(id: DocumentId, path: SafeChange["path"]): string {
   return `${id.kind === undefined ? "" : formatDocumentId(id)} ${formatPath(path)}`.trim();
 }
 
-/** Checks for a node that doesn't answer, and that a sync can't do without. */
+/** Checks whether a node is unreachable, and isn't a worker that the settings allow to be absent. */
 export function isMissing({ kind, notes }: SafeNodeDiff): boolean {
   return kind === "unreachable" && !notes.some(({ code }) => code === absentCode);
 }

@@ -15,7 +15,7 @@ import { listRebooting } from "./plan-facts.ts";
 import { splitPlan } from "./split-plan.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
-/** For the plan of an open pull request. */
+/** Additional context for the plan of an open pull request. */
 export interface ReviewContext {
   readonly forecast?: Safe<SyncForecast>;
   /** The branch lacks config changes of the default branch. */
@@ -70,7 +70,7 @@ function renderPages(
     ...(pending ? collapse(pendingTitle(pending), compose(pending)) : []),
   ];
 
-  // A detected name may be a folder's, and only tells clusters apart.
+  // A detected name may just be a folder's name, so show it only if there are several clusters.
   const name = plan.detected?.isOnlyCluster ? "" : ` for cluster ${codeSpan(plan.cluster)}`;
   const title = `Talos plan${name}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
   // In the footer, the rules for reviewers are never cut off, and don't push the diff down.

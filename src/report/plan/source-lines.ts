@@ -31,7 +31,7 @@ function joinLines(lines: readonly number[]): readonly [number, number][] {
   return ranges;
 }
 
-/** `16` or `16-18` */
+/** Formats a line range as `16` or `16-18`. */
 function formatLines({ from, to }: SourceLines): string {
   if (from === undefined) return "";
   return to === undefined || to === from ? `${from}` : `${from}-${to}`;
@@ -41,7 +41,7 @@ const maxRanges = 4;
 
 const basisTexts = { default: "generated default", guess: "generated default, for a guessed Talos version" };
 
-/** Names the lines that caused the changes. If no file has their values, it says so. */
+/** Describes the source lines that caused the changes, or says that the values are generated defaults. */
 export function describeSources(changes: readonly SafeChange[]): string {
   const basis = changes.find((change) => change.basis)?.basis;
   return formatSources(sourceLines(changes)) || (basis ? basisTexts[basis] : "");
@@ -67,7 +67,7 @@ export function linkSource(location: SafeLocation, plan: SafePlan, context: Repo
 
 const maxLinks = 12;
 
-/** Names each file only once. */
+/** Renders links to source lines. Consecutive links to the same file show the file's name only once. */
 export function linkSources(sources: readonly SourceLines[], plan: SafePlan, context: ReportContext): string {
   const links = firstFew(sources, maxLinks).map((source, index) => {
     const { file, from, to } = source;

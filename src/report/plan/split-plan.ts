@@ -1,10 +1,13 @@
-/** Divides a pull request's plan in two. Each change is in exactly one part, so together they show what is approved. */
-
 import type { SafeDocumentDiff, SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
 import { changesKubernetes, differs, isInvalid } from "./plan-facts.ts";
 
-/** Problems and notes stay in `own`, which is never collapsed. Only the note that names a pending version moves. */
+/**
+ * Splits a pull request's plan into its `own` changes and the changes already `pending` on the default branch.
+ *
+ * Each change is in exactly one part, so together the parts show everything that is approved. Problems and notes stay
+ * in `own`, which is never collapsed. Only the note about a pending Kubernetes version moves.
+ */
 export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pending?: SafePlan } {
   const compared = plan.nodes.filter((node) => "image" in node && !isInvalid(node));
   const nodes = compared.map((node) => ({ ...partOf(node, true), notes: pendingNotes(node) }));
@@ -25,6 +28,7 @@ function pendingNotes(node: SafeNodeDiff): SafeNodeDiff["notes"] {
   return isPending ? node.notes.filter(({ code }) => code === "kubernetes_change") : [];
 }
 
+/** Reduces a node's diff to either its pending changes or the pull request's own changes. */
 function partOf(whole: SafeNodeDiff, isPending: boolean): SafeNodeDiff {
   if (whole.kind !== "changed" && whole.kind !== "unchanged") return whole;
 

@@ -24,7 +24,7 @@ export interface PlanSummary {
   readonly upgrades: number;
   /** Changed Talos files that the nodes' diffs don't cover. */
   readonly files: number;
-  /** Those of them that the head breaks. */
+  /** How many of those files the head commit makes invalid. */
   readonly invalidFiles: number;
   /** "Talos 1.13.8 → 1.13.9, 3 nodes reboot" */
   readonly headline: string;
@@ -48,7 +48,7 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
   return { ...counts, headline: headline(plan, counts) };
 }
 
-/** Checks whether a plan fails the job and the CLI. Offline, only what the change breaks is an error, so each one counts. */
+/** Checks whether a plan fails the job or the CLI. Offline plans only report new errors, so every error counts there. */
 export function isBroken(plan: SafePlan): boolean {
   const { invalid, invalidFiles } = summarizePlan(plan);
   const hasError = collectNotes(plan).some(({ note }) => note.severity === "error");
@@ -56,9 +56,9 @@ export function isBroken(plan: SafePlan): boolean {
 }
 
 /**
- * Checks whether an offline plan tells more than the Git diff does. Otherwise the line in its check is enough.
+ * Checks whether an offline plan adds information to the Git diff. If not, the check run is enough without a comment.
  *
- * The diff of a file only repeats Git's, unless there is a note on it.
+ * A file's diff only repeats the Git diff, unless the file has a note.
  */
 export function saysMoreThanGit(plan: SafePlan): boolean {
   const { files = [], nodes } = plan;
@@ -124,7 +124,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
 
-/** `Talos 1.13.8 → 1.13.9` */
+/** Joins the topics for the start of the headline, such as `Talos 1.13.8 → 1.13.9`. */
 function subjectOf(plan: SafePlan): string {
   const topics = listTopics(plan).map((topic) =>
     topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()),
@@ -142,7 +142,7 @@ function liveParts(plan: SafePlan, { nodes, unchanged }: Counts): readonly strin
   return subjectOf(plan) ? ["no changes to the config"] : [];
 }
 
-/** An offline plan has only the pull request's changes. */
+/** Returns the headline's node counts for an offline plan, which only has the pull request's own changes. */
 function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   const { uncompared = 0 } = plan;
   const changed = plan.nodes.filter((node) => node.kind === "changed");
@@ -161,7 +161,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   ];
 }
 
-/** Counts the nodes that change and reboot. If only versions change, the topics have said so, and the reboots are enough. */
+/** Counts the nodes that change and reboot. If only versions change, which the topics cover, counts only reboots. */
 function describeWork(differing: readonly SafeNodeDiff[], total: number): readonly string[] {
   if (!differing.some(isEdited)) return describeReboots(differing);
 
@@ -186,7 +186,7 @@ function isEdited(node: SafeNodeDiff): boolean {
   return listChangedFields(node).length > 0;
 }
 
-/** The topics already say what happens in a file that has only a new version or a new ciphertext. */
+/** Counts changed files for the headline. Skips files with only a new version or ciphertext, which the topics cover. */
 function describeFiles({ files = [] }: SafePlan, { invalidFiles, changed }: Counts): readonly string[] {
   const rest = files.filter(({ content }) => content !== "version" && content !== "encrypted");
   const { compared = [], unevaluated = [] } = Object.groupBy(rest, ({ content }) =>

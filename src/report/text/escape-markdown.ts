@@ -28,7 +28,10 @@ function escapeLast(sign: string): string {
   return `${sign.slice(0, -1)}\\${sign.slice(-1)}`;
 }
 
-/** GitHub finds mentions and references after rendering. A backslash doesn't stop that, but a word joiner does. */
+/**
+ * Escapes HTML, and breaks mentions and issue references with a word joiner (U+2060). A backslash wouldn't work,
+ * because GitHub detects them after rendering.
+ */
 function escapeHtml(text: string): string {
   return text
     .replaceAll("&", "&amp;")
@@ -66,7 +69,7 @@ export function backticksAround(text: string, minimum: number): string {
   return "`".repeat(runs.reduce((count, run) => Math.max(count, run.length + 1), minimum));
 }
 
-/** Our own hints are shorter. */
+/** Longer hints aren't our own, and are escaped entirely. */
 const maxHintLength = 1_000;
 
 /** Escapes a hint like `escapeMarkdown`, but text in backticks stays code. */
@@ -79,7 +82,7 @@ export function hintText(hint: string): string {
     .trim();
 }
 
-/** Keeps the spaces that separate the text from code. */
+/** Escapes the text between two code spans, keeping a leading and a trailing space. */
 function escapeBetween(text: string): string {
   const [before, after] = [/^\s/, /\s$/].map((space) => (space.test(text) ? " " : ""));
   return text.trim() === "" ? (before ?? "") : `${before}${escapeMarkdown(text)}${after}`;

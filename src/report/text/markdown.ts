@@ -3,12 +3,12 @@ import { findHelp } from "../help-entries.ts";
 import { backticksAround, codeSpan } from "./escape-markdown.ts";
 import type { Piece, Wrapper } from "./pack-pieces.ts";
 
-/** Where a report is shown. Nothing here comes from the pull request's content. */
+/** The URLs that a report links to. They are trusted, and never come from a pull request's content. */
 export interface ReportContext {
   /** `https://github.com/owner/name`, for links to lines and commits. */
   readonly repositoryUrl?: string;
   readonly runUrl?: string;
-  /** The folder `docs` of the action's own version. */
+  /** The URL of the `docs` folder at the action's own version. */
   readonly docsUrl?: string;
 }
 
@@ -17,7 +17,7 @@ export function paragraph(text: string, name: string): Piece {
   return { wrappers: [], text: `${text}\n\n`, name };
 }
 
-/** Skips empty paragraphs. */
+/** Renders a GitHub alert, such as `> [!WARNING]`. Empty paragraphs are skipped. */
 export function alertBlock(
   type: "CAUTION" | "WARNING" | "IMPORTANT" | "NOTE",
   ...paragraphs: (string | undefined)[]
@@ -64,12 +64,12 @@ export function tablePieces(header: Row, rows: readonly Row[]): readonly Piece[]
   return rows.map((row) => ({ wrappers, text: `${rowText(row)}\n`, name: "table rows" }));
 }
 
-/** A pipe ends the cell even inside code, unless it is escaped. */
+/** Renders a table row. Pipes are escaped, because they would end the cell even inside a code span. */
 function rowText(cells: Row): string {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
 
-/** Leads to the help for a failure's code. Undefined if the place of the docs is unknown. */
+/** Returns a sentence that links to the help for an error code. Undefined without a `docsUrl`. */
 export function helpText(code: string, { docsUrl }: Pick<ReportContext, "docsUrl">): string | undefined {
   const { title, path } = findHelp(code);
   return docsUrl === undefined ? undefined : `For more help, see ${link(title, `${docsUrl}/${path}`)}.`;

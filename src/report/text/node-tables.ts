@@ -1,4 +1,4 @@
-/** Tables with a row for each node. In a large cluster, nodes whose rows are equal share one. */
+/** Tables with a row for each node. In a large cluster, nodes with identical cells share a row. */
 
 import { logText, plural, shortList } from "../../shared/plain-text.ts";
 import { codeSpan } from "./escape-markdown.ts";
@@ -19,7 +19,7 @@ export interface NamedRow<Value> {
   readonly name: string;
   /** The columns after the name. */
   readonly cells: readonly Value[];
-  /** The node's number in an order. It becomes the first column. */
+  /** The node's position in the execution order, which becomes the first column. */
   readonly position?: string;
 }
 
@@ -42,7 +42,7 @@ function groupRows<Value>(rows: readonly NamedRow<Value>[], isGrouped: boolean):
   });
 }
 
-/** More names or ranges are folded below the table. */
+/** The most names or ranges in a cell. Longer lists go into a collapsed section below the table. */
 const maxInCell = 3;
 
 /**
@@ -143,7 +143,7 @@ function nameRanges<Name extends string>(names: readonly Name[], write: (name: N
   });
 }
 
-/** Counts up the number that ends a name. Undefined if there is none. */
+/** Increments the number at the end of a name: `w-09` becomes `w-10`. Undefined if there is no number. */
 function nextName(name: string): string | undefined {
   const digits = /\d{1,9}$/.exec(name)?.[0];
   return digits && name.slice(0, -digits.length) + String(Number(digits) + 1).padStart(digits.length, "0");
@@ -154,7 +154,7 @@ let collator: Intl.Collator | undefined;
 function sortNames<Name extends string>(names: readonly Name[]): readonly Name[] {
   if (names.length < 2) return names;
 
-  // Loading the rules takes milliseconds that a small cluster needn't spend.
+  // Create the collator lazily, because loading its rules takes several milliseconds.
   collator ??= new Intl.Collator("en", { numeric: true });
   return names.toSorted(collator.compare);
 }

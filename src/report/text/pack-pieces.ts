@@ -5,7 +5,7 @@ import { escapeMarkdown } from "./escape-markdown.ts";
 export interface Wrapper {
   readonly open: string;
   readonly close: string;
-  /** Default: `open`. */
+  /** The markup that reopens the wrapper in the next comment (default: `open`). */
   readonly reopen?: string;
 }
 
@@ -68,7 +68,7 @@ export function omissionNotice(omitted: readonly Piece[], fullText: string): str
   return `${omissionStart} See ${fullText} for ${shortList(names, 10, "; ")}.\n\n`;
 }
 
-/** Fills as few parts as possible. Each part closes its wrappers. */
+/** Packs pieces in order into parts (comments), each with balanced wrappers. Pieces beyond `maxParts` are `omitted`. */
 export function packPieces(pieces: readonly Piece[], limits: PackLimits): { parts: string[]; omitted: Piece[] } {
   const parts: string[] = [];
   const opened = new Set<Wrapper>();

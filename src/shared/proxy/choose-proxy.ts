@@ -4,7 +4,7 @@ import { BlockList, isIP } from "node:net";
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface ProxyTarget {
-  /** Without brackets. */
+  /** The hostname or IP address. IPv6 addresses have no brackets. */
   readonly host: string;
   readonly port: number;
 }
@@ -55,7 +55,7 @@ function matches(host: string, pattern: string): boolean {
   return domain.startsWith(".") ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
 }
 
-/** `range` is an address or a CIDR. Anything else contains no address. */
+/** Checks whether an address matches `range`, which is an address or a CIDR. False if `range` is invalid. */
 function isInRange(address: string, range: string): boolean {
   const [, network = "", prefix] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
   if (isIP(network) !== isIP(address)) return false;

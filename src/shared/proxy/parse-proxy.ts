@@ -1,6 +1,6 @@
 export interface ProxyServer {
   readonly protocol: string;
-  /** Without brackets. */
+  /** The hostname or IP address. IPv6 addresses have no brackets. */
   readonly host: string;
   readonly port: number;
   /** `host:port`: the only part that may be shown. */
@@ -30,5 +30,5 @@ export function parseProxy(text: string): ProxyServer | undefined {
   }
 }
 
-/** Turns a URL's `hostname` into a host that can be dialled. */
+/** Removes the brackets that a URL's `hostname` has around an IPv6 address. */
 export const withoutBrackets = (hostname: string): string => hostname.replace(/^\[|\]$/g, "");

@@ -3,7 +3,7 @@ export class ProxyError extends Error {
   override readonly name = "ProxyError";
 }
 
-/** The proxy didn't answer in time. It may be waiting for a target that is down. */
+/** The proxy didn't respond in time. It may be waiting for an unreachable target. */
 export class SilentProxyError extends ProxyError {}
 
 /** The proxy's address is invalid, or the proxy has rejected the login or the target. A retry won't help. */

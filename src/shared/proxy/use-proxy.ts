@@ -3,7 +3,7 @@ import type { buildConnector } from "undici";
 import { chooseWebProxy, type Environment } from "./choose-proxy.ts";
 import { withoutBrackets } from "./parse-proxy.ts";
 
-/** Shorter than the timeout of any request, so that the error names the proxy. */
+/** The timeout for opening a tunnel. It is shorter than any request timeout, so that the error mentions the proxy. */
 const tunnelMs = 8_000;
 
 /**

@@ -1,4 +1,4 @@
-/** The changes that Talos accepts at once, but that take effect, or are safe, only after something else has happened. */
+/** Lists the config changes that Talos accepts immediately, but that are only effective or safe after a later event. */
 
 import { listLinkKinds } from "../fields/network-fields.ts";
 import { withBothForms } from "../forms/spellings.ts";
@@ -13,6 +13,17 @@ import {
   type Transition,
 } from "./transitions.ts";
 
+/**
+ * The event that activates a delayed change. diff/describe-inactive.ts has the advice for users.
+ *
+ * - `reboot`: the change requires a reboot.
+ * - `restart`: no reboot is required, but running services and mounted volumes can keep the old value until one.
+ * - `dns-restart`: CoreDNS restarts.
+ * - `manifests`: `upgrade-k8s` updates the objects from the bootstrap manifests.
+ * - `upgrade`, `first-install`: the Talos installer runs.
+ * - `schematic`: the user moves the setting to the schematic and installs the new image.
+ * - `new-volume`: the volume is wiped and recreated.
+ */
 export type Trigger =
   | "reboot"
   | "restart"
@@ -25,21 +36,24 @@ export type Trigger =
 
 export interface DelayRule {
   readonly waitsFor: Trigger;
-  /** Each covers everything below it. It starts with the document's kind, if that has one. `*` is any key or position. */
+  /**
+   * The field paths that the rule covers, including their children. `*` matches any key or index. Outside the root
+   * document, a path starts with the document's kind, as in `VolumeConfig.encryption`.
+   */
   readonly fields: readonly string[];
-  /** It takes effect at once if this is new: the value, the entry that has the field, or the document. */
+  /** Skips the rule if the value is new, its parent entry is new, or its document is added or removed, respectively. */
   readonly unlessNew?: "value" | "parent" | "document";
-  /** With this feature, the change takes effect at once. */
+  /** Skips the rule on Talos versions that have this feature. */
   readonly until?: Feature;
-  /** Below the fields, only the values with such a key count. */
+  /** Limits the rule to the values below `fields` whose key matches. */
   readonly key?: RegExp;
-  /** The rule holds only if the diff as a whole does this. A setting may move to another document in the same diff. */
+  /** A condition on the whole diff, which is needed because a setting may just be moving to another document. */
   readonly when?: (transition: Transition) => boolean;
-  /** Explains a reboot that would be a surprise. */
+  /** The explanation for a reboot that users wouldn't expect. */
   readonly reason?: { readonly message: string; readonly hint?: string };
 }
 
-/** The command that gives CoreDNS' pods their new upstream. */
+/** The command that makes CoreDNS pick up a new upstream resolver. */
 export const restartCoreDns = "kubectl -n kube-system rollout restart deployment coredns";
 
 const hostDns = ["machine.features.hostDNS"];
@@ -51,7 +65,12 @@ const ofUserVolumes = (...fields: readonly string[]) =>
 
 const ofLinks = (field: string) => [...listLinkKinds().map((kind) => `${kind}.${field}`), `VethConfig.peer.${field}`];
 
-/** Builds the rule for link settings that Talos writes only while the config has them. */
+/**
+ * Builds the rule for a link setting that stays active until the next boot when it is removed from the config.
+ *
+ * @param what the setting's name in the message
+ * @param rootFields the equivalent fields of an entry in `machine.network.interfaces`
+ */
 function keptUntilBoot(what: string, fields: readonly string[], rootFields: readonly string[] = []): DelayRule {
   return {
     waitsFor: "reboot",
@@ -65,7 +84,7 @@ function keptUntilBoot(what: string, fields: readonly string[], rootFields: read
 }
 
 const listedRules: readonly DelayRule[] = [
-  // Read by a task of the boot sequence, or by a service that Talos never restarts.
+  // These fields are read only at boot, or by a service that Talos never restarts.
   { waitsFor: "reboot", fields: ["machine.type", "machine.files", "machine.disks", "machine.env"] },
   { waitsFor: "reboot", fields: ["cluster.etcd", "EtcdCAConfig", "EtcdMemberConfig"], when: changesEtcd },
   {
@@ -83,41 +102,43 @@ const listedRules: readonly DelayRule[] = [
       hint: "That breaks in-tree iSCSI volumes, and can break node-exporter and GPU plugins. To keep it disabled, set `workloadIsolation: false`.",
     },
   },
-  // Read when a volume is opened and mounted.
+  // These fields are read when a volume is opened and mounted.
   {
     waitsFor: "reboot",
     fields: ["machine.systemDiskEncryption", "machine.features.diskQuotaSupport", "VolumeConfig.encryption"],
   },
   { waitsFor: "reboot", fields: ofUserVolumes("encryption"), unlessNew: "document" },
-  // Talos loads a new module, but never unloads one.
+  // Talos loads new modules, but never unloads a module.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/kernel_module_spec.go.
   {
     waitsFor: "reboot",
     fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"],
     unlessNew: "parent",
   },
   { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
-  // Source: `syncLink` in `controllers/network/link_spec.go` of Talos.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/network/link_spec.go (`syncLink`).
   keptUntilBoot("an MTU", ofLinks("mtu"), ["mtu", "vlans.*.mtu", "interface", "ignore"]),
   keptUntilBoot("`multicast`", ofLinks("multicast")),
   keptUntilBoot(
     "`hardwareAddr`",
     listLinkKinds("hardwareAddr").map((kind) => `${kind}.hardwareAddr`),
   ),
-  // Talos resets a bond's other options. Source: `Encode` in `adapters/network/bond_master_spec.go`.
+  // Talos resets a bond's other options.
+  // See Talos v1.13.9, internal/app/machined/pkg/adapters/network/bond_master_spec.go (`Encode`).
   keptUntilBoot("a bond's `primary`", ["BondConfig.primary"], ["bond.primary"]),
   keptUntilBoot("a bond's `adLACPActive`", ["BondConfig.adLACPActive"]),
-  // Source: `apply` in `controllers/network/ethernet_spec.go`.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/network/ethernet_spec.go (`apply`).
   keptUntilBoot(
     "an Ethernet setting",
     ["features", "rings", "channels", "wakeOnLan", "flowControl"].map((field) => `EthernetConfig.${field}`),
   ),
-  // containerd reads credentials at its start. Since 1.14, Talos restarts it.
+  // containerd reads credentials at startup. Since 1.14, Talos restarts containerd when they change.
   {
     waitsFor: "reboot",
     fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"],
     until: "reloads-registry-auth",
   },
-  // A running API server goes on calling itself at [::1]. It then refuses new pods, but still reports that it is ready.
+  // Without IPv6, a running API server still calls itself at [::1]. It then rejects new pods, but reports as ready.
   {
     waitsFor: "reboot",
     fields: ["machine.sysctls"],
@@ -143,7 +164,8 @@ const listedRules: readonly DelayRule[] = [
     when: ({ live, desired }) => !forwardsPodDns(live) && forwardsPodDns(desired),
   },
   { waitsFor: "restart", fields: ["TrustedRootsConfig", "VolumeConfig.mount"] },
-  // Talos creates missing objects, but never changes or deletes one. A Kubernetes upgrade covers kube-proxy's image.
+  // Talos creates missing objects, but never changes or deletes them. A Kubernetes upgrade covers kube-proxy's image.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
   {
     waitsFor: "manifests",
     fields: [

@@ -1,4 +1,4 @@
-/** Finds out whether a link outlives one of its settings, in whichever form the configs have the link. */
+/** Detects settings that are removed from a network link, in `machine.network.interfaces` or in a link document. */
 
 import { effectiveConfig } from "../forms/effective-config.ts";
 import { linkForms } from "../forms/link-forms.ts";
@@ -10,15 +10,15 @@ import type { Transition } from "./transitions.ts";
 
 interface Setting {
   readonly link: MapNode;
-  /** Set if the field is a map. */
+  /** The entry's key, if the field is a map. */
   readonly key?: string;
   readonly value: ConfigNode;
 }
 
-/** Talos deletes any other link together with its document. */
+/** The kinds for physical links, which still exist when their document is removed. Talos deletes other links. */
 const physicalKinds = ["LinkConfig", "EthernetConfig"];
 
-/** What Linux starts with. A VLAN takes the MTU of its parent, and a bridge that of its ports, so they aren't here. */
+/** The Linux defaults at boot. VLANs and bridges aren't listed, because they inherit the MTU of other links. */
 const bootValues: Readonly<Record<string, string>> = {
   "LinkConfig.mtu": "1500",
   "BondConfig.mtu": "1500",
@@ -27,8 +27,10 @@ const bootValues: Readonly<Record<string, string>> = {
 };
 
 /**
- * Checks whether a link that goes on existing loses a setting, unless a boot would give it the same value.
- * @param field of a link's document: `LinkConfig.mtu`. Each entry of a map is a setting of its own.
+ * Checks whether the change removes a setting from a link that will still exist. Values that equal the boot default are
+ * ignored.
+ *
+ * @param field a path such as `LinkConfig.mtu`. If the field is a map, each entry counts as a separate setting.
  */
 export function dropsLinkSetting({ live, desired }: Transition, field: string): boolean {
   const [kind = "", ...steps] = field.split(".");
@@ -39,7 +41,8 @@ export function dropsLinkSetting({ live, desired }: Transition, field: string): 
   const lost = subtract(before, after).filter(({ value }) => textOf(value) !== bootValues[field]);
   if (!physicalKinds.includes(kind)) return lost.some(({ link }) => links.some((other) => isSameLink(link, other)));
 
-  // No config says which link a selector finds. A setting that moves from or to a selector counts as still being set.
+  // The config doesn't say which link a selector matches. If a selector is involved, assume that each added setting
+  // replaces a removed one.
   const gained = subtract(after, before);
   return lost.length > ([...lost, ...gained].some(isSelected) ? gained.length : 0);
 }
@@ -60,5 +63,5 @@ function subtract(settings: readonly Setting[], others: readonly Setting[]): rea
 
 const isSameLink = (one: MapNode, other: MapNode) => textOf(nodeAt(one, "name")) === textOf(nodeAt(other, "name"));
 
-/** The name of such a link hides its selector. */
+/** Checks whether a selector identifies the link. `hiddenName` stores that selector as a `Secret` in the name. */
 const isSelected = ({ link }: Setting) => scalarAt(link, "name")?.value instanceof Secret;

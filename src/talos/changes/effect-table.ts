@@ -1,23 +1,24 @@
 /**
- * What shows that a change to a config field is in effect. The source is the controllers in Talos' `machined`.
+ * Describes how to verify that a config change has taken effect, based on the controllers in Talos' `machined`.
  *
- * Every field is in this table, also those whose effect Talos doesn't show. A field that
- * has moved is listed in one form. After a change, run `npm run generate:docs`.
+ * The table covers every field. Fields without an observable effect are under `none`. If a setting exists in both the
+ * root document and a typed document, `withBothForms` adds the other path. After editing the table, run `npm run
+ * generate:docs`.
  */
 
 import { listLinkKinds } from "../fields/network-fields.ts";
 import { withBothForms } from "../forms/spellings.ts";
 
 export interface Effect {
-  /** For the reference. */
+  /** What is checked, as a sentence for the generated reference docs. */
   readonly seen: string;
-  /** As `DelayRule.fields`. */
+  /** The covered field paths, in the syntax of `DelayRule.fields`. */
   readonly fields: readonly string[];
-  /** Controllers that do nothing for any of these fields while they fail. */
+  /** Matches the Talos controllers whose failure keeps all of these fields from taking effect. */
   readonly stoppedBy?: RegExp;
-  /** Kubernetes doesn't start at the next boot while one of those controllers fails. */
+  /** Kubernetes won't start at the next boot while a `stoppedBy` controller is failing. */
   readonly isNeededToBoot?: true;
-  /** These fields may need a new system extension. Until it is installed, the controllers named here fail. */
+  /** Set if the fields may need a new system extension. Lists the controllers, if any, that fail until it is installed. */
   readonly needsImage?: readonly string[];
   /** Talos ignores these fields when it runs in a container. */
   readonly needsMachine?: true;

@@ -1,4 +1,4 @@
-/** Reads the settings whose delay depends on their values, in whichever form a config has them. */
+/** The conditions for the rules in delay-rules.ts. They read both the root document and typed documents. */
 
 import { isDeepStrictEqual } from "node:util";
 import { isInSubnet } from "../fields/parse-scalar.ts";
@@ -13,14 +13,14 @@ import { toPlain } from "../tree/to-plain.ts";
 export interface Transition {
   readonly live: MachineConfig;
   readonly desired: MachineConfig;
-  /** What the node's etcd member advertises. Undefined if that is unknown. */
+  /** The addresses that the node's etcd member advertises, if known. */
   readonly etcdAddresses?: readonly string[];
 }
 
-/** The sysctl of any interface. Talos accepts dots and slashes in its name. */
+/** Matches the `disable_ipv6` sysctl of any interface. Talos accepts dots and slashes as separators. */
 export const ipv6Key = /[./]disable_ipv6$/;
 
-/** Checks whether a `disable_ipv6` sysctl is added, removed or gets another value. */
+/** Checks whether a `disable_ipv6` sysctl is added, removed or changed. */
 export function changesIpv6({ live, desired }: Transition): boolean {
   return listIpv6Sysctls(live).join() !== listIpv6Sysctls(desired).join();
 }
@@ -33,25 +33,28 @@ function listIpv6Sysctls(config: MachineConfig): readonly string[] {
     .sort();
 }
 
-/** Checks whether the host's DNS cache answers CoreDNS. Both flags are off by default. */
+/** Checks whether CoreDNS forwards queries to the host's DNS cache. Both flags default to false. */
 export function forwardsPodDns(config: MachineConfig): boolean {
   const hostDns = nodeAt(effectiveSettings(config, "ResolverConfig"), "hostDNS");
   return flagOf(hostDns, "enabled") === true && flagOf(hostDns, "forwardKubeDNSToHost") === true;
 }
 
-/** Checks whether pods get namespaces apart from the host's. Without the document, they don't. */
+/**
+ * Checks whether workloads run in separate namespaces from the host. Isolation is disabled by default.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/sandboxd/enabled.go.
+ */
 export function isolatesWorkloads(config: MachineConfig): boolean {
   return flagOf(effectiveSettings(config, "SecurityProfileConfig"), "workloadIsolation") !== false;
 }
 
 const subnetKeys = ["subnet", "advertisedSubnets", "listenSubnets"];
 
-/** Checks whether etcd would start differently. It doesn't if its settings only move to their documents. */
+/** Checks whether etcd's effective settings change. Moving settings to typed documents doesn't count. */
 export function changesEtcd(transition: Transition): boolean {
   return !isDeepStrictEqual(readEtcd(transition.live), readEtcd(transition.desired)) || !keepsEtcdAddresses(transition);
 }
 
-/** Reads all of etcd's settings but the subnets. It reveals the CA's key, so only compare the result. */
+/** Reads etcd's settings, except the subnets. The result contains the CA's key, so use it only for comparison. */
 function readEtcd(config: MachineConfig): readonly unknown[] {
   return effectiveConfig(config, etcdForms)
     .documents.map(({ id, root }) => (id.kind?.startsWith("Etcd") ? root : nodeAt(root, "cluster.etcd")))
@@ -61,11 +64,11 @@ function readEtcd(config: MachineConfig): readonly unknown[] {
 }
 
 /**
- * Checks whether a config only writes down the subnets that the etcd member is in already.
+ * Checks whether etcd's subnets are unchanged, or are newly set to subnets that the member is already in.
  *
- * For a member at 192.0.2.11, a new `advertisedSubnets: [192.0.2.0/24]` does. A second subnet, or `0.0.0.0/0`,
- * could give it another address, and so could any edit of a list that was there.
- * Source: `controllers/etcd/spec.go` of Talos.
+ * For a member at 192.0.2.11, adding `advertisedSubnets: [192.0.2.0/24]` returns true. A second subnet, `0.0.0.0/0` or
+ * any edit of an existing list returns false, because the member could get another address.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/etcd/spec.go.
  */
 export function keepsEtcdAddresses({ live, desired, etcdAddresses = [] }: Transition): boolean {
   const describesMember = (subnets: readonly string[]) =>
@@ -76,7 +79,7 @@ export function keepsEtcdAddresses({ live, desired, etcdAddresses = [] }: Transi
     const [before, after] = [subnetsAt(live, key), subnetsAt(desired, key)];
     if (before.length > 0) return before.map(textOf).join() === after.map(textOf).join();
 
-    // A secret is read as its reference. Its value would tell a pull request whether it fits into a subnet.
+    // For a secret, `text` is the reference. Using the value would let a pull request probe the secret.
     return after.length === 0 || describesMember(after.map(({ text }) => text));
   });
 }

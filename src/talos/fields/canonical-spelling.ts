@@ -2,7 +2,7 @@ import { unescape as percentDecode } from "node:querystring";
 import type { Field } from "./field.ts";
 import { parseBoolean, parseByteSize, parseDuration, parseNumber } from "./parse-scalar.ts";
 
-/** Returns one spelling for all texts that Talos reads as the same value. A text that it can't read stays as it is. */
+/** Normalizes a scalar so that equivalent values compare equal: `90s` becomes `1m30s`. Invalid text is unchanged. */
 export function canonicalSpelling(text: string, field: Field): string {
   if (field.trimmed) return text.replace(/^[\t\n\v\f\r]+/, "");
   if (field.kind === "enum") return field.values.find((value) => value.toLowerCase() === text.toLowerCase()) ?? text;
@@ -10,9 +10,10 @@ export function canonicalSpelling(text: string, field: Field): string {
 }
 
 /**
- * Spells a key or certificate as PEM without white space.
+ * Normalizes a key or certificate to PEM without whitespace.
  *
- * The root document has keys in base64, the newer documents as plain text. Offline, both are references.
+ * The root document stores keys as base64, and typed documents store plain PEM. In an offline diff, both are secret
+ * references that differ only by `|b64dec`.
  */
 export function spellKey(text: string): string {
   const bytes = Buffer.from(text, "base64");
@@ -35,6 +36,7 @@ const zeros: ByKind<string> = {
   "routing-table": "unspec",
 };
 
+/** The normalizer for each field type. A result of undefined keeps the original text. */
 const spellings: ByKind<(text: string) => string | undefined> = {
   bool: (text) => parseBoolean(text)?.toString(),
   int: (text) => parseInteger(text)?.toString(),
@@ -116,9 +118,10 @@ function spellPorts(text: string): string | undefined {
 }
 
 /**
- * Writes a URL as Go does.
+ * Formats a URL as Go does. Returns undefined for an unknown scheme, or if the URL contains a secret reference.
  *
- * Go escapes the user and the path anew. Unlike `URL`, it keeps the host, a default port and `..` as they are.
+ * Go re-escapes the credentials and the path. Unlike JavaScript's `URL`, Go preserves the host, a default port and
+ * `..`.
  */
 function spellUrl(text: string): string | undefined {
   const [, scheme, user, host, path = "", rest = ""] =

@@ -1,6 +1,7 @@
 /**
- * The Kubernetes types that Talos' controllers convert free YAML into, as of Kubernetes 1.38.
- * Talos judges by the library that it was built with, whichever Kubernetes version the node runs.
+ * The Kubernetes types that Talos converts free-form YAML into, such as the kubelet's config, as of Kubernetes 1.38.
+ * Talos validates with the Kubernetes library that it was built with, regardless of the version that the node runs.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_spec.go.
  */
 
 export type ComponentType =
@@ -18,7 +19,7 @@ const struct = (fields: Readonly<Record<string, ComponentType>>): ComponentType 
   fields: new Map(Object.entries(fields)),
 });
 
-/** Declares keys of one type, which are separated by white space. */
+/** Declares several keys of the same type. `names` is separated by whitespace. */
 const keys = (type: ComponentType, names: string) => Object.fromEntries(names.split(/\s+/).map((name) => [name, type]));
 
 const typeMeta = keys("string", "apiVersion kind");
@@ -90,7 +91,7 @@ export const kubeletType = struct({
   userNamespaces: struct({ idsPerPod: "int" }),
 });
 
-/** The first Talos version that knows a key of the kubelet's config, if that is later than 1.9. */
+/** The minimum Talos version for each kubelet config key that was added after Talos 1.9. */
 export const kubeletKeysSince: ReadonlyMap<string, string> = new Map([
   ["imagePullCredentialsVerificationPolicy", "1.10"],
   ["mergeDefaultEvictionSettings", "1.10"],
@@ -135,7 +136,8 @@ const extensionPoints = `preEnqueue queueSort preFilter filter postFilter preSco
 /**
  * https://kubernetes.io/docs/reference/config-api/kube-scheduler-config.v1/
  *
- * Talos ignores unknown keys here, so this has only the keys that every Talos version knows.
+ * Talos ignores unknown scheduler keys, so this type lists only the keys that every Talos version knows.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane_final.go.
  */
 export const schedulerType = struct({
   ...typeMeta,

@@ -1,4 +1,7 @@
-/** What the table says about one field of a Talos config, and the functions that the `*-fields.ts` files are written in. */
+/**
+ * The types and builders for the field table in `*-fields.ts`. That table is our schema of the Talos machine config,
+ * and drives validation, patch merging, normalization and redaction.
+ */
 
 export type Field = Marks &
   (
@@ -9,7 +12,7 @@ export type Field = Marks &
     | { readonly kind: SimpleKind }
   );
 
-/** `any` is free YAML. `string` accepts every scalar, as written. */
+/** The field types without parameters. `any` is free-form YAML, and `string` accepts every scalar as written. */
 type SimpleKind = "any" | "bool" | "file-mode" | "string" | "string-or-list" | "cel" | TextFormat;
 
 export type TextFormat =
@@ -18,10 +21,11 @@ export type TextFormat =
   | ("cidr" | "ip" | "ip-or-cidr" | "subnet-filter" | "mac" | "routing-table")
   | ("host-port" | "ip-port" | "port-range" | "url");
 
+/** The optional attributes of a field. Each has a builder function below. */
 interface Marks {
-  /** The first Talos version with this field (default: that of its parent). */
+  /** The first Talos version with this field. Defaults to the parent's version. */
   readonly since?: string;
-  /** Talos refuses a parent in which this field is absent or empty. */
+  /** Talos rejects the parent if this field is missing or empty. */
   readonly required?: true;
   /** A Go pointer, or a list that is checked for nil: `false`, `0`, `{}` and `[]` differ from an absent field. */
   readonly pointer?: true;
@@ -29,19 +33,22 @@ interface Marks {
   readonly kept?: true;
   /** How this field and everything below it is redacted. */
   readonly shown?: Visibility;
-  /** The text that Go reads as zero, and so as absent. */
+  /** The text that Go decodes to the zero value, which is equivalent to omitting the field. */
   readonly zero?: string;
-  /** A pointer that has no effect while it is `false` or `{}`. Talos' config generator writes some of these. */
+  /** The field is a pointer, but `false` or `{}` has no effect. Talos' config generator writes some such values. */
   readonly offByDefault?: true;
-  /** Talos drops newlines and tabs at the start. */
+  /** Talos removes leading newlines and tabs. See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_types.go. */
   readonly trimmed?: true;
-  /** How a patch is merged, where the type doesn't tell. */
+  /** Overrides the merge rule that the field's type implies. */
   readonly merge?: FieldMerge;
   /** From this Talos version on, a patch replaces the list instead of adding to it. */
   readonly replacedSince?: string;
-  /** A single value in place of this struct stands for a struct with only this key. */
+  /** The key that receives a scalar written in place of this struct. With `type`, `default` means `{ type: default }`. */
   readonly shorthand?: string;
-  /** Up to Talos 1.13, a change here or below needs no reboot. Any other change of the root document does. */
+  /**
+   * Changing this field or its children needs no reboot. Up to Talos 1.13, other root document changes need one.
+   * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
+   */
   readonly immediate?: true;
 }
 
@@ -56,10 +63,12 @@ export type FieldMerge =
   | { readonly key: string };
 
 /**
+ * How a field's value is redacted in reports.
+ *
  * - `secret`: redacted here and wherever else the value occurs
  * - `certificate`: public, but redacted to keep diffs short
- * - `text`: free text that may hold anything. Of a live value, only the lines that are written in Git are shown
- * - `opaque`: unknown content. Of a live value that Git lacks, only names and kinds are shown
+ * - `text`: arbitrary text. A live value shows only the lines that are also in Git
+ * - `opaque`: unknown content. A live value that isn't in Git shows only names and kinds
  * - `url`: a live value is shown without credentials, query values and fragment
  * - `arguments`: a live value is shown unless its name suggests a secret
  * - `public`: may look random but isn't secret, like a disk's serial number
@@ -116,7 +125,7 @@ export const merged = (merge: FieldMerge, spec: FieldSpec) => mark(spec, { merge
 export const replacedSince = (version: string, spec: FieldSpec) => mark(spec, { replacedSince: version });
 /** Sets the key that a single value stands for, if it is written in place of a struct. */
 export const shorthand = (key: string, spec: FieldSpec) => mark(spec, { shorthand: key });
-/** Marks a field that changes without a reboot, also up to Talos 1.13. */
+/** Marks a field that can change without a reboot, even before Talos 1.14. */
 export const immediate = (spec: FieldSpec) => mark(spec, { immediate: true });
 
 export const requiredString = required(kept("string"));

@@ -21,7 +21,7 @@ export const documentFields: ReadonlyMap<string, Field> = new Map(
   }),
 );
 
-/** Finds the field at a path in any Talos version. The root document has no kind. */
+/** Finds the definition of a field, regardless of Talos version. `kind` is undefined for the root document. */
 export function findField(kind: string | undefined, path: ConfigPath = []): Field | undefined {
   return path.reduce(childField, documentFields.get(kind ?? "v1alpha1"));
 }
@@ -34,7 +34,7 @@ export function childField(parent: Field | undefined, step: string | number): Fi
   return parent?.kind === "any" ? parent : undefined;
 }
 
-/** Checks whether a Talos version has the field, if it has the parent. An unknown version has every field. */
+/** Checks a field's own `since` against a Talos version. Returns true if the version is unknown. */
 export function existsIn(field: Pick<Field, "since">, talosVersion: string | undefined): boolean {
   if (field.since === undefined || talosVersion === undefined) return true;
   // `1.13` stands for its last patch release.

@@ -15,7 +15,10 @@ import {
   uint32,
 } from "./field.ts";
 
-/** What the probes of the API server ask for. Talos' generator also opens `/healthz`. */
+/**
+ * The paths that the API server's probes request. Generated configs also allow anonymous access to `/healthz`.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/apiserver.go.
+ */
 export const probePaths = ["/livez", "/readyz"];
 
 const certificateAndKey = object({
@@ -38,6 +41,7 @@ const acceptedServiceAccount = object({
 
 const providerFile = object({ name: requiredString, content: shown("text", kept("string")) });
 
+/** The schemas of the Kubernetes, etcd and discovery documents, by kind. field.ts explains the builders. */
 export const kubernetesFields = {
   DiscoveryIdentityConfig: since(
     "1.14",

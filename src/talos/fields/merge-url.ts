@@ -1,6 +1,7 @@
 /**
- * Merges two URLs part by part, as Talos does: each part that `right` has wins. Returns undefined if both have user
- * information, which Talos can't merge.
+ * Merges two URLs as Talos does: each nonempty part of `right`, such as the host or path, replaces that of `left`.
+ *
+ * Returns undefined if both URLs contain credentials, which Talos can't merge.
  */
 export function mergeUrls(left: string, right: string): string | undefined {
   const [a, b] = [splitUrl(left), splitUrl(right)];

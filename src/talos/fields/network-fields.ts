@@ -114,6 +114,7 @@ const wireguardPeer = object({
   allowedIPs: list("cidr"),
 });
 
+/** The schemas of the network documents, by kind. field.ts explains the builders. */
 export const networkFields = {
   BGPInstanceConfig: since(
     "1.14",
@@ -377,7 +378,7 @@ export const networkFields = {
   ),
 };
 
-/** Lists the kinds that configure a link and have this field. Default: all that configure a link. */
+/** Lists the document kinds that configure a network link. With `key`, lists only the kinds that have that field. */
 export function listLinkKinds(key = "name"): readonly string[] {
   const keys = [key, ...Object.keys(linkSettings)];
   return Object.entries(networkFields)

@@ -1,4 +1,4 @@
-/** Scalars as Go reads them. Each function returns undefined for a text that Go refuses. */
+/** Parses scalars by Go's rules. The `parse` functions return undefined for text that Go rejects. */
 
 /** Parses a YAML 1.1 boolean, such as `true`, `yes` or `off`. */
 export function parseBoolean(text: string): boolean | undefined {
@@ -74,7 +74,7 @@ export function parseHostPort(text: string) {
 /**
  * Splits a URL as Go does.
  *
- * `URL.parse` doesn't fit: it refuses relative URLs, repairs others and drops default ports.
+ * `URL.parse` is unsuitable, because it rejects relative URLs, repairs malformed ones and drops default ports.
  */
 export function parseUrl(text: string) {
   const [, scheme = "", authority = "", path = ""] =

@@ -468,6 +468,7 @@ const cluster = object({
   allowSchedulingOnControlPlanes: pointer("bool"),
 });
 
+/** The schema of the root document, which holds `machine` and `cluster`. field.ts explains the builders. */
 export const rootFields = {
   v1alpha1: object({
     version: kept("string"),

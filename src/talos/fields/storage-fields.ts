@@ -127,6 +127,7 @@ const userMount = object({
 
 const mount = object({ secure: pointer("bool"), disableAccessTime: since("1.14", pointer("bool")) });
 
+/** The schemas of the disk and volume documents, by kind. field.ts explains the builders. */
 export const storageFields = {
   DiskSMARTConfig: since("1.15", object({ interval: "duration" })),
   ExistingVolumeConfig: since(

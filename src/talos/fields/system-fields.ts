@@ -11,6 +11,7 @@ const certificateAndKey = object({
 
 const provisioning = object({ diskSelector: required(object({ match: required("cel") })), wipe: pointer("bool") });
 
+/** The schemas of the host, registry and runtime documents, by kind. field.ts explains the builders. */
 export const systemFields = {
   CPUScalingConfig: since(
     "1.15",

@@ -1,4 +1,4 @@
-/** The containers and virtual machines that Talos runs without Kubernetes, and their share of the node. */
+/** The schemas for containers and VMs that Talos runs without Kubernetes. field.ts explains the builders. */
 import {
   int,
   kept,

@@ -1,4 +1,4 @@
-/** A config comes in, in either form or a mix of both. What Talos makes of it goes out, in the form of documents. */
+/** Computes the effective config: the settings that Talos ends up using, as typed documents. See form.ts. */
 
 import { type MapNode, nodeAt, revealTextAt } from "../tree/config-node.ts";
 import { type ConfigDocument, documentId, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
@@ -10,7 +10,7 @@ import { without } from "./values.ts";
 
 export const formPairs: readonly FormPair[] = [...systemForms, ...linkForms, ...kubernetesForms];
 
-/** No release that has both forms reads these. */
+/** Root document fields that are ignored by every Talos release that supports both forms. */
 const ignoredFields = [
   "version",
   "persist",
@@ -20,17 +20,17 @@ const ignoredFields = [
   "cluster.apiServer.disablePodSecurityPolicy",
 ];
 
-/** Lists the pairs by which these configs are compared. */
+/** Lists the form pairs for comparing these configs. A lossy pair is included only if a config uses its fields. */
 export function pairsFor(...configs: readonly MachineConfig[]): readonly FormPair[] {
   const isUsed = (field: string) => configs.some((config) => nodeAt(rootDocument(config)?.root, field) !== undefined);
   return formPairs.filter(({ isLossy, fields }) => !isLossy || fields.some(isUsed));
 }
 
 /**
- * Rewrites a config so that two configs are equal if Talos does the same with them, whichever form they have.
- * The result has Talos' defaults and isn't a valid config. Its values can be secrets, so only compare them.
+ * Normalizes a config so that equivalent configs are equal, whether they use root fields or typed documents.
  *
- * @param pairs what to rewrite. The rest stays as it is.
+ * The result includes Talos' defaults and isn't a valid config. It can contain secrets, so use it only for comparison.
+ * @param pairs the settings to normalize. Other settings are left unchanged.
  */
 export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[]): MachineConfig {
   const root = rootDocument(config);
@@ -46,7 +46,7 @@ export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[
   return { documents: [rest ?? [], read.flatMap((pair) => pair.read(source)).map(toDocument), others].flat() };
 }
 
-/** Reads the settings of one kind of document, with Talos' defaults, in whichever form the config has them. */
+/** Returns the effective settings for one document kind, including defaults and the equivalent root fields. */
 export function effectiveSettings(config: MachineConfig, kind: string): MapNode | undefined {
   return formPairs.find(({ kinds }) => kinds.includes(kind))?.read(sourceOf(config))[0];
 }

@@ -1,4 +1,10 @@
-/** A form pair is a group of settings that Talos reads from the root document, or from documents of their own. */
+/**
+ * Defines form pairs. Many Talos settings have two forms: a field of the root (v1alpha1) document, and a newer typed
+ * document. For example, `machine.sysctls` is equivalent to `params` in a `SysctlConfig`.
+ *
+ * A form pair reads one group of settings from either form into the same normalized documents. Comparing those
+ * documents shows whether migrating between the forms changes what Talos does.
+ */
 
 import type { Feature } from "../releases.ts";
 import { buildScalar, type MapData } from "../tree/build-map.ts";
@@ -6,35 +12,37 @@ import { type ConfigNode, isEmpty, type MapNode, mapChildren, nodeAt, type Scala
 import { build, flagOf, isOn, overlay, textOf, withValue } from "./values.ts";
 
 export interface FormPair {
-  /** The kinds of document that it reads and returns. */
+  /** The document kinds that `read` consumes and returns. */
   readonly kinds: readonly string[];
-  /** Other kinds that change the result by being there. */
+  /** Other document kinds whose presence affects the result. */
   readonly needs?: readonly string[];
-  /** The fields of the root document that it reads. */
+  /** The paths in the root document that `read` consumes. */
   readonly fields: readonly string[];
-  /** Set if only a Talos with this feature does it. */
+  /** Limits the pair to Talos versions with this feature. */
   readonly since?: Feature;
-  /** Workers ignore it. */
+  /** Workers ignore these settings. */
   readonly isControlPlaneOnly?: true;
-  /** What it returns hides some changes between documents. So it is only for configs that use its fields. */
+  /** `read` hides some differences between typed documents, so the pair is used only if a config sets `fields`. */
   readonly isLossy?: true;
-  /** Talos undoes a removed document at once, but reads the fields only at boot. */
+  /** Moving back to the root fields needs a reboot: Talos undoes the document at once, but reads the fields at boot. */
   readonly needsBootToMoveBack?: true;
-  /** For a single document: where each field goes. */
+  /** Where each root field goes in the document. Set only by `single`. */
   readonly moves?: readonly FieldMove[];
   /**
-   * Returns the settings as documents, whichever form the config has, with Talos' defaults.
-   * What no document can say is a document without fields, whose kind describes it in words.
+   * Returns the settings as typed documents with Talos' defaults, whichever form the config uses.
+   * A behavior without a document field is returned as a pseudo-document. See `behaviour`.
    */
   readonly read: (source: Source) => readonly MapNode[];
 }
 
+/** The config that a form pair reads. */
 export interface Source {
   readonly isControlPlane: boolean;
   readonly root: MapNode | undefined;
   readonly documents: (kind: string) => readonly MapNode[];
 }
 
+/** Maps the root field `from` to the document field `to`. `addresses` wraps each list item as `{ address }`. */
 export type FieldMove = { readonly from: string } & (
   | { readonly kind: "same" | "negated" | "addresses"; readonly to: string }
   /** The document has no such field, and behaves as if it had this value. */
@@ -51,19 +59,19 @@ export const enabled = (parent: string): FieldMove => ({ kind: "negated", from: 
 export const implied = (from: string, value = "true"): FieldMove => ({ kind: "implied", from, value });
 
 interface SingleOptions extends Pick<FormPair, "needs" | "isControlPlaneOnly"> {
-  /** Fields that the functions below read, and that have no place in the document. */
+  /** Root fields that the callbacks below read, but that have no direct equivalent in the document. */
   readonly alsoReads?: readonly string[];
-  /** Without the document: whether the root document has these settings. Default: always. */
+  /** Checks whether the root document enables these settings when the typed document is missing. Default: true. */
   readonly inRoot?: (root: MapNode | undefined) => boolean;
-  /** Without the document: what Talos adds to the root document's fields. */
+  /** Returns the defaults that apply only when the typed document is missing. */
   readonly rootAdds?: (source: Source) => MapData;
   /** The defaults of both forms. */
   readonly defaults?: MapData;
-  /** Gives one spelling to what has several. */
+  /** Normalizes values that can be written in several equivalent ways. */
   readonly spell?: (settings: MapNode, source: Source) => MapNode;
 }
 
-/** Declares settings that have one document without a name. Of a component that is off, only that counts. */
+/** Declares a pair with a single, unnamed document. If `enabled` is false, the other settings are dropped. */
 export function single(kind: string, moves: readonly FieldMove[], options: SingleOptions = {}): FormPair {
   const { alsoReads = [], inRoot = () => true, rootAdds, defaults = {}, spell, ...marks } = options;
   const read = (source: Source) => {
@@ -83,7 +91,7 @@ export function single(kind: string, moves: readonly FieldMove[], options: Singl
   return { kinds: [kind], fields: [...moves.map(({ from }) => from), ...alsoReads], moves, ...marks, read };
 }
 
-/** Copies the fields that `parent` sets to their new places. */
+/** Builds a map with the fields of `parent` at their new paths. Skips missing, empty and zero values. */
 export function moveFields(parent: ConfigNode | undefined, moves: readonly FieldMove[]): MapNode {
   return moves.reduce((moved, move) => {
     const value = nodeAt(parent, move.from);
@@ -100,16 +108,16 @@ function convert(value: ConfigNode, { kind }: FieldMove): ConfigNode {
 }
 
 interface NamedOptions extends Pick<FormPair, "isControlPlaneOnly"> {
-  /** Returns the documents that the root document stands for, without their kind. */
+  /** Converts the root document's entries to documents, without the `kind` key. */
   readonly fromRoot: (root: MapNode | undefined) => readonly MapData[];
-  /** A document replaces the root document's entry of its name. Otherwise, Talos reads both. */
+  /** A document overrides the root entry with the same name. Otherwise, Talos uses both. */
   readonly replaces?: true;
   readonly defaults?: MapData;
-  /** Gives one spelling to what has several. */
+  /** Normalizes values that can be written in several equivalent ways. */
   readonly spell?: (settings: MapNode) => MapNode;
 }
 
-/** Declares settings that have a document for each name. */
+/** Declares a pair with one document per name, such as `KernelModuleConfig`. */
 export function named(kind: string, fields: readonly string[], options: NamedOptions): FormPair {
   const { fromRoot, defaults = {}, spell = (settings) => settings, replaces, isControlPlaneOnly } = options;
   const read = ({ root, documents }: Source) => {
@@ -120,7 +128,7 @@ export function named(kind: string, fields: readonly string[], options: NamedOpt
   return { kinds: [kind], fields, isControlPlaneOnly, read };
 }
 
-/** It reads no secret, or a pull request could test its own names against one. */
+/** Keeps the last document of each name. Secret names never match, or a pull request could use them to test guesses. */
 function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
   const isHidden = (name: ScalarNode | undefined) => name !== undefined && name.text !== textOf(name);
   const keyOf = (document: MapNode) => {
@@ -130,7 +138,11 @@ function lastOfEachName(documents: readonly MapNode[]): readonly MapNode[] {
   return [...new Map(documents.map((document) => [keyOf(document), document])).values()];
 }
 
-/** Declares something that is on or off, and that no document has a field for. */
+/**
+ * Declares a Talos behavior that is either active or not, and that has no document field.
+ *
+ * While active, the behavior appears in the effective config as an empty pseudo-document whose kind is `title`.
+ */
 export function behaviour(title: string, reads: Partial<FormPair>, isActive: (source: Source) => boolean): FormPair {
   return { kinds: [title], fields: [], ...reads, read: (source) => (isActive(source) ? [build({ kind: title })] : []) };
 }

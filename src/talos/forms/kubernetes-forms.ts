@@ -1,6 +1,6 @@
 /**
- * The settings of Kubernetes in both forms. Source: the accessors in `config/types/k8s` and `config/types/v1alpha1` of
- * Talos 1.14 and 1.15, and the controllers that read them.
+ * The form pairs (see form.ts) for Kubernetes settings. They follow the accessors in `config/types/k8s` and
+ * `config/types/v1alpha1` of Talos 1.14 and 1.15, and the controllers that call them.
  */
 
 import { probePaths } from "../fields/kubernetes-fields.ts";
@@ -35,7 +35,7 @@ const encryptionSecrets = ["cluster.secretboxEncryptionSecret", "cluster.aescbcE
 
 const has = (path: string) => (root: MapNode | undefined) => nodeAt(root, path) !== undefined;
 const isEnabled = (path: string) => (root: MapNode | undefined) => flagOf(root, `${path}.enabled`) === true;
-/** Talos sets these two itself, or Kubernetes has only one value for them. */
+/** Drops `apiVersion` and `kind` below a path. Either Talos sets them, or Kubernetes accepts only one value. */
 const withoutType = (path: string) => (settings: MapNode) => without(settings, `${path}.apiVersion`, `${path}.kind`);
 
 const nodeForms: readonly FormPair[] = [
@@ -97,7 +97,10 @@ const nodeForms: readonly FormPair[] = [
   }),
 ];
 
-/** The root document gives a control plane node its label and taint, whatever it lists. A KubeNodeConfig doesn't. */
+/**
+ * Returns the label and taint that a control plane node gets implicitly, unless it has a KubeNodeConfig.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/v1alpha1/v1alpha1_k8s_bridge.go.
+ */
 function roleOfNode({ root, documents, isControlPlane }: Source): MapData {
   if (!isControlPlane || documents("KubeNodeConfig").length > 0) return {};
   const runsPods = scheduling.map((path) => flagOf(root, path)).find((flag) => flag !== undefined);
@@ -106,7 +109,7 @@ function roleOfNode({ root, documents, isControlPlane }: Source): MapData {
 
 const spellTaint = (taint: ConfigNode) => derive([taint], (text) => text.replace(/^:/, ""));
 
-/** Identifies a document by something else than its name, which Talos ignores. */
+/** Makes a document compare by `key`, because Talos ignores its name. `fallback` is shown if it has no name. */
 function renamed(settings: MapNode, fallback: string, key: ConfigNode | undefined): MapNode {
   return withValue(settings, "name", hiddenName(scalarAt(settings, "name")?.text ?? fallback, key));
 }
@@ -122,7 +125,7 @@ const componentForms: readonly FormPair[] = [
     {
       isControlPlaneOnly,
       defaults: { apiPort: 6443 },
-      // The probes come with the document, and change nothing that the API server does.
+      // The document adds probes, but they don't affect the API server's behavior. `anonymous-auth` is compared below.
       spell: (settings) => without(withSets("certExtraSANs")(settings), "startupProbes", "extraArgs.anonymous-auth"),
     },
   ),
@@ -183,8 +186,8 @@ function allowsAnonymous(source: Source): boolean {
 }
 
 /**
- * Checks whether a KubeAuthenticationConfig allows requests without a login. Kubernetes does, unless it is told not to.
- * Requests for the API server's health don't count.
+ * Checks whether a KubeAuthenticationConfig allows anonymous requests beyond the health endpoints. Kubernetes allows
+ * them by default.
  */
 export function opensToAnonymous(document: ConfigNode): boolean {
   const anonymous = nodeAt(document, "configuration.anonymous");
@@ -195,7 +198,10 @@ export function opensToAnonymous(document: ConfigNode): boolean {
   return flagOf(anonymous, "enabled") === true && !isLimited;
 }
 
-/** Talos ignores the document unless the API server has one too. */
+/**
+ * Reads the JWT authenticators. Talos ignores a KubeAuthenticationConfig unless there is a KubeAPIServerConfig.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/k8s/apiserver.go (`UseAuthenticationConfig`).
+ */
 function authentication(source: Source): readonly MapNode[] {
   const kind = "KubeAuthenticationConfig";
   if (!hasApiServerDocument(source)) return [build({ kind })];
@@ -206,7 +212,12 @@ function authentication(source: Source): readonly MapNode[] {
   });
 }
 
-/** Talos adds Node and RBAC, unless the API server has a document. Only the position of a webhook has an effect. */
+/**
+ * Lists the effective authorizers. Only webhooks record their position, because only their position matters.
+ *
+ * Without a KubeAPIServerConfig, Talos adds Node and RBAC if they are missing.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/control_plane.go.
+ */
 function authorizers(source: Source): readonly MapNode[] {
   const kind = "KubeAuthorizerConfig";
   const documents = source.documents(kind);
@@ -305,13 +316,20 @@ const keyForms: readonly FormPair[] = [
 
 const isIdentity = (provider: ConfigNode) => nodeAt(provider, "identity") !== undefined;
 
-/** The first provider writes. In a later position, `identity` only reads, and that has its own line. */
+/**
+ * Removes `identity` providers, except in the first position, which is used for writing. A later `identity` only allows
+ * reading unencrypted Secrets, and `keyForms` compares that separately.
+ */
 function withoutFallback(entry: MapNode): MapNode {
   const items = itemsAt(entry, "providers").filter((provider, index) => index === 0 || !isIdentity(provider));
   return update(entry, "providers", ({ origin }) => ({ kind: "list", items, origin }));
 }
 
-/** A CA always accepts its own certificate. A worker has no key, and so issues nothing. */
+/**
+ * Declares the pair for a CA. `issuing` and `accepted` are paths in the root document.
+ *
+ * The CA's own certificate is always accepted. Workers have no key, so they get no `issuingCA`.
+ */
 function authority(kind: string, issuing: string, accepted?: string): FormPair {
   const read = ({ root, documents, isControlPlane }: Source) => {
     const [document] = documents(kind);
@@ -327,6 +345,7 @@ function authority(kind: string, issuing: string, accepted?: string): FormPair {
   return { kinds: [kind], fields: accepted === undefined ? [issuing] : [issuing, accepted], read };
 }
 
+/** Removes `accepted.audiences` if it only repeats the default, which is the issuer URL. */
 function withDefaultAudience(settings: MapNode): MapNode {
   const [only, ...others] = itemsAt(settings, "accepted.audiences");
   const isDefault =
@@ -334,7 +353,11 @@ function withDefaultAudience(settings: MapNode): MapNode {
   return isDefault ? without(settings, "accepted.audiences") : settings;
 }
 
-/** The names of the keys are stored with each Secret, so a document has to repeat them. */
+/**
+ * Converts the root document's encryption secrets to providers. The key names are stored with each encrypted Secret, so
+ * an equivalent document must use the same names.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/apiserver.go.
+ */
 function providersOf(root: MapNode | undefined): readonly MapData[] {
   return Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) => {
     const secret = scalarAt(root, `cluster.${provider}EncryptionSecret`);
@@ -342,7 +365,10 @@ function providersOf(root: MapNode | undefined): readonly MapData[] {
   });
 }
 
-/** The old `cluster.etcd.subnet` has no place in the document: unlike `advertisedSubnets`, it limits no listener. */
+/**
+ * The pairs for etcd. `cluster.etcd.subnet` isn't mapped, because `advertisedSubnets` also restricts the listen
+ * addresses. See Talos v1.14.0-rc.1, pkg/machinery/config/types/v1alpha1/v1alpha1_etcdconfig.go.
+ */
 export const etcdForms: readonly FormPair[] = [
   { ...authority("EtcdCAConfig", "cluster.etcd.ca"), isControlPlaneOnly },
   single("EtcdMemberConfig", keep("cluster.etcd", "image", "extraArgs", "advertisedSubnets", "listenSubnets"), {

@@ -1,4 +1,4 @@
-/** `machine.network.interfaces` and the documents that replace it. Source: the network controllers of Talos 1.14. */
+/** The form pairs (see form.ts) for `machine.network.interfaces`, based on the network controllers of Talos 1.14. */
 
 import { createHash } from "node:crypto";
 import { listLinkKinds } from "../fields/network-fields.ts";
@@ -28,7 +28,10 @@ const dhcpKinds = ["DHCPv4Config", "DHCPv6Config"];
 const kinds = [...linkKinds, ...dhcpKinds, "Layer2VIPConfig", "HCloudVIPConfig"];
 const endsDefaultDhcp = [...listLinkKinds(), ...dhcpKinds];
 
-/** The kind under which an effective config has Talos' default for DHCP. */
+/**
+ * The pseudo-document kind for Talos' default DHCP, which any link or DHCP document disables.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/container (`RunDefaultDHCPOperators`).
+ */
 export const defaultDhcp = "DHCP on the links that the config doesn't name";
 
 export const linkForms: readonly FormPair[] = [
@@ -38,6 +41,7 @@ export const linkForms: readonly FormPair[] = [
   ),
 ];
 
+/** Returns the links from both forms as normalized documents, followed by the aliases that none of them uses. */
 function readLinks(source: Source): readonly MapNode[] {
   const devices = itemsAt(source.root, interfaces);
   const written = kinds.flatMap(source.documents);
@@ -50,10 +54,13 @@ function readLinks(source: Source): readonly MapNode[] {
 
 const nameOf = (document: MapNode) => writtenAt(document, "name");
 
-/** The alias `net%d` names the links `net0`, `net1` and so on. */
+/** Lists the alias names that could produce a link name: `net0` and `net%d` for `net0`. */
 const aliasNamesOf = (link: string) => [link, link.replace(/(?<!\d)\d+$/, "%d")];
 
-/** Talos brings up every physical link anyway. */
+/**
+ * Checks whether a LinkConfig only brings its link up, which Talos does for physical links by default.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/link_config.go.
+ */
 function onlyNamesLink(document: MapNode): boolean {
   if (writtenAt(document, "kind") !== "LinkConfig" || flagOf(document, "up") === false) return false;
   const hasItems = ["addresses", "routes"].some((key) => itemsAt(document, key).length > 0);
@@ -62,6 +69,7 @@ function onlyNamesLink(document: MapNode): boolean {
 
 const bySelector = (selector: ConfigNode) => hiddenName("(of a deviceSelector)", spellLinkSelector(selector));
 
+/** Converts one entry of `machine.network.interfaces` to the equivalent documents. */
 function convertDevice(device: ConfigNode): readonly MapNode[] {
   const selector = nodeAt(device, "deviceSelector");
   const name = selector === undefined ? nodeAt(device, "interface") : bySelector(selector);
@@ -77,7 +85,10 @@ function convertDevice(device: ConfigNode): readonly MapNode[] {
 const vlanName = (parent: ConfigNode | undefined, id: ConfigNode | undefined) =>
   derive([parent, id], (link, number) => `${shorten(link)}.${number}`);
 
-/** Talos names the VLANs of a link with a long name after its hash. */
+/**
+ * Shortens a link name of more than 10 characters with a hash, as Talos does for the name of a VLAN.
+ * See Talos v1.13.9, pkg/machinery/nethelpers/vlan.go.
+ */
 function shorten(link: string): string {
   if (!/^[\w.-]{11,}$/.test(link)) return link;
   return link.slice(0, 4) + createHash("sha256").update(link).digest("hex").slice(0, 6);
@@ -116,7 +127,7 @@ const routeMoves = [
   ...["gateway", "source", "metric", "mtu"].map((key) => same(key, key)),
 ];
 
-/** Converts what an interface and a VLAN have in common. */
+/** Converts the addresses, routes, MTU, DHCP and VIP of an interface or VLAN. `head` has the kind-specific fields. */
 function convertLink(link: ConfigNode, head: MapData): readonly MapNode[] {
   const addresses = [...itemsAt(link, "addresses"), scalarAt(link, "cidr") ?? []].flat().map(withPrefix);
   const routes = itemsAt(link, "routes").map((route) => moveFields(route, routeMoves));
@@ -129,7 +140,12 @@ function withPrefix(address: ConfigNode): MapData {
   return { address: derive([address], complete) };
 }
 
-/** An interface sends no client identifier. A document sends the MAC address, so the server may lease another IP. */
+/**
+ * Converts an interface's DHCP settings to documents.
+ *
+ * The root form sends no client identifier. A document sends the MAC address by default, so the server may lease a
+ * different IP. See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/operator_config.go.
+ */
 function convertDhcp(link: ConfigNode, { name }: MapData): readonly MapData[] {
   if (!flagOf(link, "dhcp")) return [];
 
@@ -151,7 +167,7 @@ function convertVip(link: ConfigNode, { name: linkName }: MapData): readonly Map
   return [{ kind: apiToken ? "HCloudVIPConfig" : "Layer2VIPConfig", name, link: linkName, apiToken, equinixMetal }];
 }
 
-/** Replaces each alias by what it selects, because the root document has no aliases. */
+/** Replaces each link alias with its selector, because the root document has no aliases. */
 function resolveNames(document: MapNode, source: Source): MapNode {
   const resolve = (name: ConfigNode) => resolveName(name, source);
   const resolved = ["name", "parent", "link"].reduce((map, key) => update(map, key, resolve), document);
@@ -165,7 +181,7 @@ function resolveName(name: ConfigNode, { documents }: Source): ConfigNode {
     return alias && spellMatch(nodeAt(alias, "selector.match"));
   };
 
-  // The root document names a VLAN after its parent, whose real name no config has.
+  // The root form names a VLAN after its parent. A selected parent's real name is unknown, so use its selector.
   const vlan = documents("VLANConfig").find((one) => nameOf(one) === title);
   const parent = selectorOf(writtenAt(vlan, "parent"));
   const key = parent === undefined ? selectorOf(title) : vlanName(parent, nodeAt(vlan, "vlanID"));
@@ -198,6 +214,7 @@ const defaults: Readonly<Record<string, MapData>> = {
   DHCPv6Config: dhcpDefaults,
 };
 
+/** Normalizes a link document by filling in defaults and sorting the lists whose order doesn't matter. */
 function spell(document: MapNode): MapNode {
   const kind = writtenAt(document, "kind");
   const written = textOf(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
@@ -206,12 +223,16 @@ function spell(document: MapNode): MapNode {
   return spellLinks(withSets("addresses")(withSortedRoutes(updateItems(settings, "routes", spellRoute))));
 }
 
-/** A bond takes the MAC address of its first link, so their order counts. Linux always uses the carrier. */
+/**
+ * Normalizes a bond. The links keep their order, because a bond takes the MAC address of its first link. `useCarrier`
+ * is dropped, because it is always true.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/adapters/network/bond_master_spec.go.
+ */
 function spellBond(bond: MapNode): MapNode {
   return overlay(without(bond, "useCarrier"), build({ links: withoutRepeats(itemsAt(bond, "links")) }));
 }
 
-/** A route without a destination is the default route. */
+/** Fills in a route's defaults, and writes a default route without a destination. */
 function spellRoute(route: MapNode): MapNode {
   const isDefault = /^(0\.0\.0\.0|::)\/0$/.test(textOf(nodeAt(route, "destination")));
   const hasGateway = scalarAt(route, "gateway") !== undefined;

@@ -1,9 +1,13 @@
-/** Spells the selectors of disks and links, so that a selector of the root document equals its CEL expression. */
+/**
+ * Normalizes ("spells") disk and link selectors as CEL, so that a selector in the root document can be compared with
+ * the CEL expression in a typed document.
+ */
 
 import { parseByteSize } from "../fields/parse-scalar.ts";
 import { type ConfigNode, nodeAt, type ScalarNode } from "../tree/config-node.ts";
 import { derive } from "./values.ts";
 
+/** For each selector key, a function that converts its value to a CEL condition. */
 type Terms = Readonly<Record<string, (value: string) => string>>;
 
 const matching = (field: string) => (pattern: string) => `glob(${JSON.stringify(pattern)}, ${field})`;
@@ -15,7 +19,7 @@ const diskTypes: Readonly<Record<string, string>> = {
   ssd: "!disk.rotational",
 };
 
-/** Source: `DiskMatchExpression` in Talos' machinery. */
+/** See Talos v1.14.0-rc.1, pkg/machinery/config/types/v1alpha1/v1alpha1_provider.go (`DiskMatchExpression`). */
 const diskTerms: Terms = {
   ...Object.fromEntries(["uuid", "wwid", "model", "serial", "modalias"].map((key) => [key, matching(`disk.${key}`)])),
   name: matching("disk.name"),
@@ -33,15 +37,16 @@ const linkTerms: Terms = {
   permanentAddr: matching("mac(link.permanent_addr)"),
   pciID: matching("link.pciid"),
   driver: matching("link.driver"),
-  // An alias selects only physical links.
+  // Aliases match only physical links, so `physical: true` becomes the term `true`, which is dropped later.
+  // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/link_alias_config.go.
   physical: (isPhysical) => isPhysical,
 };
 
-/** Spells `machine.install.diskSelector`. */
+/** Converts `machine.install.diskSelector` to normalized CEL. */
 export const spellDiskSelector = (selector: ConfigNode) => spellSelector(selector, diskTerms, diskGuards);
-/** Spells a `deviceSelector`. */
+/** Converts a `deviceSelector` to normalized CEL. */
 export const spellLinkSelector = (selector: ConfigNode) => spellSelector(selector, linkTerms);
-/** Spells a CEL expression. */
+/** Normalizes a CEL expression. */
 export const spellMatch = (match: ConfigNode | undefined): ScalarNode => derive([match], spellExpression);
 
 function spellSelector(selector: ConfigNode, terms: Terms, guards: readonly string[] = []): ScalarNode {
@@ -53,13 +58,16 @@ function spellSelector(selector: ConfigNode, terms: Terms, guards: readonly stri
   );
 }
 
-/** Talos adds these to every selector of the root document. They skip loop devices and the like. */
+/** The conditions that `DiskMatchExpression` adds to skip virtual devices, read-only disks and CD-ROMs. */
 const diskGuards = ['disk.transport!=""', "!disk.readonly", "!disk.cdrom"];
 
-/** Such a term leaves nothing for the guards to skip. */
+/** Matches a condition that is specific enough to make `diskGuards` redundant. */
 const namesDisk = /disk\.(uuid|wwid|model|serial|modalias|bus_path|dev_path|symlinks|transport==)/;
 
-/** Sorts the terms of a conjunction, and writes a pattern without a wildcard as an equation. */
+/**
+ * Normalizes CEL text: sorts the `&&` terms, drops redundant ones, and turns a glob without wildcards into `==`.
+ * If the expression has `||`, `?` or `!(`, only whitespace and quotes are normalized.
+ */
 function spellExpression(expression: string): string {
   const compact = expression.replaceAll("'", '"').replace(/("[^"]*")|\s+/g, "$1");
   if (/\|\||\?|!\(/.test(compact)) return compact;

@@ -1,4 +1,4 @@
-/** A rule names a setting once, in either form. This finds its place in the other form. */
+/** Translates field paths between the root document and typed documents, so rules list each setting only once. */
 
 import { formPairs } from "./effective-config.ts";
 
@@ -15,9 +15,9 @@ const isWithin = (field: string, parent: string) =>
 const overlaps = (one: string, other: string) => isWithin(one, other) || isWithin(other, one);
 
 /**
- * Adds the places that a rule's fields, and all fields below them, have in the other form.
+ * Extends a rule's `fields` with the equivalent paths in the other form (see form.ts), including those of children.
  *
- * For example, `machine.kubelet` brings `KubeletConfig.image` and `KubeNodeConfig.nodeIP`, among others.
+ * For example, `machine.kubelet` adds `KubeletConfig.image` and `KubeNodeConfig.nodeIP`, among others.
  */
 export function withBothForms<Rule extends { readonly fields: readonly string[] }>(rule: Rule): Rule {
   const { fields } = rule;
@@ -32,7 +32,10 @@ function translate(field: string, from: string, to: string): string {
   return isWithin(field, from) ? to + field.slice(from.length) : to;
 }
 
-/** Finds where a document has the very same value as this field of the root document: `KubeletConfig.config.maxPods`. */
+/**
+ * Returns the typed document path for a root field, or undefined if the value can't be moved unchanged.
+ * For example, `machine.kubelet.extraConfig.maxPods` becomes `KubeletConfig.config.maxPods`.
+ */
 export function placeInDocument(field: string): string | undefined {
   const move = moves.find(({ kind, from }) => kind === "same" && isWithin(field, from));
   return move && move.to + field.slice(move.from.length);

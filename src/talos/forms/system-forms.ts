@@ -1,4 +1,4 @@
-/** The settings of the host in both forms. Source: the accessors of `config/container` in Talos 1.14. */
+/** The form pairs (see form.ts) for host settings, based on the accessors of `config/container` in Talos 1.14. */
 
 import { parse as parseToml, TomlError } from "smol-toml";
 import type { MapData } from "../tree/build-map.ts";
@@ -39,7 +39,7 @@ const hostForms: readonly FormPair[] = [
       ...keep("machine.features", "hostDNS"),
     ],
     {
-      // An empty list turns off the domains from DHCP.
+      // Preserve an empty list, which disables the search domains from DHCP.
       rootAdds: ({ root }) => ({ searchDomains: { domains: nodeAt(root, "machine.network.searchDomains") } }),
       defaults: {
         searchDomains: { disableDefault: false },
@@ -88,13 +88,13 @@ const hostForms: readonly FormPair[] = [
   single("SecurityProfileConfig", [], { defaults: { workloadIsolation: false } }),
 ];
 
-/** The root document lists a PTP device among the servers. */
+/** Moves PTP devices to `ntp.servers`, because the root document lists them as time servers. */
 function withClocksAsServers(settings: MapNode): MapNode {
   const devices = nodeAt(settings, "ptp.devices");
   return devices === undefined ? settings : withValue(without(settings, "ptp"), "ntp.servers", devices);
 }
 
-/** Patches often repeat a module. */
+/** Lists the root document's kernel modules without duplicates, which patches often create. */
 function modules(root: MapNode | undefined): readonly MapData[] {
   const all = itemsAt(root, "machine.kernel.modules");
   const byText = new Map(all.map((one) => [JSON.stringify(scalarsOf(one).map(({ text }) => text)), one]));
@@ -155,7 +155,10 @@ const fileForms: readonly FormPair[] = [
 
 const pathOf = (file: ConfigNode) => textOf(nodeAt(file, "path"));
 
-/** A document writes a whole file in /etc. Any other entry of `machine.files` has only that form. */
+/**
+ * Returns the configured files. An entry of `machine.files` that writes a whole file in /etc becomes an EtcFileConfig.
+ * Other entries have no equivalent document, and get the pseudo-kind `machine.files`.
+ */
 function files({ root, documents }: Source): readonly MapNode[] {
   const inRoot = itemsAt(root, "machine.files").flatMap((file) => {
     if (file.kind !== "map" || pathOf(file) === criCustomization) return [];
@@ -173,7 +176,11 @@ function files({ root, documents }: Source): readonly MapNode[] {
   );
 }
 
-/** Talos merges all parts into one config, so their names and their layout don't count. It reads one file. */
+/**
+ * Merges all CRI customizations into one document, in order of name. Talos merges them too, so only the combined TOML
+ * matters. At most one entry of `machine.files` is used.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/cri/customization.go.
+ */
 function customization({ root, documents }: Source): readonly MapNode[] {
   const kind = "CRICustomizationConfig";
   const inRoot = itemsAt(root, "machine.files")
@@ -191,11 +198,12 @@ function customization({ root, documents }: Source): readonly MapNode[] {
   ]
     .toSorted((a, b) => (writtenAt(a, "name") < writtenAt(b, "name") ? -1 : 1))
     .map((part) => nodeAt(part, "content"));
-  // Whether text with a secret is valid TOML would tell a pull request something about the secret.
+  // Don't parse text with a secret. Whether it is valid TOML would reveal something about the secret.
   const hasSecret = parts.some((part) => part?.kind === "scalar" && part.value instanceof Secret);
   return parts.length === 0 ? [] : [build({ kind, content: derive(parts, hasSecret ? joinParts : spellToml) })];
 }
 
+/** Merges TOML texts into a comparable string of sorted keys. Falls back to the raw text for invalid TOML. */
 function spellToml(...parts: readonly string[]): string {
   try {
     const values = new Map(parts.flatMap((part) => flatten(parseToml(part))));
@@ -227,7 +235,7 @@ const diskForms: readonly FormPair[] = [
       spell: (settings) => update(settings, "provisioning.diskSelector.match", spellMatch),
     },
   ),
-  // Without extra arguments, GRUB gets the same ones either way.
+  // `grubUseUKICmdline` makes a difference only if there are extra kernel arguments.
   behaviour(
     "machine.install.extraKernelArgs for GRUB",
     { fields: ["machine.install.grubUseUKICmdline"] },

@@ -1,4 +1,4 @@
-/** Reads and builds the values of effective settings. They can hold secrets, so they are compared and never shown. */
+/** Tree helpers for building effective configs. The values can contain secrets, so compare them but never show them. */
 
 import { spellKey } from "../fields/canonical-spelling.ts";
 import { parseBoolean } from "../fields/parse-scalar.ts";
@@ -18,19 +18,23 @@ import {
 import { Secret } from "../tree/secret.ts";
 import { toPlain } from "../tree/to-plain.ts";
 
-/** The origin of what Talos assumes, and no config says. */
+/** The origin of a Talos default that isn't written in any file. */
 export const byDefault: Origin = { file: "", basis: "default" };
 
 /** Builds a map. Its plain values count as Talos' defaults. */
 export const build = (data: MapData): MapNode => buildMap(data, byDefault);
 
-/** Reads the text of a scalar, also of a secret. Anything else has none. */
+/** Returns a scalar's text, revealing it if it is a secret. Returns "" for null and for anything but a scalar. */
 export function textOf(node: ConfigNode | undefined): string {
   if (node?.kind !== "scalar" || isNull(node)) return "";
   return node.value instanceof Secret ? node.value.reveal() : node.text;
 }
 
-/** Reads the text at a path as Git has it. Use it to compare values of one config, one of which may be a guess. */
+/**
+ * Returns the text at a path as written in Git, without revealing secrets.
+ *
+ * Use this to compare values within one config, because a pull request could write one as a guess at the other.
+ */
 export const writtenAt = (parent: ConfigNode | undefined, path: string): string => scalarAt(parent, path)?.text ?? "";
 
 /** Checks whether a value is `true`, in any spelling. */
@@ -39,7 +43,7 @@ export const isOn = (node: ConfigNode | undefined): boolean => parseBoolean(text
 /** Reads the boolean at a path. Undefined if it is absent or unreadable. */
 export const flagOf = (parent: ConfigNode | undefined, path: string) => parseBoolean(textOf(nodeAt(parent, path)));
 
-/** Computes a value from others. It is a secret, or a pull request's text, if one of them is. */
+/** Computes a scalar from the texts of others. The result is a secret, or `isProposed`, if any input is. */
 export function derive(from: readonly (ConfigNode | undefined)[], write: (...texts: string[]) => string): ScalarNode {
   const scalars = from.map((node) => (node?.kind === "scalar" ? node : undefined));
   const text = write(...scalars.map((node) => node?.text ?? ""));
@@ -54,7 +58,7 @@ export function derive(from: readonly (ConfigNode | undefined)[], write: (...tex
   };
 }
 
-/** Spells a key or certificate so that both forms are equal. */
+/** Normalizes a key or certificate, so that base64 and plain PEM compare equal. */
 export const asKey = (node: ConfigNode | undefined) => derive([node], spellKey);
 
 /** Builds a document's name that is compared by `key`, and shown as `title`. */
@@ -62,14 +66,14 @@ export function hiddenName(title: string, key: ConfigNode | undefined): ScalarNo
   return { ...derive([key], () => title), value: new Secret(textOf(key), []) };
 }
 
-/** Lists the entries of a map. Nothing marks the keys that a pull request wrote, so each may be one. */
+/** Lists a map's entries with their keys as scalars. Every key is marked `isProposed`, because its author is unknown. */
 export function entriesAt(parent: ConfigNode | undefined, path: string): readonly [ScalarNode, ConfigNode][] {
   const map = nodeAt(parent, path);
   if (map?.kind !== "map") return [];
   return [...map.entries].map(([key, value]) => [{ ...derive([value], () => key), isProposed: true }, value]);
 }
 
-/** Merges maps from left to right. Any other value replaces the one before, unless it is null. */
+/** Deep-merges maps from left to right. A later list or scalar replaces the earlier value, unless it is null. */
 export function overlay(first: MapNode, ...others: readonly (MapNode | undefined)[]): MapNode {
   const entries = new Map(first.entries);
   for (const [key, value] of others.flatMap((map) => [...(map?.entries ?? [])])) {
@@ -89,7 +93,7 @@ export function withValue(map: ConfigNode | undefined, path: string, value: Conf
   return { ...parent, entries: new Map(parent.entries).set(key, child) };
 }
 
-/** Removes the values at these paths, and the maps on the way that are empty then. */
+/** Removes the values at these paths, and any parent maps that become empty. */
 export function without(map: MapNode, ...paths: readonly string[]): MapNode {
   const remove = (parent: MapNode, [step, ...rest]: readonly string[]): MapNode =>
     mapChildren(parent, (child, key) => {
@@ -123,7 +127,7 @@ export const withoutRepeats = (items: readonly ConfigNode[]): readonly ConfigNod
 
 const byValue = (items: readonly ConfigNode[]) => new Map(items.map((item) => [JSON.stringify(toPlain(item)), item]));
 
-/** Returns a function that makes a set of the list at each path. */
+/** Returns a function that sorts and deduplicates the list at each path. */
 export function withSets(...paths: readonly string[]): (settings: MapNode) => MapNode {
   return (settings) =>
     paths.reduce((map, path) => update(map, path, (list) => asList(list, asSet(itemsAt(map, path)))), settings);

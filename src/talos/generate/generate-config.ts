@@ -1,4 +1,4 @@
-/** A secrets bundle comes in. The config that `talosctl gen config --with-secrets` writes goes out. */
+/** Generates a machine config from a secrets bundle, like `talosctl gen config --with-secrets`. */
 
 import { UserError } from "../../shared/errors.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
@@ -9,26 +9,26 @@ import { type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
 import { documentId, type MachineConfig } from "../tree/machine-config.ts";
 import type { SecretsBundle } from "./secrets-bundle.ts";
 
-/** Values are nodes, so that the config keeps the lines that they come from. */
+/** The generator's inputs. Values are YAML nodes, so that the config can point back to their source lines. */
 export interface GeneratorInput {
   readonly role: Role;
   readonly bundle: SecretsBundle;
-  /** Its minor version decides the form of the config. Talos calls this the version contract. */
+  /** The version whose defaults and document layout are generated. Talos calls this the version contract. */
   readonly talosVersion: ScalarNode;
-  /** The key with which the repository can keep an older contract, for a hint (default: `talosVersion`). */
+  /** The setting that pins an older contract, for use in a hint. Default: `talosVersion`. */
   readonly contractSetting?: string;
   readonly kubernetesVersion: ScalarNode;
   readonly clusterName: ScalarNode;
   readonly endpoint: ScalarNode;
   readonly installImage: ScalarNode;
   readonly installDisk?: string;
-  /** For the certificates of both Talos and the Kubernetes API. */
+  /** Extra subject alternative names for the Talos and Kubernetes API certificates. */
   readonly additionalSans?: readonly string[];
   /** The origin of all default values. */
   readonly origin: Origin;
 }
 
-/** Generates a node's config like `talosctl gen config`. Throws `config_invalid` for a generator that we lack. */
+/** Generates a node's config. Throws `config_invalid` if the Talos version is too old or too new. */
 export function generateConfig(given: GeneratorInput): MachineConfig {
   const input = { ...given, origin: { ...given.origin, basis: given.talosVersion.origin?.basis ?? "default" } };
   const has = contractOf(input);
@@ -42,7 +42,7 @@ export function generateConfig(given: GeneratorInput): MachineConfig {
   return { documents: documents.map((map) => ({ id: documentId(map), root: map, origin: input.origin })) };
 }
 
-/** Tells whether the version that decides the form has a feature. */
+/** Checks whether the version contract has a feature. */
 type Contract = (feature: Feature) => boolean;
 
 function contractOf({ talosVersion: { text, origin }, contractSetting = "talosVersion" }: GeneratorInput): Contract {
@@ -224,6 +224,7 @@ function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
   const { bundle, additionalSans: certExtraSANs = [] } = input;
   const conditions = ["/livez", "/readyz", "/healthz"].map((path) => ({ path }));
   // Talos 1.14.1 declares the AES-CBC key as secretbox too.
+  // See Talos v1.14.0-rc.1, pkg/machinery/config/generate/kubernetes.go.
   const providers = Object.entries({ key2: bundle.secretbox, key1: bundle.aescbc }).flatMap(([name, secret]) =>
     secret ? [{ secretbox: { keys: [{ name, secret }] } }] : [],
   );
@@ -257,6 +258,7 @@ function machineIdentity({ role, bundle, additionalSans = [] }: GeneratorInput):
   return { type: role, token: bundle.machineToken, ca: authority(bundle.os, role), certSANs: additionalSans };
 }
 
+/** Returns a CA for the root document. Only control plane nodes get the private key. */
 function authority({ crt, key }: SecretsBundle["os"], role: Role): MapData {
   return { crt, key: role === "controlplane" ? key : "" };
 }

@@ -1,6 +1,6 @@
 import type { ScalarNode } from "../tree/config-node.ts";
 
-/** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */
+/** The output of `talosctl gen secrets`. Each value is plain text or a secret reference. */
 export type SecretsBundle = ReturnType<typeof pickBundleValues>;
 
 /** Picks a bundle's values by their paths in its YAML. `need` reads a required value, and `find` an optional one. */

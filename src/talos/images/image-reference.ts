@@ -18,10 +18,10 @@ export interface ImageReference {
 }
 
 export interface FactoryInstaller {
-  /** Undefined in the older form. See `platformOf`. */
+  /** The platform prefix, such as `metal`. Undefined for the older name `installer`. See `platformOf`. */
   readonly platform?: string;
   readonly secureBoot: boolean;
-  /** Not validated. See `isSchematicId`. */
+  /** The schematic ID, which isn't validated yet. See `isSchematicId`. */
   readonly schematic: string;
 }
 
@@ -66,27 +66,24 @@ export function isSchematicId(text: string): boolean {
 }
 
 /**
- * Checks whether the installer is neither Sidero's stock one nor from an Image Factory. Its name then says nothing
- * reliable.
+ * Checks whether an installer is neither Sidero's stock image nor from an Image Factory. Nothing can be reliably
+ * inferred from the name of such an installer.
  */
 export function isCustomInstaller(reference: string): boolean {
   const { installer, path = "" } = parseImageReference(reference) ?? {};
   return !isSchematicId(installer?.schematic ?? "") && !/(^|\/)siderolabs\/installer(-secureboot)?$/.test(path);
 }
 
-/**
- * Tells from its name whether an installer is signed for Secure Boot. Undefined for a custom one whose name doesn't
- * say so.
- */
+/** Infers Secure Boot support from an installer's name. Returns undefined for a custom name without `-secureboot`. */
 export function isSecureBootInstaller(reference: string): boolean | undefined {
   if (reference.includes("-secureboot")) return true;
   return isCustomInstaller(reference) ? undefined : false;
 }
 
 /**
- * Tells from its name which platform an installer puts into the kernel's arguments. Undefined for a custom one.
+ * Infers from an installer's name which platform it sets in the kernel arguments. Undefined for a custom installer.
  *
- * The Image Factory builds the older name `installer/<schematic>` for metal, and Sidero its stock installer too.
+ * Sidero's stock installer and the Image Factory's older `installer/<schematic>` are both built for metal.
  */
 export function platformOf({ installer, reference }: ImageReference): string | undefined {
   return installer?.platform ?? (isCustomInstaller(reference) ? undefined : "metal");
@@ -104,7 +101,7 @@ function parseInstaller(path: string): FactoryInstaller | undefined {
 }
 
 export interface InstallImage extends Pick<ImageReference, "reference" | "repository" | "tag" | "digest"> {
-  /** Only for an image from an Image Factory. */
+  /** The schematic ID, if the image is from an Image Factory. */
   readonly schematic?: string;
   readonly origin?: Origin;
 }
@@ -128,7 +125,7 @@ export function readInstallImage(config: MachineConfig): InstallImage | undefine
   return { ...parts, schematic, origin: node.origin };
 }
 
-/** Reads what an offline diff knows of an image with a placeholder: at most its tag. */
+/** Splits a reference that contains a placeholder of an offline diff. At most the tag is known. */
 function withUnknownParts({ text: reference, origin }: ScalarNode): InstallImage {
   const [, repository = reference, tag] = /^(.*):(v\d[\w.-]*)$/.exec(reference) ?? [];
   return { reference, repository, tag, origin };

@@ -9,10 +9,10 @@ export type StaticPod = (typeof staticPods)[number];
 
 export type Component = StaticPod | "kube-proxy" | "kubelet";
 
-/** In upgrade order. */
+/** All Kubernetes components, in upgrade order. */
 export const components: readonly Component[] = [...staticPods, "kube-proxy", "kubelet"];
 
-/** Each component's section in the root document. From Talos 1.14, a document of this kind can replace it. */
+/** Where each component is configured: a `section` of the root document or, from Talos 1.14, a document `kind`. */
 export const componentPlaces: Readonly<Record<Component, { kind: string; section: string }>> = {
   kubelet: { kind: "KubeletConfig", section: "machine.kubelet" },
   "kube-apiserver": { kind: "KubeAPIServerConfig", section: "cluster.apiServer" },
@@ -28,7 +28,7 @@ export interface ImagePlace {
   /** Kind of the document, undefined for the root document. */
   readonly kind?: string;
   readonly path: readonly string[];
-  /** For messages: `cluster.apiServer.image`. */
+  /** The field's name for messages, such as `cluster.apiServer.image`. */
   readonly title: string;
   readonly node?: ScalarNode;
 }
@@ -47,7 +47,7 @@ export function imagePlace(config: MachineConfig, component: Component): ImagePl
   return { path: title.split("."), title, node };
 }
 
-/** Checks whether the config turns off kube-proxy. */
+/** Checks whether the config disables kube-proxy. */
 export function isProxyDisabled(config: MachineConfig): boolean {
   const document = config.documents.find(({ id }) => id.kind === componentPlaces["kube-proxy"].kind);
   if (document !== undefined) return scalarAt(document.root, "enabled")?.value === false;
@@ -57,7 +57,7 @@ export function isProxyDisabled(config: MachineConfig): boolean {
 /**
  * Builds the reference of a component's image for another version.
  *
- * Keeps the registry mirror and the kubelet's flavour. Drops the digest, which belongs to the old version.
+ * Keeps the registry mirror and the kubelet's `-fat` or `-slim` suffix. Drops the old version's digest.
  */
 export function imageOf(component: Component, version: string, current: string | undefined): string {
   const parsed = current ? splitTag(current) : undefined;
@@ -69,7 +69,7 @@ export function imageOf(component: Component, version: string, current: string |
   return `${repository}:${version}${flavour}`;
 }
 
-/** Returns the image's tag without the kubelet's flavour. */
+/** Returns the image's tag without the kubelet's `-fat` or `-slim` suffix. */
 export function versionOf(image: string | undefined): string | undefined {
   return image === undefined ? undefined : splitTag(image).tag?.replace(/-(?:fat|slim)$/, "");
 }
@@ -77,7 +77,7 @@ export function versionOf(image: string | undefined): string | undefined {
 /**
  * Splits an image into its repository and tag, without the digest.
  *
- * It checks only the end. The start may be a secret, and a refusal would tell which characters that has.
+ * The repository isn't validated. It may be a secret, and an error would reveal something about its characters.
  */
 function splitTag(image: string): { readonly repository: string; readonly tag?: string } {
   const name = image.replace(/@sha\d+:[\da-f]+$/, "");

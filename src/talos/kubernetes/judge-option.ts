@@ -1,16 +1,16 @@
-/** Judges a flag or feature gate by the Kubernetes version that reads it. A name that we don't know passes. */
+/** Checks whether a Kubernetes version supports a flag or feature gate. Unknown names are accepted. */
 
 import { parseTalosVersion } from "../images/talos-version.ts";
 import { kubernetesReleases, type Names } from "./kubernetes-releases.ts";
 import type { ComponentOption } from "./read-options.ts";
 
-/** What a minor version did to an option. */
+/** A change to an option in Kubernetes 1.`minor`. A `locked` feature gate accepts only one value. */
 export interface OptionChange {
   readonly kind: "added" | "locked" | "removed";
   readonly minor: number;
 }
 
-/** Finds the change because of which a component of this version doesn't start with the option. */
+/** Returns the change that makes this Kubernetes version reject the option at startup, if any. */
 export function findRefusal(option: ComponentOption, version: string | undefined): OptionChange | undefined {
   const minor = parseTalosVersion(version ?? "")?.minor;
   if (minor === undefined) return undefined;
@@ -19,7 +19,7 @@ export function findRefusal(option: ComponentOption, version: string | undefined
   );
 }
 
-/** Lists what happened to an option, oldest first. A lock counts only if the option has the other value. */
+/** Lists the changes to an option, oldest first. A lock is included only if it conflicts with the option's value. */
 export function historyOf(option: ComponentOption): readonly OptionChange[] {
   const { name, isOn } = option;
   const key = keyOf(option);
@@ -39,8 +39,9 @@ const keys = { "feature gate": "gates", "admission plugin": "plugins", API: "api
 
 const keyOf = ({ kind, component }: ComponentOption): keyof Names => (kind === "flag" ? component : keys[kind]);
 
+/** Checks whether a whitespace-separated list contains a name. */
 function lists(names: string | undefined, name: string): boolean {
-  // This runs for each flag of each node, and most of them are in no list.
+  // Avoid splitting if possible. This runs for every flag of every node, and most flags aren't listed.
   if (!names?.includes(name)) return false;
   return names.split(/\s+/).includes(name);
 }

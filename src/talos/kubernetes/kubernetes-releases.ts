@@ -12,18 +12,18 @@
 import type { Component } from "../images/kubernetes-images.ts";
 
 /**
- * Names, separated by white space. A component's key has its flags. All components share the feature gates.
+ * Whitespace-separated lists of names. Flags are listed by component, and feature `gates` apply to all components.
  * `plugins` are admission plugins, and `apis` are the versions in the API server's `--runtime-config`.
  */
 export type Names = Readonly<Partial<Record<Component | "gates" | "plugins" | "apis", string>>>;
 
 export interface KubernetesRelease {
   readonly minor: number;
-  /** The patch release that a sync passes through. Sidero Labs must have published a kubelet image for it. */
+  /** The patch release that a sync uses as an intermediate step. Sidero Labs must have published its kubelet image. */
   readonly patch: number;
-  /** Listed from 1.31 on. */
+  /** The names that this release added. Recorded from 1.31 on. */
   readonly added?: Names;
-  /** Feature gates, each with the only value that it still takes. Listed from 1.32 on, which has the earlier ones too. */
+  /** The newly locked feature gates, as `Name=onlyAcceptedValue`. The row for 1.32 includes all earlier locks. */
   readonly locked?: string;
   readonly removed: Names;
   /** Objects of these kinds can no longer be read. */

@@ -1,21 +1,21 @@
-/** Reads the flags and feature gates that a config gives the Kubernetes components, from both forms of Talos. */
+/** Reads the flags and feature gates of the Kubernetes components, from the root document or typed documents. */
 
 import { type Component, componentPlaces, components, isProxyDisabled } from "../images/kubernetes-images.ts";
 import type { Role } from "../role.ts";
 import { type ConfigNode, nodeAt, type Origin, type ScalarNode, scalarAt, scalarsOf } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 
-/** One name that a component has to know in order to start. */
+/** A configured flag, feature gate, plugin or API. The component won't start unless it recognizes the name. */
 export interface ComponentOption {
   readonly component: Component;
   readonly kind: "flag" | "feature gate" | "admission plugin" | "API";
   readonly name: string;
-  /** Whether a feature gate is turned on. */
+  /** Whether a feature gate is enabled. */
   readonly isOn?: boolean;
   /** Kind of the document, undefined for the root document. */
   readonly document: string | undefined;
   readonly path: readonly string[];
-  /** Its part of a flag such as `A=true,B=false`. Undefined if it is the whole value at the path. */
+  /** The option's entry in a list, such as `A=true` in `A=true,B=false`. Undefined if the option is the whole value. */
   readonly entry?: string;
   readonly origin: Origin | undefined;
 }
@@ -25,7 +25,7 @@ interface Place extends Pick<ComponentOption, "component" | "document" | "path">
   readonly node: ConfigNode | undefined;
 }
 
-/** Lists the options of the components that a node of this role runs. It doesn't look into secrets. */
+/** Lists the options of the components that run on a node with this role. Secret values are skipped. */
 export function readOptions(config: MachineConfig, role: Role): readonly ComponentOption[] {
   const running = components.filter((one) => (role === "worker" ? one === "kubelet" : isEnabled(config, one)));
   return running.flatMap((component) => {
@@ -33,7 +33,7 @@ export function readOptions(config: MachineConfig, role: Role): readonly Compone
     const file = below(section, section.document === undefined ? "extraConfig" : "config");
     const options = [...readFlags(below(section, "extraArgs")), ...readGates(below(file, "featureGates"))];
 
-    // A component that emulates an older version has the locks of that version.
+    // An emulated version has different locked gates, so drop the values to skip that check.
     const emulates = options.some(({ name }) => name === "emulated-version");
     return emulates ? options.map((option) => ({ ...option, isOn: undefined })) : options;
   });
@@ -119,7 +119,7 @@ function parseSwitch(text: string): boolean | undefined {
   return /^(0|f|false)$/i.test(text) ? false : undefined;
 }
 
-/** Only the config files of the kubelet and kube-proxy have feature gates. */
+/** Reads the feature gates in a component's config file. Only the kubelet and kube-proxy have them there. */
 function readGates(place: Place): readonly ComponentOption[] {
   const { component, document } = place;
   if (component !== "kubelet" && component !== "kube-proxy") return [];

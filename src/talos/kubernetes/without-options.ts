@@ -2,7 +2,7 @@ import { type ConfigNode, isEmpty, mapChildren, withText } from "../tree/config-
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { type ComponentOption, splitList } from "./read-options.ts";
 
-/** Removes options from the config that they were read from, and the flags and maps that are empty without them. */
+/** Removes options from the config that they were read from, along with any flags and maps that become empty. */
 export function withoutOptions(config: MachineConfig, options: readonly ComponentOption[]): MachineConfig {
   return options.reduce(withoutOption, config);
 }
@@ -15,6 +15,7 @@ function withoutOption(config: MachineConfig, { document: kind, path, entry }: C
   return { documents };
 }
 
+/** Removes the value at `path`, or only its comma-separated `entry`. Returns undefined if nothing is left. */
 function without(node: ConfigNode, path: readonly string[], entry: string | undefined): ConfigNode | undefined {
   const [key, ...rest] = path;
   if (key === undefined && entry === undefined) return undefined;
@@ -26,7 +27,7 @@ function without(node: ConfigNode, path: readonly string[], entry: string | unde
     return kept.length === 0 ? undefined : withText(node, kept.join(","));
   }
 
-  // At the end of the path, a list is a flag that is repeated.
+  // A list at the end of the path is a repeated flag, so visit every item.
   const isOnPath = (step: string | number) => key === undefined || step === key;
   const changed = mapChildren(node, (child, step) => (isOnPath(step) ? without(child, rest, entry) : child));
   return isEmpty(changed) ? undefined : changed;

@@ -4,8 +4,10 @@ import type { JsonOperation, JsonPatch } from "./config-patch.ts";
 import { patchError } from "./merge-place.ts";
 
 /**
- * Applies RFC 6902 operations as Talos does (github.com/evanphx/json-patch): `replace` of a missing map key adds it,
- * negative list positions count from the end, and only a config of one document can be patched.
+ * Applies RFC 6902 operations to a single-document config. Throws `patch_failed`.
+ *
+ * As in Talos, which uses github.com/evanphx/json-patch, `replace` adds a missing map key, and negative indexes count
+ * from the end. See Talos v1.13.9, pkg/machinery/config/configpatcher/json6902.go.
  */
 export function applyJsonPatch(config: MachineConfig, patch: JsonPatch): MachineConfig {
   const document = onlyDocument(config, patch);
@@ -55,7 +57,7 @@ function apply(root: ConfigNode, operation: JsonOperation, file: string): Config
   }
 }
 
-/** Each `copy` can double the size of the document. */
+/** The maximum number of values in a document. A limit is needed because each `copy` can double the size. */
 const maxNodes = 100_000;
 
 const emptyNode: ConfigNode = { kind: "scalar", value: null, text: "null", quoted: false };
@@ -153,7 +155,7 @@ class TreeEdit {
   }
 }
 
-/** Counts a shared branch each time it occurs, and stops at the limit. */
+/** Checks whether a tree has more than `limit` nodes. A shared subtree counts each time it occurs. */
 function exceedsNodes(root: ConfigNode, limit: number): boolean {
   let remaining = limit;
   const pending: ConfigNode[] = [root];

@@ -42,18 +42,17 @@ export function applyPatches(
   return { config: patches.length === 0 ? config : withoutEmptyRoot({ documents }), notes };
 }
 
-/**
- * Drops the root document if it is empty.
- *
- * Deletions can empty the root document, and Talos can't load an empty one.
- */
+/** Drops the root document if deletions have emptied it, because Talos can't load an empty root document. */
 function withoutEmptyRoot(config: MachineConfig): MachineConfig {
   const root = rootDocument(config);
   if (root === undefined || !isEmptyRoot(root.root)) return config;
   return { documents: config.documents.filter((document) => document !== root) };
 }
 
-/** Merges documents with the same apiVersion, kind and name, and appends the others. */
+/**
+ * Merges documents with the same apiVersion, kind and name, and appends the others.
+ * See Talos v1.13.9, pkg/machinery/config/configpatcher/strategic.go.
+ */
 function applyStrategicPatch(config: MachineConfig, patch: StrategicPatch, talosVersion: string, notes: Note[]) {
   refuseRepeated(patch, talosVersion);
 

@@ -18,14 +18,14 @@ export interface PatchDocument {
   readonly origin?: Origin;
 }
 
-/** A `$patch: delete` for a document (empty path), a key, or the first matching list item. */
+/** A `$patch: delete` of a document (empty `path`), a key, or the first list item that matches `element`. */
 export interface Deletion {
   readonly path: ConfigPath;
   readonly element?: { readonly key: string; readonly value: string };
   readonly origin?: Origin;
 }
 
-/** RFC 6902. */
+/** A JSON patch, as defined in RFC 6902. */
 export interface JsonPatch {
   readonly kind: "json6902";
   readonly file: string;

@@ -4,7 +4,8 @@ import type { Deletion } from "./config-patch.ts";
 import type { MergePlace } from "./merge-place.ts";
 
 /**
- * Executes one `$patch: delete` below a document's root.
+ * Applies one `$patch: delete` below a document's root.
+ * See Talos v1.13.9, pkg/machinery/config/configloader/internal/decoder/selector.go.
  *
  * @throws UserError `patch_failed` if the parent, the map key or the list item is missing.
  */
@@ -14,7 +15,7 @@ export function deleteAt(map: MapNode, deletion: Deletion, place: MergePlace): M
 
   const below = place.below(step);
   const child = map.entries.get(step);
-  // A field of a struct always exists. A key of a map has to be set.
+  // Talos can delete an unset struct field, but fails on a missing map key.
   const isMissing = child === undefined && (place.isFreeYaml || place.field?.kind === "map");
   if (isMissing || isClosed(place)) throw missing(deletion, below);
 
@@ -22,6 +23,7 @@ export function deleteAt(map: MapNode, deletion: Deletion, place: MergePlace): M
   return mapChildren(map, (value, key) => (key === step ? rest : value));
 }
 
+/** Returns what remains of a node after the deletion, or undefined if the node itself is deleted. */
 function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: MergePlace): ConfigNode | undefined {
   const { path, element } = deletion;
   if (path.length > 0) {
@@ -45,7 +47,7 @@ function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: Mer
 /**
  * Checks whether a list item has this text at a key.
  *
- * Talos compares only string fields. A number or a boolean never matches, and an absent field is empty.
+ * Talos compares fields as strings. A plain number or boolean never matches, and a missing field counts as empty.
  */
 function hasText(item: MapNode, key: string, text: string): boolean {
   const value = item.entries.get(key);
@@ -53,7 +55,7 @@ function hasText(item: MapNode, key: string, text: string): boolean {
   return value.kind === "scalar" && (value.quoted || typeof value.value === "string") && value.text === text;
 }
 
-/** Checks whether this is one of the values that Talos can't delete inside. */
+/** Checks whether Talos can delete this value only as a whole. */
 function isClosed(place: MergePlace): boolean {
   if (place.rule === "pair" || place.rule === "url") return true;
   return place.field?.kind === "map" && place.field.item.kind === "any" && !place.has("patch-deletes-in-free-yaml");

@@ -12,9 +12,7 @@ import type { MergePlace } from "./merge-place.ts";
 
 type MergeNodes = (base: ConfigNode, patch: ConfigNode, place: MergePlace) => ConfigNode;
 
-/**
- * Merges a patch's list into the base list. Lists append, except those that are replaced or whose elements have a key.
- */
+/** Merges a patch's list into the base list. Items are appended, unless the merge rule replaces or matches them. */
 export function mergeLists(base: ListNode, patch: ListNode, place: MergePlace, mergeNodes: MergeNodes): ListNode {
   if (place.rule === "replace") return patch;
   if (place.rule === "images") return replaceByImage(base, patch);
@@ -78,7 +76,8 @@ function sameInterface(old: ConfigNode, item: ConfigNode): boolean {
 
   const [a, b] = [selectorOf(old), selectorOf(item)];
   if (a === undefined || b === undefined) return false;
-  // Go compares the structs, and two pointers to equal booleans differ.
+  // Talos compares the structs with `==`. `physical` is a pointer, so selectors that set it never match.
+  // See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_types.go (`mergeDevice`).
   return !a.entries.has("physical") && !b.entries.has("physical") && equalNodes(a, b);
 }
 
@@ -87,7 +86,7 @@ function selectorOf(node: ConfigNode): MapNode | undefined {
   return selector?.kind === "map" ? mapChildren(selector, (_, key) => scalarAt(selector, String(key))) : undefined;
 }
 
-/** Returns an item's key as text. It is empty for an absent key: Go's zero value equals itself. */
+/** Returns an item's key as text. A missing key gives "", so two items without the key match, as they do in Go. */
 function keyText(node: ConfigNode, key: string): string {
   const value = node.kind === "map" ? node.entries.get(key) : undefined;
   if (value?.kind !== "scalar" || value.value === null || value.value === 0) return "";
@@ -95,9 +94,10 @@ function keyText(node: ConfigNode, key: string): string {
 }
 
 /**
- * Replaces each rule that has the same `image`, and appends the others.
+ * Replaces each image verification rule that has the same `image`, and appends the others.
  *
  * Talos matches only the existing rules, so duplicates within the patch are kept.
+ * See Talos v1.13.9, pkg/machinery/config/types/security/image_verification.go.
  */
 function replaceByImage(base: ListNode, patch: ListNode): ListNode {
   const items = [...base.items];

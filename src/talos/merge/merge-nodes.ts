@@ -9,6 +9,7 @@ import type { MergePlace } from "./merge-place.ts";
 /**
  * Merges a patch's value into the base value, like Talos' strategic merge. Each value keeps the origin of the layer
  * that wrote it. Throws `patch_failed`.
+ * See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
  */
 export function mergeNodes(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {
   if (isNull(base)) return patch;
@@ -37,7 +38,7 @@ function mergeMaps(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
 
   clearOmitted(entries, patch, place);
 
-  // Configs keep sharing a map that isn't copied.
+  // Return an unchanged map as is, so that configs keep sharing it. See `SubtreeCache`.
   const isSame =
     entries.size === base.entries.size && [...entries].every(([key, value]) => value === base.entries.get(key));
   return isSame ? base : { ...base, entries };
@@ -55,7 +56,7 @@ function mergeEntry(old: ConfigNode | undefined, value: ConfigNode, place: Merge
   return mergeLists({ ...value, items: [] }, value, place, mergeNodes);
 }
 
-/** Writes a shorthand in full: `seccompProfile: default` becomes `{ type: default }`. Any other value stays as it is. */
+/** Expands a shorthand such as `seccompProfile: default` to `{ type: default }`. Other values are unchanged. */
 function expandShorthand(node: ConfigNode, field: Field | undefined): ConfigNode {
   if (field?.shorthand === undefined || node.kind !== "scalar" || isNull(node)) return node;
   return { kind: "map", entries: new Map([[field.shorthand, node]]), origin: node.origin };
@@ -78,6 +79,7 @@ function clearOmitted(entries: Map<string, ConfigNode>, patch: MapNode, place: M
   }
 }
 
+/** Replaces a certificate and key pair. If the patch omits either half, clears that half and warns. */
 function mergePair(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
   const entries = new Map(patch.entries);
   for (const [field, old] of base.entries) {
@@ -114,10 +116,10 @@ function mergeScalars(base: ScalarNode, patch: ScalarNode, place: MergePlace): S
   return patch;
 }
 
-/** Go can't decode an empty text as one of these. So it stays in the merged config, where validation reports it. */
+/** The types for which Go rejects an empty string. The merge keeps such a string, so that validation reports it. */
 const refusesEmptyText: readonly Field["kind"][] = ["bool", "int", "file-mode", "duration"];
 
-/** Whether Go decodes the value to zero, which a merge takes for "not given". */
+/** Checks whether Go decodes the value to its zero value, which a merge treats as unset. */
 function isZero({ value, text }: ScalarNode, { field }: MergePlace): boolean {
   if (value === null) return true;
   if (value === "") return field === undefined || !refusesEmptyText.includes(field.kind);
@@ -139,9 +141,10 @@ function mergeUrlNodes(base: ScalarNode, patch: ScalarNode, place: MergePlace): 
 }
 
 /**
- * Replaces a URL as a whole, because merging would cut a secret into parts that the redaction doesn't know.
+ * Replaces a URL that involves a secret. Throws `patch_failed` if Talos would keep a part of the base URL.
  *
- * Only the text in Git decides whether a part is lost. Looking at the secret would tell a pull request its characters.
+ * Merging would split the secret into parts that redaction doesn't recognize. Only the text in Git is checked, because
+ * inspecting the secret would let a pull request learn about its characters.
  */
 function replaceSecretUrl(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
   const later = writtenUrl(patch);
@@ -153,7 +156,7 @@ function replaceSecretUrl(base: ScalarNode, patch: ScalarNode, place: MergePlace
   );
 }
 
-/** Returns a URL with a host name in place of each reference. One at the start stands for the scheme too. */
+/** Returns the URL with each secret reference replaced by `secret`, or by `https://secret` at the start. */
 function writtenUrl(node: ScalarNode): string {
   return findReferences(node, anyScheme).reduceRight(
     (text, { index, end }) => `${text.slice(0, index) || "https://"}secret${text.slice(end)}`,
@@ -161,7 +164,7 @@ function writtenUrl(node: ScalarNode): string {
   );
 }
 
-/** Keeps the base value, because Talos ignores `null` in a patch. In free YAML, it fails instead. */
+/** Keeps the base value, because Talos ignores `null` in a patch. Throws in free-form YAML, where Talos fails. */
 function mergeNull(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {
   if (!place.isFreeYaml) return base;
   throw place.fail(patch, "is null, which Talos cannot merge into free-form YAML", "Write $patch: delete.");

@@ -17,7 +17,7 @@ export interface MergeContext {
   readonly notes: Note[];
 }
 
-/** Tracks a place in the document being patched: it gives the field and merge rule, and reports problems there. */
+/** A position in the document being patched. Provides the field's merge rule, and reports problems at its path. */
 export class MergePlace {
   readonly field: Field | undefined;
   private readonly context: MergeContext;
@@ -59,23 +59,27 @@ export class MergePlace {
   }
 }
 
-/** How Talos merges a field. Without a rule, maps merge by key, lists append and a value wins unless it is zero. */
+/**
+ * How Talos merges a field. By default, maps merge by key, lists append, and a scalar overrides the base unless it is
+ * Go's zero value. With `zero-wins`, a zero value such as `false` overrides the base too.
+ * See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
+ */
 export type MergeRule =
   | FieldMerge
-  /** Each key's value is replaced as a whole, also by null. */
+  /** Each map value is replaced as a whole, even by null. */
   | "values"
   /** Talos decodes certificate and key as one value. A half that the patch omits is blanked. */
   | "pair"
   /** Merged by URL parts. */
   | "url"
-  /** Taken from the patch, even if the patch omits it. */
+  /** The patch's value always wins, so a patch that omits the field clears it. */
   | "cleared"
   /** A percentage doesn't replace a size in bytes. */
   | "size"
   /** Talos fails if both sides have a value. */
   | "refused"
   | "zero-wins"
-  /** A struct that always exists. A patch of its parent reaches its `cleared` fields. */
+  /** A non-pointer struct. Patching its parent clears its `cleared` fields, even if the patch omits the struct. */
   | "struct";
 
 /** Chooses the merge rule of a field. Most rules follow from its Go type. */

@@ -5,7 +5,10 @@ import { type DocumentId, documentId } from "../tree/machine-config.ts";
 import type { Deletion, PatchDocument } from "./config-patch.ts";
 import { patchError } from "./merge-place.ts";
 
-/** Talos recognises the root document by these keys. */
+/**
+ * The keys that identify the root document.
+ * See Talos v1.13.9, pkg/machinery/config/configloader/internal/decoder/decoder.go.
+ */
 const rootKeys = ["cluster", "debug", "machine", "persist"];
 
 /** Separates a document's `$patch: delete` markers from its content. An empty document is dropped. */

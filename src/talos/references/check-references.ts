@@ -1,4 +1,4 @@
-/** Finds what stands for a secret but would reach a node as it is written. No store is contacted. */
+/** Finds secret references and placeholders that would be sent to a node unresolved. No secret store is contacted. */
 
 import type { Note } from "../../shared/errors.ts";
 import type { Field, Visibility } from "../fields/field.ts";
@@ -15,7 +15,7 @@ import { type ConfigDocument, formatDocumentId, type MachineConfig } from "../tr
 import { SubtreeCache } from "../tree/subtree-cache.ts";
 import { type FoundReference, findReferences, knownSchemes } from "./find-references.ts";
 
-/** Names the syntax and never quotes the value: the text around a reference may be a secret. */
+/** A problem with a reference. It never quotes the value, because the surrounding text may be a secret. */
 interface BadReference {
   readonly subject: string;
   readonly hint: string;
@@ -161,9 +161,10 @@ function checkPlainText(
 const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}\}|<[\w:/#. -]+>)\n?$/;
 
 /**
- * Checks for a variable that a tool like envsubst should have replaced.
+ * Checks for a `${VARIABLE}` that a tool like envsubst should have replaced.
  *
- * Scripts, manifests, pods and udev rules have variables of their own. So has the URL in `talos.config`.
+ * Scripts, manifests, pods, udev rules and the `talos.config` URL legitimately contain variables. Free text is
+ * therefore reported only if the variable is its whole value.
  */
 function hasVariable(text: string, shown: Visibility | undefined): boolean {
   if (!variable.test(text) || shown === "opaque" || text.startsWith("talos.config=")) return false;

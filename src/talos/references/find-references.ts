@@ -1,6 +1,6 @@
 import { memoize } from "../../shared/memoize.ts";
 
-/** For example `ak://talos/MACHINE_TOKEN`. */
+/** A reference to a value in a secret store, such as `ak://talos/MACHINE_TOKEN`. */
 export interface SecretReference {
   readonly scheme: string;
   /** What follows `://`. */
@@ -29,10 +29,10 @@ export const knownSchemes: readonly string[] = [
 ];
 
 /**
- * Finds secret references in a scalar's text, from left to right. As in their own tools, a reference is as long as its
- * characters allow: a dot at the end of a sentence belongs to it.
+ * Finds secret references in a scalar's text, from left to right.
  *
- * @param schemes those that count, besides every `ref+…://` of vals.
+ * Matching is greedy, as in the secret tools themselves, so a trailing period is part of the reference.
+ * @param schemes the schemes to find. References in vals syntax (`ref+…://`) are always found.
  */
 export function findReferences(
   { text, quoted }: { readonly text: string; readonly quoted: boolean },
@@ -55,7 +55,7 @@ export function findReferences(
 
 export const anyScheme = [...knownSchemes, "file"];
 
-/** Checks whether a text only names a secret, and holds none. */
+/** Checks whether the text is exactly one reference, with no secret embedded in it. */
 export function isReference(text: string): boolean {
   const [first] = findReferences({ text, quoted: false }, anyScheme);
   // ref+echo:// holds its value, and parameters may hold a token.
@@ -63,7 +63,7 @@ export function isReference(text: string): boolean {
   return first?.index === 0 && first.scheme !== "ref+echo" && !hasParameters && first.end === text.length;
 }
 
-/** Names may contain spaces if the reference is the whole value. The field's name needs quotes for that. */
+/** Matches a 1Password reference that is the whole value, and so may have spaces. Spaces in the field need quotes. */
 const quotedOnePassword = /^op:\/\/[\w. -]*[\w.-](?:\/[\w. -]*[\w.-]){2,3}(?:\?[\w=&-]+)?$/;
 const plainOnePassword = /^op:\/\/(?:[\w. -]+\/){2}[\w.-]+$/;
 
@@ -84,7 +84,7 @@ const commandPath = /[\w/.#%+=~-]+/;
 /**
  * Builds the pattern for references. `schemes` is separated by spaces.
  *
- * A scheme isn't the end of a longer one: neither `break://x` nor `ref+ak://x` is `ak://x`.
+ * A scheme doesn't match as a suffix, so neither `break://x` nor `ref+ak://x` is read as `ak://x`.
  */
 const patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
@@ -100,7 +100,7 @@ function parseReference(written: string, schemes: readonly string[]): SecretRefe
   return { scheme, path: text.slice(scheme.length + 3), text };
 }
 
-/** Rewrites the references of vals that our own stores can read. They are URLs, so a space in a name is `%20`. */
+/** Rewrites vals' `ref+op://` and `ref+env://` for our built-in stores. vals uses URLs, so `%20` is a space. */
 function withoutVals(written: string, schemes: readonly string[]): string {
   const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/(?:[\w/.-]|%20)+$/.test(written);
   if (isOnePassword) return written.slice("ref+".length).replaceAll("%20", " ");

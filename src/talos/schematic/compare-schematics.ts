@@ -5,7 +5,7 @@ import type { SchematicFacts } from "./create-schematic-lookup.ts";
 import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.ts";
 
 /**
- * Says what the desired schematic does differently, such as "adds the extension i915".
+ * Describes the differences between two schematics' YAML, in phrases such as "adds the extension i915".
  *
  * Values that may hold secrets aren't shown.
  */
@@ -20,10 +20,11 @@ export function compareSchematics(live: string | undefined, desired: string): re
 }
 
 /**
- * Checks whether a node has all that a schematic would give it. A target without one asks for nothing.
+ * Checks whether a node runs the target schematic. Returns true if the target has no schematic.
  *
- * The order of the extensions changes the id, but not the system. The node gets that id with its next upgrade.
- * Only a text from Git counts: `status` doesn't ask the factory, and must give the same answer as a sync.
+ * Reordering extensions changes the ID but not the system, so it counts as a match, and the node gets the new ID with
+ * its next upgrade. This exception applies only to YAML from Git, because `status` doesn't query the Image Factory and
+ * must agree with `sync`.
  */
 export function runsSchematic(node: SchematicFacts, target: SchematicFacts): boolean {
   if (target.schematicId === undefined || target.schematicId === node.schematicId) return true;
@@ -40,7 +41,7 @@ function withSortedExtensions(schematic: Schematic): Schematic {
   return { ...schematic, officialExtensions: schematic.officialExtensions.toSorted() };
 }
 
-/** Checks whether two schematics differ in their kernel arguments, or in the order of them. False if one can't be read. */
+/** Checks whether the kernel arguments or their order differ. False if either schematic is unreadable. */
 export function haveOtherKernelArguments(live: string, desired: string): boolean {
   const [from, to] = [read(live), read(desired)];
   return from !== undefined && to !== undefined && !isDeepStrictEqual(from.extraKernelArgs, to.extraKernelArgs);
@@ -140,7 +141,7 @@ function without(list: readonly string[], other: readonly string[]): readonly st
   });
 }
 
-/** Names a kernel argument, with only the host of a URL that may have a token, and without a whole config. */
+/** Formats a kernel argument, hiding long values and embedded configs. A URL may hold a token, so only its host shows. */
 function describeArgument(argument: string): string {
   const [name = argument] = argument.split("=", 1);
   const value = argument.slice(name.length + 1);

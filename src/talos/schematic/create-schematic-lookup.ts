@@ -1,4 +1,4 @@
-/** Asks the Image Factory in the settings what is in a schematic of which the repository has only the id. */
+/** Fetches a schematic's YAML from the configured Image Factory when the repository has only the ID. */
 import { UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import type { ImageFactory } from "./image-factory.ts";
@@ -8,19 +8,22 @@ export interface SchematicFacts {
   readonly schematicId?: string;
   /** The schematic's YAML. */
   readonly schematic?: string;
-  /** The YAML is the factory's, because Git has only the id. */
+  /** The YAML was fetched from the Image Factory, because Git has only the ID. */
   readonly isLookedUp?: true;
-  /** Why the factory didn't give the YAML. */
+  /** The error message, if fetching the YAML failed. */
   readonly schematicProblem?: string;
 }
 
-/** @param booted the id of the schematic that the node runs. The node knows that one itself. */
+/**
+ * Adds the schematic's YAML to an image.
+ * @param booted the ID of the node's running schematic, which isn't fetched because the node already has its YAML
+ */
 export type SchematicLookup = <Image extends SchematicFacts>(
   image: Image,
   booted: string | undefined,
 ) => Promise<Image>;
 
-/** Creates a function that adds the schematic's YAML to an image that lacks it. It asks once for each id. */
+/** Creates a `SchematicLookup` that fetches each ID at most once. Without a factory, images are returned unchanged. */
 export function createSchematicLookup(
   factory: Pick<ImageFactory, "readSchematic"> | undefined,
   { signal }: { readonly signal: AbortSignal },

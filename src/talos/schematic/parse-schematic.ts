@@ -10,7 +10,7 @@ export type Overlay = Schematic["overlay"];
 
 export interface ParsedSchematic {
   readonly schematic: Schematic;
-  /** Set if the Image Factory might read the text differently. */
+  /** The reason why the Image Factory might parse the text differently, if any. The ID then can't be computed offline. */
   readonly doubt?: string;
 }
 
@@ -46,7 +46,7 @@ export function parseSchematic(text: string, options: ParseOptions): ParsedSchem
   return { schematic, doubt };
 }
 
-/** Parses a schematic that may be unknown, or that a node reported in a form that we can't read. */
+/** Parses a schematic, or returns undefined if the text is missing or invalid. */
 export function tryParseSchematic(text: string | undefined): Schematic | undefined {
   try {
     return text === undefined ? undefined : parseSchematic(text, { file: "schematic" }).schematic;
@@ -124,9 +124,9 @@ function readOverlay(reader: Reader, overlay: MapNode) {
 }
 
 /**
- * Reads the kernel arguments, and refuses an early or inline config that isn't base64 yet.
+ * Reads the kernel arguments. Rejects a `talos.config.early` or `talos.config.inline` that isn't base64 yet.
  *
- * The id depends on the exact bytes that the repository's own zstd writes, so the early config can't be made here.
+ * We can't compress that config ourselves, because the ID depends on the exact output of the user's zstd.
  */
 function readKernelArguments(reader: Reader, customization: MapNode): readonly string[] {
   const unpackedConfig = /^talos\.config\.(early|inline)=(?![A-Za-z0-9+/]{12,}=*$)/;

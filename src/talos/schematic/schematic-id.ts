@@ -36,9 +36,10 @@ export function schematicId(text: string, options: ParseOptions): SchematicId {
   }
 }
 
+/** Thrown for a value whose formatting by the Image Factory we can't predict. */
 class NeedsFactory extends Error {}
 
-/** Strings are already quoted where needed. */
+/** The YAML to write. Strings are already quoted where needed. */
 type Tree = string | readonly Tree[] | ReadonlyMap<string, Tree>;
 
 function toTree(schematic: Schematic): ReadonlyMap<string, Tree> {
@@ -85,7 +86,8 @@ function text(name: string, value: string): Tree | undefined {
 }
 
 /**
- * Sorts and converts overlay options. Go sorts keys in natural order, which equals code point order only for letters.
+ * Converts overlay options, sorted by key. Keys must consist of letters, because otherwise Go's natural sort order can
+ * differ from ours.
  */
 function optionsTree(options: MapNode): Tree {
   const keys = [...options.entries.keys()];
@@ -106,7 +108,7 @@ function option(node: ConfigNode | undefined): Tree | undefined {
   return `${header}\n${node.text.trimEnd()}`;
 }
 
-/** Several lines, none of them empty or with a space at either end, such as a Raspberry Pi's `configTxt`. */
+/** Matches multiline text without empty lines or spaces around a line, such as a Raspberry Pi's `configTxt`. */
 const literalBlock = /^(?=.*\n)([!-~]([ -~]*[!-~])?(\n|$))+$/;
 
 function optionItem(node: ConfigNode): Tree {
@@ -129,6 +131,7 @@ const plainWithSign = /^\d[A-Za-z0-9_.-]*[=/][!-~]*$/;
 const oldBoolean = /^(y|Y|yes|Yes|YES|n|N|no|No|NO|on|On|ON|off|Off|OFF)$/;
 const otherType = /^(true|True|TRUE|false|False|FALSE|null|Null|NULL|0|[1-9]\d{0,14})$/;
 
+/** Formats a string as the Image Factory would, or throws `NeedsFactory`. `name` is the field, for the error. */
 function scalar(name: string, value: string): string {
   if (value === "") return '""';
   if (oldBoolean.test(value)) throw new NeedsFactory(`${name} has the value ${value}`);
@@ -159,7 +162,7 @@ function listLines(items: readonly Tree[], indent: string): readonly string[] {
 
 export interface ResolveSchematicOptions extends ParseOptions {
   readonly factory?: ImageFactory;
-  /** A placeholder then stands for an id that can't be found out. */
+  /** Returns a placeholder instead of throwing if the ID can't be determined. */
   readonly allowsPlaceholders?: boolean;
   readonly signal: AbortSignal;
 }

@@ -5,9 +5,10 @@ import { Secret } from "./secret.ts";
 /** Where a value comes from: usually a template's file and line. */
 export interface Origin extends SourceLocation {
   /**
-   * Absent if the value was read there.
-   * - `default`: the file selects a generator, which writes this value unasked
-   * - `guess`: the same, but nothing says which version of the generator. No danger or reboot may rest on it.
+   * Set if the value isn't written at this location.
+   * - `default`: the file selects a config generator, and this value is one of its defaults.
+   * - `guess`: like `default`, but the generator's version is unknown. Never report a danger or reboot based on a
+   *   guess.
    */
   readonly basis?: "default" | "guess";
 }
@@ -16,9 +17,9 @@ export type ScalarValue = string | number | bigint | boolean | null | Secret;
 
 export interface ScalarNode {
   readonly kind: "scalar";
-  /** Read by the YAML 1.2 core schema. */
+  /** The value according to the YAML 1.2 core schema, or a resolved secret. */
   readonly value: ScalarValue;
-  /** As written, without quotes: `0644` stays `0644`, which Go reads as octal and YAML 1.2 does not. */
+  /** The source text without quotes. It preserves `0644`, which is octal in Go but not in YAML 1.2. */
   readonly text: string;
   readonly quoted: boolean;
   /** A pull request wrote this text, so it may be a guess at a secret. */
@@ -159,7 +160,7 @@ function plain(node: ConfigNode | undefined): unknown {
   return typeof node.value === "bigint" ? ["number", node.value.toString()] : [typeof node.value, node.value];
 }
 
-/** Replaces an unknown value by a guess. */
+/** Copies a scalar with a guessed text, and marks its origin as `guess`. */
 export function withGuess(node: ScalarNode, text: string): ScalarNode {
   return { ...withText(node, text), origin: { file: "", ...node.origin, basis: "guess" } };
 }

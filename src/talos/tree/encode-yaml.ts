@@ -14,6 +14,7 @@ export function encodeYaml(node: ConfigNode, options: EncodeOptions): string {
   return document.toString({ indent: 4, indentSeq: true, lineWidth: 0, nullStr: "null", blockQuote: "literal" });
 }
 
+/** Text that the YAML library writes exactly as given, through `verbatimTag`. */
 class Verbatim {
   readonly text: string;
 
@@ -76,7 +77,7 @@ const ambiguous =
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern exists to find them
 const unprintable = /[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]|\p{Surrogate}/u;
 
-/** A literal block that starts with whitespace would need an indentation indicator. */
+/** Matches multiline text that can be a literal block. Leading whitespace would need an indentation indicator. */
 const readableBlock = /^\S[\s\S]*\n/;
 
 function toText(text: string, quoted: boolean): Scalar {

@@ -1,6 +1,6 @@
 import type { ScalarNode } from "./config-node.ts";
 
-/** Integers are `bigint`, and floats are `number`. */
+/** A scalar as Go decodes it. Integers are `bigint`, and floats are `number`. */
 export type GoScalar = string | bigint | number | boolean | null;
 
 /**

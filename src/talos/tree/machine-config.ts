@@ -8,7 +8,7 @@ import { parseInSections } from "./parse-in-sections.ts";
 import { type ParseOptions, parseYaml } from "./parse-yaml.ts";
 import { Secret } from "./secret.ts";
 
-/** Empty for the root document. */
+/** Identifies a document within a config. All fields are undefined for the root document. */
 export interface DocumentId {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -36,7 +36,7 @@ export function documentKey(id: DocumentId): string {
   return JSON.stringify([id.apiVersion ?? "", id.kind ?? "", id.name ?? ""]);
 }
 
-/** Builds the document key that a node sees. It reveals a secret name, whereas the `id` keeps the reference. */
+/** Like `documentKey`, but with a secret name resolved, as the node sees it. The result can contain that secret. */
 export function resolvedKey({ id, root }: ConfigDocument): string {
   const name = scalarAt(root, "name")?.value;
   return documentKey(name instanceof Secret ? { ...id, name: name.reveal() } : id);

@@ -1,7 +1,7 @@
 import { Composer, type CST, isMap, isScalar, isSeq, Lexer, LineCounter, Parser, YAMLParseError } from "yaml";
 import { memoize } from "../../shared/memoize.ts";
 
-/** Each takes a few hundred bytes. A key with its value is about eight. */
+/** Limits memory use. A token takes a few hundred bytes, and a key with its value is about eight tokens. */
 const maxTokens = 1_000_000;
 const maxOpenTokens = 200;
 
@@ -30,7 +30,11 @@ function createParser({ merge }: { readonly merge: boolean }) {
   });
 }
 
-/** The library builds an Error for each problem, and a file can have one for each character. It has no option for this. */
+/**
+ * Patches the composer to report only its first error and first warning.
+ *
+ * The library creates an Error for each problem, possibly one per character, and has no option to limit them.
+ */
 function keepFirstProblem(composer: Composer): void {
   const report = composer["onError"];
   const reported = new Set<boolean>();
@@ -56,7 +60,7 @@ function* readTokens(text: string, lineCounter: LineCounter, overruns: YAMLParse
 
     if (++count > maxTokens || parser.stack.length > maxOpenTokens) {
       overruns.push(new YAMLParseError([parser.offset, parser.offset], "RESOURCE_EXHAUSTION", "too large"));
-      // What is still open needn't be built.
+      // Yield an empty document to carry the error, instead of building the unfinished one.
       yield { type: "document", offset: parser.offset, start: [] };
       return;
     }

@@ -1,6 +1,6 @@
 /**
- * Parses a config in sections. Nodes differ in a few lines, such as their hostname, so their configs can share
- * the trees of all other sections, and the later work on them.
+ * Parses a config in cached sections. The configs of a cluster differ in only a few lines, such as the hostname, so
+ * they can share most subtrees, and the results that `SubtreeCache` holds for them.
  */
 
 import { UserError } from "../../shared/errors.ts";
@@ -9,26 +9,26 @@ import type { ConfigNode, MapNode } from "./config-node.ts";
 import { parseYaml } from "./parse-yaml.ts";
 
 interface Line {
-  /** With its line break. */
+  /** The line's text, including its line break. */
   readonly text: string;
   readonly line: number;
 }
 
-/** A shorter text can't reach the parser's limit on values, which has to count the whole text. */
+/** The longest text to split. Longer text could exceed the parser's limit on values, which applies to the whole text. */
 const maxLength = 100_000;
-/** More sections would push each other out of the cache. */
+/** The most sections per config. More would evict each other from the cache. */
 const maxSections = 200;
-/** A shorter block is parsed faster at once. */
+/** The shortest block to split. Shorter blocks are faster to parse whole. */
 const minLinesToSplit = 20;
 
 /** Syntax that affects other sections: document markers, directives, merge keys, tabs as indentation, `\r`. */
 const farReaching = /^(\.\.\.|---.|%| *\t)|<<|\r/m;
 
 /**
- * Returns the same trees as `parseYaml`, with the same lines, and throws the same errors. Only the file in an origin
- * may be the general "live config", because a shared value belongs to many nodes.
+ * Parses YAML with the same trees, line numbers and errors as `parseYaml`, and falls back to it for unusual or invalid
+ * text.
  *
- * If anything is unusual or wrong, `parseYaml` reads the whole text.
+ * An origin's file may be "live config" instead of `file`, because several nodes share the value.
  */
 export function parseInSections(text: string, file: string): readonly ConfigNode[] {
   const canSplit = text.length <= maxLength && !farReaching.test(text);
@@ -48,6 +48,7 @@ function trySections(text: string): readonly ConfigNode[] | undefined {
   }
 }
 
+/** Thrown if the sections can't be parsed independently, which triggers the fallback to `parseYaml`. */
 class NotSeparable extends Error {}
 
 type Section = readonly Line[];
@@ -109,7 +110,7 @@ const parseSection = memoize((description): MapNode => {
     .split(",")
     .map((line) => ({ file, line: Number(line) }));
 
-  // The limits on aliases have to count the whole text too.
+  // Any alias triggers the fallback, because the alias limit applies to the whole text.
   const [root] = parseYaml(description.slice(end + 1), { file, origins, maxAliases: 0 });
   if (root?.kind !== "map") throw new NotSeparable();
   return root;

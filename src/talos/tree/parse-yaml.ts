@@ -28,11 +28,11 @@ export interface ParseOptions {
   readonly numbersDuplicates?: boolean;
 }
 
-/** The syntax is right, but the content isn't YAML: a key is repeated, or an alias has no anchor. */
+/** Reports a duplicate key or an alias without an anchor, in YAML whose syntax is otherwise valid. */
 export class YamlContentError extends UserError {}
 
 const maxDocuments = 1000;
-/** For all documents together. An aliased value counts each time it is used. */
+/** The maximum number of values across all documents. An aliased value counts each time it is used. */
 const maxNodes = 200_000;
 const maxDepth = 100;
 
@@ -68,6 +68,7 @@ const supportedTags = new Set([
 
 const empty: ScalarNode = { kind: "scalar", value: null, text: "", quoted: false };
 
+/** Converts the YAML library's syntax trees to `ConfigNode` trees, and enforces the size limits. */
 class Reader {
   private aliases = 0;
   private readonly anchors = new Map<string, ParsedNode>();
@@ -231,7 +232,7 @@ function scalarValue(node: Scalar.Parsed): ScalarValue {
   return typeof value === "boolean" || value === null ? value : scalarText(node);
 }
 
-/** Converting longer text to a bigint is slow. */
+/** The most characters to convert to a bigint. Converting longer text is slow. */
 const longestInteger = 100;
 
 function exactNumber(value: number, text: string): number | bigint {

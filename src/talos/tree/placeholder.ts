@@ -1,13 +1,13 @@
-/** What stands for an unknown value in an offline diff. */
+/** Placeholders represent values that are unknown in an offline diff, which sees only the repository. */
 
-/** No store has this scheme. So outside an offline diff, a placeholder is an error that stops the node. */
+/** No secret store has this scheme, so outside an offline diff, a config with a placeholder fails to resolve. */
 export const placeholderScheme = "ref+unknown";
 
 /**
- * Returns the text that stands for a value that the repository doesn't have: `ref+unknown://NAME+`.
+ * Returns the placeholder for a value that isn't in the repository: `ref+unknown://NAME+`.
  *
- * It has the form of a secret reference, so validation accepts it in any field, also as a part of a longer text.
- * Use it only if `RenderContext.allowsPlaceholders` is set.
+ * A placeholder looks like a secret reference, so validation accepts it in any field, even within longer text.
+ * Call this only if `RenderContext.allowsPlaceholders` is set.
  */
 export function placeholder(name: string): string {
   return `${placeholderScheme}://${name.replace(/[^\w./-]+/g, "_")}+`;

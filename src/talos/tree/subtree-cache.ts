@@ -1,18 +1,18 @@
 import type { ConfigNode } from "./config-node.ts";
 
 /**
- * Remembers a result for each subtree, as long as the subtree exists.
+ * Caches one result per subtree, until the subtree is garbage-collected.
  *
- * The configs of a cluster share the subtrees that no patch has changed. So work on them is needed only once.
+ * The configs of a cluster share the subtrees that no patch has changed, so those are processed only once.
  */
 export class SubtreeCache<Result> {
   private readonly entries = new WeakMap<ConfigNode, { readonly inputs: unknown; readonly result: Result }>();
 
   /**
-   * Returns the latest result for this subtree if it had the same inputs, and otherwise computes it.
+   * Returns the cached result if the inputs are unchanged, and otherwise computes it. Scalars are never cached.
    *
-   * @param inputs everything else that the result depends on, compared by `===`. A JSON patch can put a subtree in
-   * another place, so its place may be one of them.
+   * @param inputs everything else that the result depends on, compared with `===`. Include the subtree's path if it
+   * matters, because a JSON patch can move a subtree.
    */
   get(subtree: ConfigNode, inputs: unknown, compute: () => Result): Result {
     if (subtree.kind === "scalar") return compute();

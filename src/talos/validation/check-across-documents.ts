@@ -6,7 +6,7 @@ import { usesEncryptedDns } from "./network-rules.ts";
 import { isControlPlane, isWorker, usesDiscoveryService } from "./root-rules.ts";
 import { isUsed, requireUnique } from "./rule.ts";
 
-/** Within each group, a name can be used only once. */
+/** Groups of document kinds that share a namespace, so a name must be unique within its group. */
 const sharedNames = [
   listLinkKinds(),
   ["ExistingVolumeConfig", "UserVolumeConfig"],
@@ -20,7 +20,7 @@ const controlPlaneKinds =
     .map((name) => `Kube${name}Config`)
     .concat("EtcdCAConfig", "EtcdMemberConfig");
 
-/** The documents of a kind, or their values at the patterns that are in use. */
+/** Returns the documents of a kind. With path patterns, returns their matching values that are set and not false. */
 type Find = (kind: string, ...patterns: string[]) => readonly ConfigValue[];
 
 /** Checks documents that exclude or need each other. */
@@ -114,8 +114,10 @@ function checkContainerOrder(containers: readonly ConfigValue[]): void {
 }
 
 /**
- * Fields of the v1alpha1 document that a typed document replaces. Talos refuses a config with both.
- * A `!` marks a flag that conflicts only when true. Source: V1Alpha1ConflictValidate of Talos 1.12 to 1.14.
+ * The root fields that conflict with each typed document. A `!` marks a flag that conflicts only when true.
+ *
+ * KubeAuthorizerConfig really does conflict with `admissionControl`. The etcd documents are from Talos 1.15.
+ * See Talos v1.14.0-rc.1, the `V1Alpha1ConflictValidate` methods in pkg/machinery/config/types/.
  */
 const replacedFields: ReadonlyMap<string, string> = new Map(
   Object.entries<string>({

@@ -1,6 +1,9 @@
 /**
- * The documents of a config come in. What Talos stores, but then can't put into effect, goes out as notes.
- * The old process keeps running in that case, so the mistake shows only at the node's next boot.
+ * Finds component settings that Talos accepts and stores, but then fails to apply. The old process keeps running, so
+ * such a mistake would otherwise go unnoticed until the next boot.
+ *
+ * For the managed flags, see Talos v1.14.0-rc.1: `MergeDenied` in internal/app/machined/pkg/controllers/k8s/, and
+ * `denyListArgs` in internal/app/machined/pkg/system/services/etcd.go.
  */
 import { auditPolicyType, kubeletKeysSince, kubeletType, schedulerType } from "../fields/component-types.ts";
 import { checkNodeRestriction } from "./check-node-restriction.ts";
@@ -21,7 +24,7 @@ export function checkComponents(documents: readonly ConfigValue[]): void {
   if (isWorker) checkNodeRestriction(documents);
 }
 
-/** Refuses flags, which are separated by white space, in a component's `extraArgs`. */
+/** Builds a rule that rejects Talos-managed flags in `extraArgs`. `names` is separated by whitespace. */
 function managedFlags(names: string, hint = "Remove it."): Rule {
   const flags = new Set(names.split(/\s+/));
   return each("extraArgs", ({ children }) => {

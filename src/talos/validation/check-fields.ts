@@ -15,7 +15,7 @@ import { alternatives, formats } from "./formats.ts";
 /**
  * Checks a value and everything below it against the field table.
  *
- * In a section that is switched off, Talos checks only names and YAML types.
+ * @param isActive false within a disabled section, where Talos checks only names and YAML types
  */
 export function checkFields(value: ConfigValue, isActive = true): void {
   const { node, kind, path, validation } = value;
@@ -31,6 +31,7 @@ export function checkFields(value: ConfigValue, isActive = true): void {
   if (notes.length > notesBefore) validMaps.forget(node);
 }
 
+/** Remembers the maps that had no findings, so that subtrees shared between configs are checked only once. */
 const validMaps = new SubtreeCache<void>();
 
 function checkField(value: ConfigValue, isActive: boolean): void {
@@ -51,7 +52,7 @@ function checkField(value: ConfigValue, isActive: boolean): void {
   if (field.kind === "string-or-list" && shape === "list") requireFeature(value, "argument-lists", "as a list");
 }
 
-/** How findings name the three shapes of YAML. */
+/** The name and hint for each kind of YAML node, for use in messages. */
 export const shapes = {
   map: { name: "a map", hint: "Indent its keys below it, one per line." },
   list: { name: "a list", hint: "Start each item with a dash, on its own line." },
@@ -83,7 +84,7 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
   for (const [key, field] of fields) if (field.required) value.at(key).require();
 }
 
-/** Reports an unknown name as an error, unless the Talos version may know it. */
+/** Reports an unknown name as an error, or as a warning if our tables may be incomplete for this Talos version. */
 export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Suggestion): void {
   const { nearest, hint = nearest && `Did you mean ${nearest}?` } = advice;
   if (warnIfUnchecked(value, code)) return;
@@ -93,9 +94,9 @@ export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: st
 }
 
 /**
- * Says that an unknown name isn't checked, if Talos is newer than our tables, and returns whether it is.
+ * Warns that an unknown name can't be checked, if Talos is newer than our tables. Returns whether it warned.
  *
- * It suggests no other name, because a new name often resembles an old one: `primary` came after `primaryReselect`.
+ * No correction is suggested, because new names often resemble old ones: `primary` came after `primaryReselect`.
  */
 export function warnIfUnchecked(value: ConfigValue, code: string): boolean {
   const known = knownOnlyUpTo(value.validation.talosVersion ?? "");
@@ -122,7 +123,7 @@ export function requireVersion(value: ConfigValue, version: string | undefined, 
   return false;
 }
 
-/** A suggestion searches the whole table, and a pull request can contain any number of unknown keys. */
+/** Suggestions stop after this many notes. Each searches the whole table, and a pull request can add unlimited keys. */
 export const maxSuggestions = 100;
 
 function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMap<string, Field>): Suggestion {
@@ -140,6 +141,7 @@ function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMa
   return { hint: canList ? `Use ${alternatives(names)}.` : "Remove it, or check its indentation." };
 }
 
+/** Lists the paths below a field at which `key` is valid, such as `.machine.install.disk`. */
 function placesOf(key: string, field: Field | undefined): readonly string[] {
   if (field?.kind === "list") return placesOf(key, field.item).map((place) => `[]${place}`);
   if (field?.kind !== "object") return [];
@@ -184,7 +186,7 @@ function checkNumber(value: ConfigValue, quoted: boolean, { min, max }: { min: n
     value.invalid(Number.isFinite(max) ? `between ${min} and ${max}` : `at least ${min}`);
 }
 
-/** These are strings in Go: the case matters, and "" is the default. All other enums ignore the case. */
+/** Matches `<kind> <key>` for enums that are Go strings. Only those are case-sensitive, and "" is their default. */
 const stringEnums = /^(v1alpha1 (?!nodeAddress)|Kube|ContainerConfig |VolumeConfig name|BondConfig failOverMac)/;
 
 function checkEnum(value: ConfigValue, names: readonly string[]): void {

@@ -1,7 +1,7 @@
 import type { Note } from "../../shared/errors.ts";
 import { isNewerMinor } from "../releases.ts";
 
-/** Names the checks that can't be made for a minor version of Talos that is newer than our tables. */
+/** Returns a warning that lists the skipped checks, if the Talos minor version is newer than our tables. */
 export function checkNewerTalos(version: string): readonly Note[] {
   if (!isNewerMinor(version)) return [];
 

@@ -1,13 +1,14 @@
 /**
- * Talos updates a worker's Node with the kubelet's credentials, in one request. So one label or taint that a kubelet
- * may not set blocks all others: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction
+ * Talos updates a worker's Node in a single request with the kubelet's credentials, so one forbidden label or taint
+ * blocks all others. See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/node_apply.go, and
+ * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction
  */
 import type { ConfigValue } from "./config-value.ts";
 
 const code = "worker_restricted";
 const consequence = "If the Node doesn't already have it, Talos can't set any of its labels, annotations or taints";
 
-/** Warns of the labels and taints that a worker can't give itself. An admin may have set them already. */
+/** Reports labels and taints that a worker may not set. They are warnings, because an admin may have set them already. */
 export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
   const find = (rootPattern: string, kind: string, pattern: string) =>
     documents.flatMap((document) => {
@@ -26,6 +27,7 @@ export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
   const registered = find("kubelet.extraConfig.registerWithTaints", "KubeletConfig", "config.registerWithTaints");
   for (const taint of find("nodeTaints.*", "KubeNodeConfig", "taints.*")) {
     // From 1.14 on, Talos adds the taints to registerWithTaints, unless the flag is set.
+    // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_spec.go.
     const isAddedByTalos = flag === undefined && taint.has("registers-with-taints");
     if (isAddedByTalos || [flag, ...registered].some((taints) => taints && mayName(taint.key, taints))) continue;
 
@@ -47,7 +49,10 @@ function mayKubeletSet(label: string): boolean {
   return !kubernetesLabel.test(label) || kubeletLabels.some((pattern) => pattern.test(label));
 }
 
-/** Searches `[{ key: a }]` or `a=b:NoSchedule,c:NoExecute` for a key. Talos leaves a taint with that key alone. */
+/**
+ * Checks whether `[{ key: a }]` or `a=b:NoSchedule,c:NoExecute` contains a taint key. A secret is assumed to match.
+ * Only the key matters, because Talos leaves an existing taint with that key unchanged.
+ */
 function mayName(key: string, taints: ConfigValue): boolean {
   const texts = [taints, ...taints.all("*", "*.key")];
   return texts.some(({ isSecret, text }) => isSecret || text.split(",").some((one) => one.split(/[=:]/)[0] === key));

@@ -8,13 +8,14 @@ import { scalarAt } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import { finding } from "./finding.ts";
 
-/** The code for a flag or feature gate with which a Kubernetes component doesn't start. */
+/** The note code for a flag or feature gate that prevents a Kubernetes component from starting. */
 export const optionCode = "component_refuses";
 
 /**
  * Checks each component's flags and feature gates against the version in its image, or else Talos' default.
  *
- * A message quotes only names from our table. It doesn't name the component's version, so an old error stays the same.
+ * Messages quote only names from our table. They omit the component's version, so that an existing error has the same
+ * text after an upgrade.
  */
 export function checkOptions(config: MachineConfig, talosVersion: string | undefined, role?: Role): readonly Note[] {
   const isWorker = scalarAt(rootDocument(config)?.root, "machine.type")?.text === "worker";

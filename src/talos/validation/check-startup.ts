@@ -1,6 +1,7 @@
 /**
- * Talos 1.14 starts Kubernetes only from settings that are there, in one of their two forms. It accepts a config that
- * lacks some, and says nothing. Source: the control plane and kubelet controllers of Talos 1.14.
+ * Finds missing settings that keep Kubernetes from starting on Talos 1.14 and later. Talos accepts such a config
+ * without a warning.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/{k8s/control_plane,k8s/kubelet_config,secrets/root}.go.
  */
 import { probePaths } from "../fields/kubernetes-fields.ts";
 import type { ConfigValue } from "./config-value.ts";
@@ -9,7 +10,7 @@ import { isControlPlane } from "./root-rules.ts";
 
 type Find = (kind: string) => ConfigValue | undefined;
 
-/** Checks that Kubernetes can start. A patch has no Talos version, and is never checked. */
+/** Checks that Kubernetes can start. Skipped if the Talos version is unknown, as it is for a standalone patch. */
 export function checkStartup(documents: readonly ConfigValue[]): void {
   const find: Find = (kind) => documents.find((document) => document.kind === kind);
   const root = find("v1alpha1");
@@ -25,6 +26,7 @@ export function checkStartup(documents: readonly ConfigValue[]): void {
   if (apiServer !== undefined) checkApiServer(apiServer, find);
 }
 
+/** The settings that Kubernetes needs, either as a document `kind` or as a root `field`. `isKey` marks CAs and keys. */
 const essentials = [
   { kind: "KubeClusterConfig", field: "cluster.controlPlane.endpoint" },
   { kind: "KubeNetworkConfig", field: "cluster.network" },
@@ -34,8 +36,10 @@ const essentials = [
 ];
 
 /**
- * A config without any of Kubernetes' keys isn't meant to start it. In one that has none of these documents, nothing was
- * forgotten in a move, so it gets only a warning.
+ * Reports essential settings that are in neither the root document nor a typed document.
+ *
+ * A config without any Kubernetes key isn't meant to run Kubernetes, and is skipped. A config without any of the typed
+ * documents gets only warnings, because the cause can't be an incomplete migration.
  */
 function checkForgotten(root: ConfigValue, find: Find): void {
   const needed = essentials.filter(({ isControlPlaneOnly }) => !isControlPlaneOnly || isControlPlane(root));
@@ -49,7 +53,10 @@ function checkForgotten(root: ConfigValue, find: Find): void {
   }
 }
 
-/** The root document's key takes its issuer from the root document's endpoint. */
+/**
+ * Rejects `cluster.serviceAccount` next to a KubeClusterConfig, because its issuer is the root document's endpoint.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/types/v1alpha1/v1alpha1_k8s_bridge.go.
+ */
 function checkServiceAccount(root: ConfigValue, find: Find): void {
   const key = root.at("cluster.serviceAccount");
   if (!key.isSet || find("KubeClusterConfig") === undefined) return;
@@ -58,14 +65,17 @@ function checkServiceAccount(root: ConfigValue, find: Find): void {
   key.error(controllerCode, problem, "Move the key to a KubeServiceAccountConfig, with the endpoint as its issuerURL.");
 }
 
-/** Source: `controllers/etcd/config.go` of Talos 1.15. */
+/** Requires an EtcdMemberConfig next to an EtcdCAConfig. Source: `controllers/etcd/config.go` of Talos 1.15. */
 function checkEtcdMember(find: Find): void {
   if (find("EtcdMemberConfig") !== undefined) return;
   const problem = "needs an EtcdMemberConfig. Talos would accept the config, but not start etcd";
   find("EtcdCAConfig")?.error(controllerCode, problem, "Add an EtcdMemberConfig. It needs no fields.");
 }
 
-/** KubePrism asks without a login, and uses no API server that refuses that. Source: `types/k8s/kubeprism.go`. */
+/**
+ * Requires anonymous access to `/readyz` if KubePrism's readiness check is enabled, because that check sends no
+ * credentials. Source: `types/k8s/kubeprism.go` of Talos 1.15.
+ */
 function checkKubePrism(root: ConfigValue, find: Find): void {
   const check = find("KubePrismConfig")?.at("readinessCheck");
   if (check?.flag !== true) return;
@@ -100,6 +110,7 @@ function checkApiServer(apiServer: ConfigValue, find: Find): void {
   );
 }
 
+/** Checks whether anonymous requests are allowed for all of the paths. Secret values are assumed to allow them. */
 function allows(anonymous: ConfigValue, probes: readonly string[]): boolean {
   const paths = anonymous.all("conditions.*.path");
   const isOpen =

@@ -10,15 +10,15 @@ import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts
 import { Secret } from "../tree/secret.ts";
 import { type controllerCode, finding, type RefusalCode } from "./finding.ts";
 
-/** What all values of one config share. */
+/** The state of one validation run, shared by all values of the config. */
 export interface Validation {
   readonly talosVersion: string | undefined;
-  /** An unknown name is only a warning, unless it resembles a known one. */
+  /** Talos may be newer than our tables, so an unknown name is only a warning unless it looks like a typo. */
   readonly mayBeNewer?: boolean;
   readonly secretSchemes: readonly string[];
   readonly notes: Note[];
   readonly ignores?: (value: ConfigValue) => boolean;
-  /** Checked last, so that the CEL library is loaded only for a config that needs it. */
+  /** The collected CEL expressions. They are checked last, so that the CEL library is loaded only if needed. */
   readonly expressions: Map<ConfigValue, ExpressionScope>;
 }
 
@@ -31,24 +31,24 @@ export type ExpressionScope =
   | "oomRanking";
 
 export interface Format {
-  /** Completes "… must be". */
+  /** Describes a valid value. Messages put this text after "must be". */
   readonly name: string;
   readonly hint?: string;
   test(text: string): boolean;
 }
 
 /**
- * A place in a document, which may be empty. Rules read it the way Talos does, and report their findings on it.
- * A finding names the place and never quotes the value, which may be a secret.
+ * A position in a document, which may have no value. Rules use it to read the value as Talos does, and to report
+ * findings. A finding contains the path but never the value, which may be a secret.
  */
 export class ConfigValue {
   readonly validation: Validation;
   readonly document: ConfigDocument;
   readonly path: ConfigPath;
   readonly field: Field | undefined;
-  /** Undefined for `null` too. */
+  /** The YAML node, or undefined if the value is missing or null. */
   readonly node: ConfigNode | undefined;
-  /** For an absent value, the line of its parent. */
+  /** The value's source line, or its parent's line if the value is missing. */
   readonly origin: Origin | undefined;
 
   constructor(validation: Validation, document: ConfigDocument, parent?: ConfigValue, step: string | number = "") {
@@ -98,7 +98,7 @@ export class ConfigValue {
     return String(this.path.at(-1));
   }
 
-  /** `machine.install.disk` or `mtu in LinkConfig eth0`. */
+  /** The name for messages, such as `machine.install.disk` or `mtu in LinkConfig eth0`. */
   get name(): string {
     const steps = this.path.map((step) => (typeof step === "number" || plainKey.test(step) ? step : "(key not shown)"));
     // In `{password: a,b}`, YAML reads the end of the password as an unknown key.
@@ -115,7 +115,7 @@ export class ConfigValue {
     return this.node?.kind === "scalar" ? this.node.text : "";
   }
 
-  /** Seconds for a duration. 0 if absent or unreadable. */
+  /** The numeric value, in seconds for a duration. 0 if the value is missing or invalid. */
   get number(): number {
     return (this.field?.kind === "duration" ? parseDuration(this.text) : parseNumber(this.text)) ?? 0;
   }
@@ -124,7 +124,7 @@ export class ConfigValue {
     return parseBoolean(this.text);
   }
 
-  /** A secret or a reference to one: it is set, but its content can't be checked. */
+  /** Whether the value is a secret or a secret reference, whose content can't be checked. */
   get isSecret(): boolean {
     if (this.node?.kind !== "scalar") return false;
     return (
@@ -138,7 +138,8 @@ export class ConfigValue {
   get isSet(): boolean {
     if (this.node === undefined) return false;
     if (this.field?.pointer) return true;
-    // Talos ignores the other encryption settings of a volume without these two.
+    // Talos treats a volume's encryption as unset if it has neither a provider nor keys.
+    // See Talos v1.13.9, pkg/machinery/config/types/block/encryption.go (`IsZero`).
     if (this.path.join() === "encryption") return this.all("provider", "keys").some(({ isSet }) => isSet);
     if (this.node.kind === "list") return this.all("*").length > 0;
     if (this.node.kind === "map") return this.children.some((child) => this.field?.kind !== "object" || child.isSet);
@@ -168,7 +169,8 @@ export class ConfigValue {
   /**
    * Reports an error. `problem` continues a sentence that starts with the value's name.
    *
-   * If we know the document only from a draft, a wrong value is a warning, because the release may accept it.
+   * If we know the document kind only from a pre-release, an invalid value is a warning, since the release may accept
+   * it.
    */
   error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
     const isAboutValue = this.path.length > 0 && valueCodes.includes(code);
@@ -190,7 +192,7 @@ export class ConfigValue {
     this.error("value_invalid", `must be ${expected}`, hint);
   }
 
-  /** Checks the text, if there is one. */
+  /** Reports an error if the text doesn't match the format. Skips missing values and secrets. */
   expect({ name, hint, test }: Format): void {
     if (this.node?.kind === "scalar" && !this.isSecret && !test(this.text)) this.invalid(name, hint);
   }
@@ -203,7 +205,7 @@ export class ConfigValue {
     if (this.isSet) this.error("value_forbidden", `isn't allowed ${condition}`, hint);
   }
 
-  /** How a finding on another value refers to this one. */
+  /** The name with its file and line, for mentioning this value in a finding about another value. */
   get reference(): string {
     return this.origin?.line === undefined ? this.name : `${this.name} (${this.origin.file}:${this.origin.line})`;
   }
@@ -211,7 +213,7 @@ export class ConfigValue {
 
 const valueCodes = ["expression_invalid", "type_wrong", "value_invalid", "value_missing"];
 
-/** After a typo like `{password:hunter2}`, the key contains the value. */
+/** Matches keys that are safe to show. After a typo like `{password:hunter2}`, the key contains the secret. */
 const plainKey = /^[\w./*$-]{1,100}(:\d{1,5})?$/;
 
 function childNode(node: ConfigNode | undefined, step: string | number): ConfigNode | undefined {

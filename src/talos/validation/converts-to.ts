@@ -1,4 +1,7 @@
-/** Judges free YAML like `FromUnstructuredWithValidation` of Kubernetes, which Talos' controllers call. */
+/**
+ * Validates free-form YAML like Kubernetes' `FromUnstructuredWithValidation`, which Talos' controllers call.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/kubelet_spec.go.
+ */
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { ComponentType, ScalarType } from "../fields/component-types.ts";
 import { parseDuration, parseNumber } from "../fields/parse-scalar.ts";
@@ -16,7 +19,7 @@ interface Conversion {
   readonly keysSince?: ReadonlyMap<string, string>;
 }
 
-/** Checks the keys and types of a value and of everything below it. Null fits every type. */
+/** Builds a rule that recursively checks a value's keys and types. Null is valid for every type. */
 export function convertsTo(type: ComponentType, conversion: Conversion = {}): Rule {
   return (value) => {
     // `checkFields` reports any other shape.
@@ -26,7 +29,7 @@ export function convertsTo(type: ComponentType, conversion: Conversion = {}): Ru
 
 const consequence = "Talos would store the config, but its controller would reject it";
 
-/** Reports what a controller refuses. It is only a warning if Talos is newer than our tables. */
+/** Reports a value that a Talos controller rejects. This is only a warning if Talos is newer than our tables. */
 export function refuse(value: ConfigValue, problem: string, hint?: string): void {
   if (isNewerMinor(value.validation.talosVersion ?? ""))
     value.warn(controllerCode, `${problem} before Talos ${firstUnknownVersion}`, hint);
@@ -73,7 +76,7 @@ function reportUnknownKey(value: ConfigValue, names: readonly string[]): void {
   else refuse(value, "is an unknown key", hint);
 }
 
-/** Go also reads `1_000` and `0b11` as numbers. Without a type to guide it, it reads `yes` and `off` as text. */
+/** Returns the value as Go decodes untyped YAML: `1_000` and `0b11` are numbers, but `yes` and `off` are strings. */
 function asGoReads({ value, text, quoted }: ScalarNode): unknown {
   if (typeof value === "bigint") return Number(value);
   return !quoted && /_|^0b/.test(text) ? (parseNumber(text) ?? value) : value;

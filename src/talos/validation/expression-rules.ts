@@ -1,4 +1,7 @@
-/** Type-checks CEL expressions with the variables that Talos declares. Nothing is evaluated. */
+/**
+ * Type-checks CEL expressions with the variables that Talos declares. Nothing is evaluated.
+ * See Talos v1.14.0-rc.1, pkg/machinery/cel/celenv/celenv.go, which has every scope except `memberSelector`.
+ */
 
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
 import { nearestName } from "../../shared/nearest-name.ts";
@@ -6,7 +9,7 @@ import type { Feature } from "../releases.ts";
 import { requireFeature } from "./check-fields.ts";
 import type { ConfigValue, ExpressionScope } from "./config-value.ts";
 
-/** Names, separated by spaces, by CEL type. */
+/** Maps a CEL type to the whitespace-separated names that have this type. */
 type Declarations = Readonly<Record<string, string>>;
 
 interface Scope {

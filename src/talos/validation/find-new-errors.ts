@@ -5,7 +5,7 @@ import { type DocumentId, formatDocumentId, type MachineConfig } from "../tree/m
 import type { ConfigValue } from "./config-value.ts";
 import { type ValidationContext, validateConfig } from "./validate-config.ts";
 
-/** Returns the errors that a config has on one Talos version, but not on the one that it was written for. */
+/** Returns the errors that a config has on the Talos version `on`, but not on the version `writtenFor`. */
 export async function findNewErrors(
   config: MachineConfig,
   versions: { readonly on: string; readonly writtenFor: string },
@@ -21,9 +21,9 @@ export async function findNewErrors(
 }
 
 /**
- * Returns what may keep an older Talos from reading a config, and so from booting.
+ * Lists the problems that may keep the older Talos version `on` from loading a config, and therefore from booting.
  *
- * A name that we don't know counts too, because it may have come with the newer minor version.
+ * Unknown names are included if the minor versions differ, because the newer version may have introduced them.
  */
 export async function findUnreadableParts(
   config: MachineConfig,
@@ -40,15 +40,17 @@ interface ChangedDocument {
 }
 
 /**
- * Returns a check for the live values that a diff replaces. Their findings excuse nothing in the desired config:
- * Talos hasn't accepted the new value, and a match would confirm a guess at a document's name.
+ * Returns a predicate that matches the live values which a diff replaces, for use as `ValidationContext.ignores`.
+ *
+ * A finding that the live config also has is normally tolerated, but not for these values: Talos hasn't accepted the
+ * new value, and a matching finding would confirm a guess at a document's name.
  */
 export function replacedBy(documents: readonly ChangedDocument[]): (value: ConfigValue) => boolean {
   return ({ document, path, field }) =>
     documents
       .filter(({ id }) => formatDocumentId(id) === formatDocumentId(document.id))
       .flatMap(({ changes }) => changes)
-      // A key that we don't know stays accepted with another value.
+      // Talos has already accepted an unknown key if only its value changes.
       .filter(({ kind }) => field !== undefined || kind !== "changed")
       .some((change) => change.path.every((step, index) => step === path[index]));
 }

@@ -27,7 +27,7 @@ export function isRefusedByTalos(note: Pick<Note, "code" | "severity">): boolean
   return note.severity === "error" && refusalCodes.some((code) => code === note.code);
 }
 
-/** Builds a note that points to the template line that wrote `written`. */
+/** Builds a validation note, located at the source line of the value `at.written`. */
 export function finding(
   severity: "error" | "warning",
   code: string,

@@ -79,7 +79,7 @@ export const formats: Readonly<Record<TextFormat, Format>> = {
   url: parsedBy(parseUrl, "a URL like https://example.com:6443"),
 };
 
-/** Builds a further demand on a field of the `url` format. What isn't a URL at all is reported by that format. */
+/** Builds an extra constraint for a `url` field. Malformed URLs pass, because the `url` format reports them. */
 export function urlWith(part: string, test: (url: NonNullable<ReturnType<typeof parseUrl>>) => boolean): Format {
   return {
     name: `a URL with ${part}`,
@@ -90,7 +90,7 @@ export function urlWith(part: string, test: (url: NonNullable<ReturnType<typeof 
   };
 }
 
-/** Builds a format that demands one of these URL schemes. */
+/** Builds a format that requires one of these URL schemes. */
 export const urlScheme = (...schemes: string[]) =>
   urlWith(`the scheme ${alternatives(schemes)}`, ({ scheme }) => schemes.includes(scheme));
 export const urlWithHost = urlWith("a host", ({ host }) => host !== "");

@@ -14,7 +14,9 @@ const imagePaths = new Map<string, readonly string[]>([
 /**
  * Checks that the Kubernetes images in a config have versions that this Talos supports.
  *
- * From Talos 1.11, an unsupported Kubernetes version fails after the reboot. Check the target before an upgrade.
+ * From 1.11, Talos checks these versions when it loads the config, so an upgrade would fail after the reboot. Call this
+ * with the target version first.
+ * See Talos v1.11.5, pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go (`RuntimeValidate`).
  */
 export function checkKubernetes(talosVersion: string | undefined, config: MachineConfig): readonly Note[] {
   const notes = config.documents.flatMap(({ id, root }) =>
@@ -25,12 +27,12 @@ export function checkKubernetes(talosVersion: string | undefined, config: Machin
     }),
   );
 
-  // One line often sets the version of all components.
+  // Remove duplicate notes, because one line often sets the version of all components.
   return [...new Map(notes.map((note) => [JSON.stringify([note.message, note.location]), note])).values()];
 }
 
 function checkImage(place: string, node: ScalarNode, talosVersion: string | undefined): readonly Note[] {
-  // An unresolved secret reference.
+  // An unresolved secret reference can't be checked.
   if (node.text.includes("://")) return [];
 
   const tag = parseImageReference(node.text)?.tag;

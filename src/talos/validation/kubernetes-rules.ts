@@ -36,6 +36,7 @@ export const checkResources = each("resources.*", keyFormat(matching(/^(cpu|memo
 const isEnabled = (component: ConfigValue) => component.at("enabled").flag !== false;
 const checkComponent = when(isEnabled, (component) => component.at("image").require(), checkResources);
 
+/** The validation rules for Kubernetes documents. rule.ts explains the builders. */
 export const kubernetesRules: Rules = {
   DiscoveryServiceConfig: [each("endpoint", urlScheme("http", "https", "grpc"), urlWithHost)],
   KubeAPIServerConfig: [checkResources, each("extraArgs", checkApiServerFlags)],

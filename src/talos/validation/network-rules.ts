@@ -45,6 +45,7 @@ const rulePriority: Format = {
   test: (text) => /^\d+$/.test(text) && Number(text) < 2 ** 32 && ![0, 32500, 32766, 32767].includes(Number(text)),
 };
 
+/** The validation rules for network documents. rule.ts explains the builders. */
 export const networkRules: Rules = {
   BGPInstanceConfig: [
     each("routerID", matching(/^[^:]*$/, "an IPv4 address")),
@@ -106,7 +107,7 @@ export const networkRules: Rules = {
   WireguardConfig: [...linkRules, each("peers.*.persistentKeepaliveInterval", notNegative)],
 };
 
-/** Each pair of prefixes is compared, so a huge list would stall the run. The node checks the rest. */
+/** Limits the overlap check, which takes quadratic time. The node checks any further prefixes. */
 const maxComparedPrefixes = 200;
 
 function checkBgp(instance: ConfigValue): void {

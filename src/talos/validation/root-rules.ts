@@ -1,4 +1,4 @@
-/** Rules of the v1alpha1 document. */
+/** The validation rules for the root (v1alpha1) document. rule.ts explains the builders. */
 
 import { parseByteSize } from "../fields/parse-scalar.ts";
 import { requireFeature } from "./check-fields.ts";

@@ -1,4 +1,4 @@
-/** What rules are made of. A rule checks what the field table can't express. */
+/** Builders for validation rules. A rule checks what the field table can't express, and reports through `ConfigValue`. */
 
 import type { Feature } from "../releases.ts";
 import type { ConfigValue, ExpressionScope, Format } from "./config-value.ts";
@@ -6,10 +6,10 @@ import { alternatives } from "./formats.ts";
 
 export type Rule = (value: ConfigValue) => void;
 
-/** By document kind. */
+/** The rules for each document kind. */
 export type Rules = Readonly<Record<string, readonly Rule[]>>;
 
-/** Checks every value that is present at the patterns, which are separated by spaces. */
+/** Runs the checks on every value that matches the space-separated path patterns, such as `vip vlans.*.vip`. */
 export function each(patterns: string, ...checks: (Rule | Format)[]): Rule {
   return (parent) => {
     for (const value of parent.all(...patterns.split(" "))) {
@@ -76,7 +76,7 @@ export function needs(key: string, otherKey: string): Rule {
   };
 }
 
-/** Allows keys only if an enum next to them has one of the names. `""` is its default. */
+/** Allows the space-separated `keys` only if their sibling `enumKey` is one of `names`. `""` matches an unset enum. */
 export function onlyWith(keys: string, enumKey: string, ...names: string[]): Rule {
   const condition = `unless ${enumKey} is ${alternatives(names.filter(Boolean))}`;
   return when(

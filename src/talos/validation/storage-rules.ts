@@ -51,6 +51,7 @@ const needsFeature =
   (value) =>
     requireFeature(value, feature);
 
+/** The validation rules for disk and volume documents. rule.ts explains the builders. */
 export const storageRules: Rules = {
   ExistingVolumeConfig: [
     ...volumeRules,

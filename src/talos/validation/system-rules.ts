@@ -22,6 +22,7 @@ import {
 const absolutePath = matching(/^\//, "an absolute path");
 const checkParameters = each("params", keyFormat(matching(/./, "the name of a kernel parameter")));
 
+/** The validation rules for host, registry and container documents. rule.ts explains the builders. */
 export const systemRules: Rules = {
   ContainerConfig: [
     each("name", matching(/^[a-z\d-]{0,63}$/, "at most 63 lower-case letters, digits or dashes")),
@@ -63,7 +64,7 @@ export const systemRules: Rules = {
     each("triggerExpression", expression("oomTrigger")),
     each("cgroupRankingExpression", expression("oomRanking")),
     each("sampleInterval", notNegative),
-    // The field came with a patch release of two minor versions. The table has the older one.
+    // This field was added in both 1.12.9 and 1.13.4, but the field table can hold only the older version.
     each("strictCgroupClassOrdering", (value) => {
       if (existsIn(value.field ?? {}, value.validation.talosVersion)) requireFeature(value, "strict-oom-ordering");
     }),

@@ -1,4 +1,4 @@
-/** A merged config comes in. What `talosctl validate --mode metal` would report goes out, with template lines. */
+/** The entry point of config validation. Each finding points to the template line that caused it. */
 
 import { type Note, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
@@ -26,15 +26,15 @@ import { storageRules } from "./storage-rules.ts";
 import { systemRules } from "./system-rules.ts";
 
 export interface ValidationContext {
-  /** `v1.13.8` or `1.13`. Without a version, only what every version refuses is an error. */
+  /** A version such as `v1.13.8` or `1.13`. If undefined, only what every version rejects is an error. */
   readonly talosVersion: string | undefined;
-  /** Set it without a version, if Talos may be newer than our tables. Only a misspelt name is then an error. */
+  /** Set if the version is unknown and may be newer than our tables. Unknown names are then warnings, except typos. */
   readonly mayBeNewer?: boolean;
   /** The node's role in the settings. */
   readonly role?: Role;
   /** Schemes of the cluster's secret stores. The content of a secret isn't checked. */
   readonly secretSchemes?: readonly string[];
-  /** Leaves out what the rules find at these values. */
+  /** Suppresses the findings for matching values. */
   readonly ignores?: Validation["ignores"];
 }
 
@@ -126,7 +126,7 @@ const expectations: readonly (readonly [kind: string, format: Format, ...pattern
   ["KubeClusterConfig", https, "endpoint"],
 ];
 
-/** Checks that `talosctl validate` doesn't make: Talos accepts these values, but the node won't work as intended. */
+/** Reports values that pass `talosctl validate`, but that keep the node from working as intended. */
 function checkValues(document: ConfigValue, role: Role | undefined): void {
   for (const [, format, ...patterns] of expectations.filter(([kind]) => kind === document.kind)) {
     for (const value of document.all(...patterns)) {
@@ -147,7 +147,10 @@ function checkValues(document: ConfigValue, role: Role | undefined): void {
 
 const creatablePath = /^(\/*var\/.+|\/etc\/kubernetes\/manifests\/[^/]+|\/etc\/cri\/conf\.d\/20-customization\.part)$/;
 
-/** Reports a file that Talos accepts, but fails on at every boot (`WriteUserFiles`). No consent can make it work. */
+/**
+ * Reports a `machine.files` entry that Talos accepts, but that fails every boot. `--allow` can't override this error.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go (`WriteUserFiles`).
+ */
 function checkFile(file: ConfigValue): void {
   const [op, path] = [file.at("op"), file.at("path")];
   if (op.isSecret || file.node?.kind !== "map") return;

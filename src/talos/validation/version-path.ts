@@ -10,11 +10,11 @@ import {
 import { oldestUpgradable } from "../releases.ts";
 
 /**
- * Checks whether a node can go directly from one Talos version to another.
+ * Checks a direct upgrade or downgrade between two Talos versions, and returns any problem as a note.
  *
- * Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning.
- * With `isOffline`, `from` is only what Git had before, so no note says that a node runs it.
- * With `isRevert`, the step undoes the node's last upgrade.
+ * Skipping a minor version is an error. A downgrade that the installer accepts is only a warning.
+ * Set `isOffline` if `from` is the previous version in Git instead of the running version.
+ * Set `isRevert` if the change undoes the node's last upgrade.
  */
 export function checkVersionPath(
   from: string,
@@ -50,6 +50,10 @@ export function checkVersionPath(
 export const revertHint =
   "This undoes the node's last upgrade. If your branch or checkout is only behind, update it first.";
 
+/**
+ * Checks whether the target's installer accepts the running version.
+ * See Talos v1.13.9, pkg/machinery/compatibility/talos_version.go.
+ */
 function isAccepted(running: TalosVersion, target: TalosVersion): boolean {
   if (running.major !== target.major) return false;
   return running.minor >= oldestUpgradable(target.minor) && running.minor <= target.minor + 1;

@@ -1,6 +1,6 @@
 /**
- * Keeps the history in a ConfigMap, with one key for each entry.
- * Many controllers may write every ConfigMap of a cluster, so it is only a log, and any key may hold anything.
+ * Stores the operation history in a ConfigMap, with one key for each entry.
+ * Many controllers can write to any ConfigMap, so the history is only a log and its content is untrusted.
  */
 import type { V1ConfigMap } from "@kubernetes/client-node";
 import type { AuditTrail } from "../../../operations/ports/audit-trail.ts";
@@ -17,7 +17,7 @@ type HistoryStore = Pick<AuditTrail, "readHistory" | "saveEntry" | "removeEntry"
 
 const name = "talos-chatops-history";
 const maxEntries = 200;
-/** Kubernetes allows 1 MiB. */
+/** The size limit for all entries together. Kubernetes allows 1 MiB for a ConfigMap. */
 const maxBytes = 512 * 1024;
 
 /** Creates the store for the history in the lock's namespace. */
@@ -39,7 +39,7 @@ export function createHistoryStore(call: CallApi, namespace: string): HistorySto
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata };
     const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
     const response = await createInNamespace(call, namespace, request, options);
-    // 409: another process was faster.
+    // 409 means that another process has just created the ConfigMap.
     if (response.status !== 409) readJson(response, request);
     return findOurs(options);
   };
@@ -55,7 +55,7 @@ export function createHistoryStore(call: CallApi, namespace: string): HistorySto
         const found = (await findOurs(options)) ?? (await create(options));
         const added = { [keyOf(entry)]: formatEntry(entry) };
         const removed = findSurplus({ ...found?.data, ...added }).map((key) => [key, null]);
-        // Binary keys count towards the ConfigMap's size too.
+        // Clear `binaryData`, which also counts toward the ConfigMap's size limit.
         const patch = { data: { ...Object.fromEntries(removed), ...added }, binaryData: null };
         await requestJson(call, mergePatch(path, patch), options);
       }),
@@ -71,7 +71,7 @@ function newestFirst(data: Readonly<Record<string, string>>): readonly (readonly
   return Object.entries(data).toSorted(([a], [b]) => (a < b ? 1 : -1));
 }
 
-/** Lists the keys that hold no entry, and those of the oldest entries that no longer fit. */
+/** Lists the keys to delete: invalid entries, and the oldest entries that exceed the limits. */
 function findSurplus(data: Readonly<Record<string, string>>): readonly string[] {
   let count = 0;
   let bytes = 0;

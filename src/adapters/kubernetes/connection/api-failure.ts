@@ -66,7 +66,7 @@ function problemOf(response: ApiResponse, message: string): KubernetesProblem {
   return { kind: "refused", message, hint: "Fix what Kubernetes reports, then run `<command>`." };
 }
 
-/** The API server also answers 500 to these requests, which can never succeed. */
+/** Matches errors that a retry can't fix, although the API server returns the status 500. */
 const permanentErrors =
   /typed patch object|failed to convert new object|more than one PodDisruptionBudget|request is too large|larger than max/;
 
@@ -112,14 +112,13 @@ function readStatus(text: string): V1Status {
   }
 }
 
-/** A value in JSON or Go syntax. It ends at the explanation or at the next field. */
+/** Matches a rejected value in JSON or Go syntax, up to the explanation or the next field. */
 const rejectedValue =
   /\b(Invalid value|Unsupported value|Duplicate value|Not found): (?:"(?:\\.|[^"\\])*"|(?!: |, [\w.[\]]+: ).)*/g;
 
 /**
- * Removes values from an error message.
- * The API repeats values that it rejects. They may come from a live object or a remote manifest, unknown to the
- * redactor.
+ * Removes the rejected values that an API error quotes.
+ * The values may come from a live object or a remote manifest, which the redactor doesn't know.
  */
 function withoutValues(message: string, isSecret: boolean): string {
   // Further lines can hold a diff of the whole object.

@@ -17,14 +17,14 @@ export interface CallOptions {
   readonly signal: AbortSignal;
   /** Accepts a response that would otherwise be retried. */
   readonly isFinal?: (response: ApiResponse) => boolean;
-  /** Default: `totalMs` of the limits. */
+  /** The timeout for all attempts together (default: `totalMs` plus `extraMs`). */
   readonly withinMs?: number;
-  /** Is added to the limit of each attempt, and to the default of `withinMs`. */
+  /** Extra time for a slow request, added to each attempt's timeout and to the default of `withinMs`. */
   readonly extraMs?: number;
 }
 
 /**
- * Returns the response, whatever its status. Throws ApiFailure if there is none.
+ * Sends a request and returns the response, whatever its status. Throws ApiFailure if no server responds.
  * Retries can deliver a request twice, so guard every write with a resource version, a uid or a unique name.
  */
 export type CallApi = (request: ApiRequest, options: CallOptions) => Promise<ApiResponse>;
@@ -84,7 +84,7 @@ export function createCallApi(credentials: Credentials, limits: RequestLimits): 
     return outcome;
   }
 
-  /** Returns the first final response. Otherwise, a temporary error response is preferred to none. */
+  /** Tries each server until a response is final. Otherwise returns a temporary error response, or the failures. */
   async function tryServers(call: ApiCall, servers: readonly Server[]): Promise<Outcome> {
     const tries: FailedAttempt[] = [];
     let unsettled: Outcome | undefined;

@@ -15,7 +15,7 @@ export interface FailedAttempt {
 
 type Kind = KubernetesProblem["kind"];
 
-/** Temporary failures come first: one server that may come back is a reason to wait. */
+/** Which kind to report if servers fail differently. Temporary failures come first, because waiting may help. */
 const order: readonly Kind[] = ["timeout", "unreachable", "credential", "refused"];
 
 const hints: Readonly<Record<Kind, string>> = {

@@ -5,7 +5,7 @@ import { openTunnel } from "../../../shared/proxy/open-tunnel.ts";
 import { withoutBrackets } from "../../../shared/proxy/parse-proxy.ts";
 
 export interface AgentRoute extends ClusterRoute {
-  /** For a proxy to open the connection. */
+  /** The timeout for opening a connection through a proxy. */
   readonly connectMs: number;
 }
 

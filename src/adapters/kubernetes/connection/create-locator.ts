@@ -1,4 +1,4 @@
-/** Finds the API server of a node that is contacted by name. The other nodes know that name, but the runner may not. */
+/** Finds the API server of a node whose address is a host name, which the runner may be unable to resolve. */
 import { isRefusedCredential } from "./classify-failure.ts";
 import { type RequestLimits, sendRequest } from "./send-request.ts";
 import type { Locator, Server } from "./server.ts";
@@ -6,15 +6,15 @@ import type { Locator, Server } from "./server.ts";
 export interface LocatorOptions {
   /** Asks the node for its own IP addresses. */
   readonly readAddresses: (signal: AbortSignal) => Promise<readonly string[]>;
-  /** Returns the server at an IP address. Its certificate has to have that address. */
+  /** Returns the server at an IP address. The server's certificate must include the address. */
   readonly open: (address: string) => Server;
   readonly limits: RequestLimits;
 }
 
 /**
- * Creates a locator that tries the node's addresses and its name at the same time, and keeps the first that answers.
+ * Creates a locator that tries the node's IP addresses and name in parallel, and caches the first that responds.
  *
- * So a storage network without a route costs no time, and a node behind NAT is still reached by its name.
+ * This way, an unroutable storage network causes no delay, and a node behind NAT is still reached by its name.
  */
 export function createLocator(named: Server, { readAddresses, open, limits }: LocatorOptions): Locator {
   const closing = new AbortController();
@@ -24,7 +24,7 @@ export function createLocator(named: Server, { readAddresses, open, limits }: Lo
 
   const greetAddresses = async (signal: AbortSignal) => {
     const withinLimit = AbortSignal.any([signal, AbortSignal.timeout(limits.connectMs)]);
-    // An API server can work while Talos doesn't answer.
+    // Fall back to the last known addresses, because the API server can work while the Talos API is unreachable.
     addresses = await readAddresses(withinLimit).catch(() => addresses);
     const greetings = addresses.map((address) => {
       const server = opened.get(address) ?? open(address);
@@ -63,7 +63,7 @@ export function createLocator(named: Server, { readAddresses, open, limits }: Lo
   };
 }
 
-/** Any status will do, because only a server with a certificate from the cluster's CA can send one. */
+/** Resolves once the server responds. Any status counts, because TLS has proved that the server is the cluster's. */
 async function greet(server: Server, limits: RequestLimits, signal: AbortSignal): Promise<Server> {
   await sendRequest({ ...server, agent: server.createUnpooledAgent() }, { path: "/version" }, { limits, signal });
   return server;

@@ -13,7 +13,7 @@ import type { Server } from "./server.ts";
 export interface NodeServers {
   /** Addresses or names of the control plane nodes. They are tried if the kubeconfig's server doesn't respond. */
   readonly servers: readonly string[];
-  /** Asks a node for its IP addresses, if `servers` has its name. Default: the runner has to resolve the name. */
+  /** Asks a node that `servers` lists by name for its IP addresses. If unset, the runner must resolve the name. */
   readonly addressesOf?: (name: string, signal: AbortSignal) => Promise<readonly string[]>;
 }
 
@@ -29,7 +29,7 @@ export interface Access {
 }
 
 export interface Credentials {
-  /** @throws UserError if the kubeconfig can't be fetched or used */
+  /** Returns the cached kubeconfig and servers. @throws UserError if the kubeconfig can't be fetched or used */
   access(): Promise<Access>;
   /** Discards the kubeconfig, unless another call has already replaced it. */
   renew(refused: Access): void;
@@ -87,7 +87,7 @@ function accessOf(text: string, { servers, addressesOf, route, limits }: AccessO
   return { kubeconfig: text, servers: [...urls].map(open).map(withLocator) };
 }
 
-/** All connections share the context. Without one, Node.js parses the certificates and the key for each connection. */
+/** Creates the TLS context that all connections share, so that Node.js parses the certificates and key only once. */
 function secureContextOf({ authorities, certificate, key }: Kubeconfig): SecureContext {
   try {
     return createSecureContext({ ca: authorities, cert: certificate, key, minVersion: "TLSv1.2" });

@@ -6,7 +6,7 @@ import { fixKeyLabel } from "../../../shared/network.ts";
 
 export interface Kubeconfig {
   readonly server: string;
-  /** PEM, like the certificate and the key (default: the system's CAs). */
+  /** The CA certificates (default: the system's CAs). Certificates and the key are PEM. */
   readonly authorities: string | undefined;
   readonly certificate: string | undefined;
   readonly key: string | undefined;

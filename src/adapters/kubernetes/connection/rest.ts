@@ -21,17 +21,13 @@ export function mergePatch(path: string, body: object): ApiRequest {
 /**
  * Sends a request and parses the response. The body isn't validated against `Body`.
  *
- * @throws Refusal for an error status, ApiFailure if there is no usable response
+ * @throws ApiRefusal for an error status, ApiFailure if there is no usable response
  */
 export async function requestJson<Body>(call: CallApi, request: ApiRequest, options: CallOptions): Promise<Body> {
   return readJson(await call(request, options), request);
 }
 
-/**
- * Parses a successful response.
- *
- * @throws Refusal for an error status, ApiFailure if the body isn't JSON
- */
+/** Parses a successful response. @throws ApiRefusal for an error status, ApiFailure if the body isn't JSON */
 export function readJson<Body>(response: ApiResponse, { path }: ApiRequest): Body {
   if (response.status < 200 || response.status >= 300) throw new ApiRefusal(response, path.includes("/secrets"));
   return decode(() => expectPresent(JSON.parse(response.text) ?? undefined));

@@ -8,13 +8,13 @@ import { untilAborted } from "../../../shared/network.ts";
 import type { Server } from "./server.ts";
 
 export interface RequestLimits {
-  /** To connect to one server, including the TLS handshake. */
+  /** The timeout for connecting to one server, including the TLS handshake. */
   readonly connectMs: number;
-  /** For one attempt at one server. */
+  /** The timeout for one attempt at one server. */
   readonly callMs: number;
-  /** For all attempts together. */
+  /** The timeout for all attempts together. */
   readonly totalMs: number;
-  /** Once it is uncompressed. A page of 500 pods has a few megabytes. */
+  /** The size limit for a decompressed response. A page of 500 pods has a few megabytes. */
   readonly responseBytes: number;
 }
 
@@ -46,7 +46,7 @@ interface SendOptions {
   readonly signal: AbortSignal;
 }
 
-/** Codes for failures that have none in Node. */
+/** Our own error codes, for failures that have no code in Node.js. */
 export const connectTimeoutCode = "KUBERNETES_CONNECT_TIMEOUT";
 export const callTimeoutCode = "KUBERNETES_CALL_TIMEOUT";
 export const responseTooLargeCode = "KUBERNETES_RESPONSE_TOO_LARGE";
@@ -115,10 +115,11 @@ const connectTicks = 10;
 /** Calls `giveUp` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
 function limitConnecting(outgoing: ClientRequest, connectMs: number, giveUp: () => void): void {
   outgoing.once("socket", (socket: Socket) => {
-    // `reusedSocket` is false for a socket that goes straight to a queued request.
+    // Skip a pooled socket. `reusedSocket` can't tell, because it is false if the request was queued for the socket.
     if (!socket.connecting) return;
 
-    // A pause of this process costs only one tick. A single timer would fire before the server's answer is read.
+    // Count ticks, so that a pause of this process costs only one. A single timer would fire before the response is
+    // read.
     let ticks = 0;
     const timer = setInterval(() => {
       ticks += 1;
@@ -146,9 +147,9 @@ async function readResponse(incoming: IncomingMessage, maxBytes: number): Promis
   };
 }
 
-/** The API server compresses responses of more than 128 KiB. */
+/** Returns the decompressed body. The API server compresses responses of more than 128 KiB. */
 function bodyOf(incoming: IncomingMessage): Readable {
   if (incoming.headers["content-encoding"] !== "gzip") return incoming;
-  // An error of either stream reaches the reader of the last one.
+  // The callback can ignore errors, because the pipeline also passes them to the reader.
   return pipeline(incoming, createGunzip(), () => undefined);
 }

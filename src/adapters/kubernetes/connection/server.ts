@@ -1,8 +1,9 @@
 import type { Agent } from "node:https";
 
+/** A Kubernetes API server and its connection pool. */
 export interface Server {
   readonly url: URL;
-  /** `10.0.0.11:6443` */
+  /** The host and port for messages, such as `10.0.0.11:6443`. */
   readonly label: string;
   readonly agent: Agent;
   /** Creates an agent that opens a new connection for each request. */
@@ -12,10 +13,11 @@ export interface Server {
   readonly locator?: Locator;
 }
 
+/** Finds a working address for the API server of a node that is configured by name. */
 export interface Locator {
-  /** @throws an Error with a `code` if the node's API server answers at no address */
+  /** Returns the server at a working address. @throws an Error with a `code` if every address is unreachable */
   find(): Promise<Server>;
-  /** Makes the next `find` search again, because DHCP may have moved the node. */
+  /** Makes the next `find` search again, because DHCP may have changed the node's address. */
   forget(): void;
   close(): void;
 }

@@ -74,16 +74,19 @@ function hasOurMark(node: V1Node): boolean {
   return node.metadata?.annotations?.[cordonAnnotation] !== undefined && readTalosCordon(node) === undefined;
 }
 
-/** `kubectl uncordon` leaves Talos' marks behind. With such a mark, Talos would remove our cordon as its own. */
+/**
+ * Removes Talos' cordon annotations, which `kubectl uncordon` leaves behind. Talos uncordons any node that has its
+ * annotation, even if the cordon is ours. See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/node_apply.go.
+ */
 const withoutTalosMarks = { [talosCordonAnnotations.node]: null, [talosCordonAnnotations.client]: null };
 
 interface Decision<Result> {
   readonly result: Result;
-  /** Null removes the field. */
+  /** The cordon annotation and flag to write, if any. Null removes a field. */
   readonly change?: { readonly mark: string | null; readonly unschedulable: true | null };
 }
 
-/** Writes only if the node hasn't changed since the decision. */
+/** Reads a Node and applies the change from `decide`. Starts over if another client changed the Node in between. */
 async function changeNode<Result>(
   call: CallApi,
   nodeName: string,

@@ -13,7 +13,7 @@ type PodId = Pick<KubernetesPod, "namespace" | "name" | "uid">;
 /** Distinguishes a PodDisruptionBudget's 429 from rate limiting. */
 const budgetCause = "DisruptionBudget";
 const terminatingCause = "NamespaceTerminating";
-/** 409: a new pod has the same name, so the old one is gone. */
+/** The statuses for a pod that is already gone. 409 means that a new pod has taken its name. */
 const goneStatuses = [404, 409];
 
 /** Asks Kubernetes to evict a pod, without waiting until it is gone. A blocking budget is a result, not an error. */

@@ -6,9 +6,9 @@ import { ApiRefusal, attempt, expectPresent, ignoreNotFound, onRefusal } from ".
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, listAll, requestJson } from "../connection/rest.ts";
 
-/** The Job controller sets it on each pod. */
+/** The label that the Job controller sets on each pod. */
 const jobLabel = "job-name";
-/** The API server would wait 30 seconds for a kubelet that it has no route to. */
+/** The timeout for reading a log. The API server would wait 30 seconds for an unreachable kubelet. */
 const logMs = 10_000;
 
 /** Creates the calls for Jobs. */
@@ -63,7 +63,7 @@ async function readJob(call: CallApi, job: JobName, abortable: Abortable): Promi
   return { kind: "pending", reason: whyPending(pod) ?? (await findWarning(call, job, pod, abortable)) };
 }
 
-/** Anyone who creates a pod can give it the label. Kubernetes deletes one that names an owner which it doesn't have. */
+/** Lists a Job's pods by label and owner. Anyone can set the label, but Kubernetes deletes a pod with a missing owner. */
 async function listPods(call: CallApi, job: JobName, abortable: Abortable): Promise<readonly V1Pod[]> {
   const request = { path: `${coreIn(job)}/pods`, query: { labelSelector: `${jobLabel}=${job.name}` } };
   const pods = await listAll(call, request, (pod: V1Pod) => pod, abortable);
@@ -86,7 +86,7 @@ function findFailedContainer(pod: V1Pod | undefined): V1ContainerStatus | undefi
   return containersOf(pod).find(({ state }) => state?.terminated?.exitCode);
 }
 
-/** A container that only waits for its turn has no message. */
+/** Explains why a pod is pending. A container that only waits for its turn has no message, and is skipped. */
 function whyPending(pod: V1Pod | undefined): string | undefined {
   const unscheduled = pod?.status?.conditions?.find(({ type, status }) => type === "PodScheduled" && status !== "True");
   const causes = [unscheduled, ...containersOf(pod).map(({ state }) => state?.waiting)];
@@ -94,7 +94,7 @@ function whyPending(pod: V1Pod | undefined): string | undefined {
   return cause && `${cause.reason}: ${cause.message}`;
 }
 
-/** Only an Event tells that Pod Security has refused the pod, or that a volume can't be mounted. */
+/** Returns the last warning Event of the pod or Job. Only Events report Pod Security rejections and failed mounts. */
 async function findWarning(call: CallApi, job: JobName, pod: V1Pod | undefined, abortable: Abortable) {
   const query = { fieldSelector: `involvedObject.name=${pod?.metadata?.name ?? job.name},type=Warning` };
   const describe = ({ reason, message }: CoreV1Event) => `${reason}: ${message}`;
@@ -113,6 +113,7 @@ async function readLog(call: CallApi, job: JobName, { lines, signal }: Abortable
   return response.text.split(/\r?\n/).filter((line) => line !== "");
 }
 
+/** Checks whether the Job still exists, or has left a pod that hasn't finished. */
 async function hasJob(call: CallApi, job: JobName, abortable: Abortable): Promise<boolean> {
   if (await requestJson<V1Job>(call, { path: pathOf(job) }, abortable).catch(ignoreNotFound)) return true;
 

@@ -7,9 +7,9 @@ import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, findCollection, requestJson } from "../connection/rest.ts";
 import type { ApiRequest } from "../connection/send-request.ts";
 
-/** The field manager that Talos itself uses. */
+/** The field manager that Talos itself uses. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
 const talos = "talos";
-/** Others may change an object between reading and replacing it. */
+/** The attempts to replace an object. Another client may change the object between our read and our write. */
 const maxTries = 10;
 
 /** Creates the calls that read, preview, write and remove objects of any kind. */
@@ -56,7 +56,7 @@ interface ObjectApi {
   readonly apiVersion: string;
   readonly kind: string;
   readonly collection: string;
-  /** The default path is the object's own. */
+  /** Sends a request, by default to the object's own path. */
   send(request: Partial<ApiRequest>): Promise<KubernetesObject>;
 }
 
@@ -78,7 +78,7 @@ async function findObjectApi(call: CallApi, object: ObjectName, abortable: Abort
   return { apiVersion, kind, collection, send };
 }
 
-/** Allows a minute more for each 1.2 MB. A busy API server can take half a minute to check a CRD of that size. */
+/** Returns the extra timeout for a body: a minute per 1.2 MB. A busy API server can take 30 s for a CRD of that size. */
 function extraMsFor(body: object = {}): number {
   return Math.floor(JSON.stringify(body).length / 20_000) * 1000;
 }
@@ -97,7 +97,7 @@ function toManifestObject(found: KubernetesObject, { apiVersion, kind }: ObjectA
   return { ...found, apiVersion, kind, metadata: { ...found.metadata, name: expectPresent(found.metadata?.name) } };
 }
 
-/** Sends the requests of the real write as a dry run. Undefined if validation or an admission webhook refuses it. */
+/** Returns the object that a dry run of the write produces, or undefined if validation or a webhook rejects it. */
 async function previewObject(api: ObjectApi, object: ManifestObject, applies: boolean) {
   const send: ObjectApi["send"] = (request) => {
     if (request.method === "GET") return api.send(request);
@@ -133,8 +133,8 @@ function createOrReplace(api: ObjectApi, object: ManifestObject, before: Manifes
 }
 
 /**
- * Builds the body of an update.
- * An update replaces the whole object. Keep what controllers added, or they add it again after every sync.
+ * Builds the body of an update, which replaces the whole object.
+ * Keeps the annotations and finalizers that controllers added, or the controllers would re-add them after every sync.
  */
 function basedOn({ metadata, ...object }: ManifestObject, before: ManifestObject): object {
   const live = before.metadata as V1ObjectMeta; // it comes from the API server

@@ -8,7 +8,7 @@ import { leaderLeasePath } from "../reading/leader-lease.ts";
 /** The leader renews its Lease every two seconds, so conflicts are normal. */
 const maxTries = 10;
 
-/** Puts our name into a component's Lease, and keeps its duration. Does nothing if there is no Lease. */
+/** Forces a leader election by making us the holder of the component's Lease. Does nothing if there is no Lease. */
 export async function startElection(
   call: CallApi,
   component: ElectedComponent,
@@ -19,7 +19,7 @@ export async function startElection(
     const lease = await requestJson<V1Lease>(call, { path }, { signal }).catch(ignoreNotFound);
     if (lease === undefined) return;
 
-    // The instances count the duration from when they see the change, so our clock may differ from theirs.
+    // Clock skew is harmless, because candidates count the Lease's duration from when they see the change.
     const time = now().toISOString().replace("Z", "000Z");
     const patch = mergePatch(path, {
       metadata: { resourceVersion: expectPresent(lease.metadata?.resourceVersion) },

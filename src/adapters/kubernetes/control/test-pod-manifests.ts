@@ -1,4 +1,4 @@
-/** What a test pod is made of. It passes the Pod Security level `restricted`. */
+/** Builds the manifests of a test pod, which checks a node's DNS and network. It passes Pod Security `restricted`. */
 import type { V1Job, V1Pod, V1PodSpec } from "@kubernetes/client-node";
 import type { TestPod } from "../../../operations/ports/test-pod-control.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
@@ -6,10 +6,10 @@ import { managedBy } from "../../../shared/managed-by.ts";
 const labels = { ...managedBy, "app.kubernetes.io/name": "talos-chatops-test" };
 
 /**
- * Describes the owner of a test pod, which is there to get the pod deleted if this process is killed.
+ * Builds the Job that owns a test pod, so that the pod is garbage collected even if this process is killed.
  *
- * Of all built-in kinds, only a Job expires. This one needs no completion, so it starts no pod and is finished at once.
- * It can't create the test pod itself, because its controller would use any API server.
+ * A Job is the only built-in kind that expires. With zero completions, the Job starts no pod and finishes immediately.
+ * The Job can't create the test pod itself, because we couldn't choose which API server the Job controller uses.
  * See https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/.
  */
 export function describeOwner(pod: TestPod): V1Job {
@@ -21,7 +21,7 @@ export function describeOwner(pod: TestPod): V1Job {
   };
 }
 
-/** Describes a test pod. Its termination message lists the checks that have passed, one on each line. */
+/** Builds a test pod. The pod's termination message lists the checks that passed, one on each line. */
 export function describeTestPod(pod: TestPod, ownerUid: string): V1Pod {
   const owner = { apiVersion: "batch/v1", kind: "Job", name: pod.name, uid: ownerUid };
   return {
@@ -68,15 +68,16 @@ function specOf({ name, nodeName, image, checks }: TestPod): V1PodSpec {
 }
 
 /**
- * Runs each `PodCheck` in its arguments at the same time, with BusyBox. `$0` is the pod's name, which no cache has seen.
+ * A BusyBox script that runs each `PodCheck` argument in parallel. `$0` is the pod's name, which no DNS cache has seen.
+ * Don't use `$$` or `$(VARIABLE)` in the script, because the kubelet expands both.
  *
- * BusyBox's nslookup ignores the search domains for a name with a dot, so the script completes the name itself.
- * wget resolves as an app does: a name with fewer than five dots is tried in each search domain first. Its first line
- * has the address, so nothing waits for its connection. The node's domains follow the cluster's three. Each has to say
- * NXDOMAIN, because the resolver of Alpine images gives up at any other answer, even where that of BusyBox goes on.
- * A Service may send a lookup to a DNS pod that has a problem of its own, so one answer in three is enough.
- * A lookup is sent again each second, in case a packet was lost.
- * The kubelet replaces `$$` and `$(VARIABLE)` in a command, so the script must have neither.
+ * - `api` is fully qualified, because BusyBox's nslookup ignores the search domains for a name with a dot.
+ * - `ask` repeats a lookup every second, in case a packet was lost.
+ * - `resolve` uses wget, which resolves like an app: a name with fewer than five dots is tried in each search domain
+ *   first. wget prints the address on its first line, so the script doesn't wait for the connection.
+ * - `service` needs only one of three lookups to succeed, because the Service may pick a faulty DNS pod.
+ * - `search` tests the node's search domains, which follow the cluster's three. Each must return NXDOMAIN, because
+ *   Alpine's resolver stops at any other response, even where BusyBox's resolver continues.
  */
 const script = `
 seconds=2

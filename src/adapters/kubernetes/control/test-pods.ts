@@ -22,7 +22,7 @@ export function createTestPodControl(via: CallVia): TestPodControl {
 
 const podsIn = ({ namespace }: TestPod) => `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods`;
 
-/** The API server waits up to 30 seconds for an admission webhook, which is longer than a call may usually take. */
+/** Extra time for a create request. The API server waits up to 30 s for a webhook, longer than our usual timeout. */
 const webhookMs = 20_000;
 
 async function create(call: CallApi, pod: TestPod, { signal }: Abortable): Promise<"created" | "refused"> {

@@ -8,7 +8,7 @@ import { parseKubeconfig, withServer } from "../connection/parse-kubeconfig.ts";
 import { type RequestLimits, sendRequest } from "../connection/send-request.ts";
 import { probeRequest } from "../reading/ask-one-server.ts";
 
-/** Returns a kubeconfig for the first server that accepts it. A virtual IP may exist only after the CNI is installed. */
+/** Returns a kubeconfig for the first API server that works. A virtual IP may only exist after the CNI is installed. */
 export function workingKubeconfig(
   credentials: Credentials,
   { limits, route }: { readonly limits: RequestLimits; readonly route: ClusterRoute },
@@ -32,7 +32,7 @@ export function workingKubeconfig(
 
       const url = server === servers[0] ? parsed.server : server.url.origin;
       if (response?.status === 200) {
-        // `server` is shown, so it keeps the node's name: the repository may treat the address as a secret.
+        // Only the kubeconfig gets the IP address, which may be a secret. `server` is displayed, so it keeps the name.
         const dialled = (await server.locator?.find())?.url.origin ?? url;
         return { text: withServer(kubeconfig, dialled, proxyUrl), server: url, endpoint: parsed.server };
       }

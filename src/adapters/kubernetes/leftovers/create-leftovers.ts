@@ -10,7 +10,7 @@ import { leaseName } from "../lock/lease.ts";
 import { createPermitStore, permitName } from "../lock/permit-store.ts";
 import { hasOurLabel, listOthers, ourSelector } from "./list-others.ts";
 
-/** The kinds that we create, apart from Jobs. Ours expire by themselves, and a copy of one has our label too. */
+/** The kinds to clean up. Jobs are left out: ours expire automatically, and a user's copy would have our label too. */
 const kinds = [
   { group: "", kind: "ConfigMap", path: "/api/v1/configmaps" },
   { group: "coordination.k8s.io", kind: "Lease", path: "/apis/coordination.k8s.io/v1/leases" },
@@ -72,7 +72,7 @@ async function removeLock(call: CallApi, namespace: string, abortable: Abortable
   await createCheckpointStore(call, namespace).clear(abortable);
 }
 
-/** It looks again, because a person can take any time to confirm. */
+/** Deletes our namespace unless it has foreign objects. Checks again, because the user may have confirmed much later. */
 async function removeNamespace(call: CallApi, name: string, abortable: Abortable): Promise<void> {
   const namespace = await read(call, namespacePath(name), abortable);
   if (namespace === undefined) return;

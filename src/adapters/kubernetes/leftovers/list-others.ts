@@ -1,4 +1,4 @@
-/** Deleting a namespace deletes all that is in it. So this looks at every kind that the cluster serves. */
+/** Finds the foreign objects, of any kind, that deleting a namespace would destroy. */
 import type { KubernetesObject, V1APIGroupList, V1APIResourceList } from "@kubernetes/client-node";
 import type { Abortable } from "../../../health/probes.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
@@ -10,7 +10,7 @@ const labels = Object.entries(managedBy);
 
 export const ourSelector = labels.map(([key, value]) => `${key}=${value}`).join();
 
-/** Kubernetes puts these into every namespace. */
+/** The objects that Kubernetes creates in every namespace. */
 const builtIn = ["ServiceAccount default", "ConfigMap kube-root-ca.crt"];
 
 /** Tells whether talos-chatops has created the object. */
@@ -18,10 +18,10 @@ export function hasOurLabel({ metadata }: KubernetesObject): boolean {
   return labels.every(([key, value]) => metadata?.labels?.[key] === value);
 }
 
-/** Names the objects in a namespace that are neither ours nor built in, and each API that fails to list its objects. */
+/** Lists a namespace's objects that are neither ours nor built in, as `Kind name`. Also lists each API that failed. */
 export async function listOthers(call: CallApi, namespace: string, abortable: Abortable): Promise<readonly string[]> {
   const { groups } = await requestJson<V1APIGroupList>(call, { path: "/apis" }, abortable);
-  // A group's preferred version can lack some of its kinds, as it does for Flux.
+  // Read every version, because a group's preferred version can lack some kinds, as in Flux.
   const versions = expectPresent(groups).flatMap((group) =>
     expectPresent(group.versions).map((one) => one.groupVersion),
   );
@@ -49,11 +49,11 @@ async function listVersion(
   { signal }: Abortable,
 ): Promise<readonly KubernetesObject[]> {
   const root = version === "v1" ? "/api/v1" : `/apis/${version}`;
-  // An extension such as metrics-server answers 503 for as long as it is down.
+  // Don't retry. An extension such as metrics-server returns 503 for as long as it is down.
   const options = { signal, isFinal: () => true };
   const { resources } = await requestJson<V1APIResourceList>(call, { path: root }, options);
 
-  // Events expire by themselves. What can't be deleted, such as metrics, isn't stored.
+  // Skip Events, which expire automatically, and kinds without `delete`, such as metrics, which aren't stored.
   const stored = expectPresent(resources).filter(
     ({ namespaced, kind, verbs }) =>
       namespaced && kind !== "Event" && verbs.includes("list") && verbs.includes("delete"),
@@ -65,7 +65,7 @@ async function listVersion(
   return (await Promise.all(lists)).flat();
 }
 
-/** What belongs to an object of ours is ours too, such as a Job's pod. */
+/** Checks whether the object or any of its transitive owners has our label, as with the pod of our Job. */
 function isOurs(object: KubernetesObject, all: readonly KubernetesObject[]): boolean {
   if (hasOurLabel(object)) return true;
 

@@ -1,7 +1,7 @@
 /**
- * The checkpoint says which version of the journal is current, when `abort` last ran, what was last applied, and
- * which nodes keep a bad change.
- * It is in annotations of the Namespace itself, because many controllers may write every Lease and ConfigMap of a cluster.
+ * Stores the checkpoint, which records the current version of the journal, the last `abort`, what was last applied, and
+ * which nodes still have a faulty change.
+ * The checkpoint is kept in annotations of the Namespace, because many controllers can write to any Lease or ConfigMap.
  */
 import type { V1Namespace } from "@kubernetes/client-node";
 import { ignoreNotFound } from "../connection/api-failure.ts";
@@ -12,9 +12,9 @@ import { createInNamespace } from "./create-in-namespace.ts";
 export const checkpointKeys = {
   /** The random ID of the journal's latest write. */
   writeId: "talos-chatops/journal-write-id",
-  /** The id of the operation, while its journal says that it has failed. Deleting the journal must not hide that. */
+  /** The ID of the operation whose journal reports a failure, so that deleting the journal can't hide the failure. */
   failed: "talos-chatops/failed-operation",
-  /** ISO 8601. */
+  /** When `abort` last ran, in ISO 8601. */
   abortedAt: "talos-chatops/aborted-at",
   abortedBy: "talos-chatops/aborted-by",
   handled: "talos-chatops/handled-merges",
@@ -35,7 +35,7 @@ export interface CheckpointStore {
   clear(options: CallOptions): Promise<void>;
 }
 
-/** If a bootstrap manifest has this Namespace, its update removes the annotations of our usual manager. */
+/** A separate field manager. Updating the Namespace from a bootstrap manifest drops our usual manager's annotations. */
 const fieldManager = "talos-chatops-lock";
 
 /** Creates the store for the checkpoint. */

@@ -1,4 +1,4 @@
-/** The cluster lock is one Lease. An operation holds it with a heartbeat, a person without one. */
+/** The cluster lock is a Lease. An operation's lock needs a heartbeat, whereas a user's manual lock never expires. */
 
 import { randomUUID } from "node:crypto";
 import type { Abortable } from "../../../health/probes.ts";
@@ -140,7 +140,8 @@ class LeaseLock {
   }
 
   async requestAbort(by: string, abortable: Abortable): Promise<boolean> {
-    // The read learns the server's time. By a slow laptop's clock, the abort would come before the merge that it is for.
+    // Learn the server's time first. With a slow local clock, the abort would seem to predate the merge that it
+    // targets.
     await this.#readLease(abortable);
     await this.#checkpoints.update({ abortedAt: this.#clock.stamp().toISOString(), abortedBy: by }, abortable);
     await this.#permits.revokeAny(abortable);
@@ -154,7 +155,7 @@ class LeaseLock {
     return isRequested;
   }
 
-  /** Writes only if the Lease hasn't changed since the decision. Otherwise decides again. */
+  /** Reads the Lease and applies the change from `decide`. Starts over if the Lease changed in between. */
   async #update<Result>(
     abortable: Abortable,
     decide: (lease: Lease | undefined) => Decision<Result> | Promise<Decision<Result>>,
@@ -183,7 +184,7 @@ class LeaseLock {
     return { checkpoint, journal: verifyJournal(lease?.journal, checkpoint, this.#signer) };
   }
 
-  /** Guards a write that needs no lock, in case its caller has ignored the error of an earlier read. */
+  /** Throws `format_newer` before a write that needs no lock, in case the caller ignored that error on a read. */
   async #requireKnownFormats(abortable: Abortable): Promise<void> {
     await this.#readRecords(await this.#readLease(abortable), abortable);
   }
@@ -191,7 +192,7 @@ class LeaseLock {
   async #findJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable): Promise<FoundJournal> {
     const { journal } = await this.#readRecords(lease, abortable);
 
-    // A holder that returns after an outage finishes its node first. It receives an abort when it saves.
+    // A holder that returns after an outage keeps its permit to finish its node. It notices an abort at its next save.
     const isReturning = journal !== undefined && !hasEnded(journal.record) && lease?.holder?.identity === identity;
     if (isReturning) return { previous: journal.record, permit: journal.permit };
 

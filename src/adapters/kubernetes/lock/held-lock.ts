@@ -27,10 +27,10 @@ export interface HeldLockOptions {
   readonly now: () => Date;
   /** The result of the write that acquired the lock. */
   readonly lease: Lease;
-  /** When that write was sent. */
+  /** When the write that acquired the lock was sent. */
   readonly acquiredAt: Moment;
   readonly previous: OperationRecord | undefined;
-  /** If it is revoked, this holder has to stop. */
+  /** The holder must stop if this permit is revoked. See permit-store.ts. */
   readonly permit: string;
 }
 
@@ -74,7 +74,7 @@ class Heartbeat {
   #permit: string;
   /** The id of the operation that the permit is for. */
   #permitted: string | undefined;
-  /** Stays set if the replacement fails halfway, so that a retry doesn't take our own revocation for an abort. */
+  /** We are replacing our permit. Stays set after a failure, so that a retry doesn't mistake that for an abort. */
   #isReplacing = false;
   #isOver = false;
 
@@ -159,7 +159,7 @@ class Heartbeat {
     return writing;
   }
 
-  /** Replaces or removes the journal. Then moves the checkpoint, which makes every earlier version invalid. */
+  /** Replaces or removes the journal. Then advances the checkpoint, which invalidates all earlier journals. */
   async #save(record: OperationRecord | undefined, given: CallOptions): Promise<void> {
     const { checkpoints, permits, signer } = this.#options;
     const options = { ...given, signal: AbortSignal.any([given.signal, this.lost]) };
@@ -183,7 +183,7 @@ class Heartbeat {
     await checkpoints.update({ writeId: position.writeId, failed }, options);
   }
 
-  /** Gives a new operation its own permit, so that the journal that it replaces can't come back. */
+  /** Gives a new operation its own permit, so that a restored copy of the previous journal can't be resumed. */
   async #replacePermit(operation: string, options: CallOptions): Promise<void> {
     const { permits } = this.#options;
     this.#isReplacing = true;
@@ -233,7 +233,7 @@ class Heartbeat {
 
   /**
    * Adopts the Lease if we still hold it. Otherwise marks the lock as lost, and throws.
-   * Other programs change only the holder identity, not the acquisition.
+   * The identity is compared too, because another program would take the Lease without changing the acquisition ID.
    */
   #expectOurs(lease: Lease | undefined): void {
     const isOurs =

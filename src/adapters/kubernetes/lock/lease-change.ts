@@ -5,6 +5,7 @@ import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
 import { toVersionedJson } from "../../../shared/stored-format.ts";
 import { annotations, type Lease, leaseSeconds, type SignedJournal } from "./lease.ts";
 
+/** A patch for the Lease's annotations (`notes`) and spec. */
 export interface LeaseChange {
   readonly notes: Readonly<Record<string, string | null>>;
   readonly spec: { readonly [Field in keyof V1LeaseSpec]?: string | number | null };
@@ -49,7 +50,7 @@ export function saved(at: Date, journal: SignedJournal | undefined): LeaseChange
   return { ...renewed(at), notes };
 }
 
-/** Returns the change that gives the lock to a person. Such a lock has no heartbeat and doesn't expire. */
+/** Returns the change for a user's manual lock, which has no heartbeat and doesn't expire. */
 export function heldByPerson(
   lease: Lease | undefined,
   { holder, reason, at }: { readonly holder: LockHolder; readonly reason: string | undefined; readonly at: Date },

@@ -1,7 +1,10 @@
 /** Decides when an operation's lock has expired. */
 import { type Lease, leaseSeconds } from "./lease.ts";
 
-/** The largest clock skew between API servers. Talos syncs the clock before it starts them. */
+/**
+ * The largest clock skew that we assume between API servers. Talos syncs the clock before it starts the kubelet.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/kubelet.go.
+ */
 const skewMs = 30_000;
 
 /**
@@ -65,9 +68,9 @@ export class LeaseClock {
 }
 
 export const heartbeatMs = 10_000;
-/** After a heartbeat that failed. */
+/** The delay before retrying a failed heartbeat. */
 export const retryMs = 4_000;
-/** Includes attempts at other servers. */
+/** The timeout for one heartbeat, including failover to other servers. */
 export const heartbeatTimeoutMs = 12_000;
 /** The holder stops after this long without a heartbeat, well before the lock expires. */
 export const loseAfterMs = (leaseSeconds * 1000 * 2) / 3;
@@ -75,7 +78,7 @@ export const loseAfterMs = (leaseSeconds * 1000 * 2) / 3;
 /** A monotonic clock. */
 export interface Timers {
   elapsedMs(): number;
-  /** Returns a function that cancels the timer. */
+  /** Runs `action` after the delay. Returns a function that cancels the timer. */
   after(delayMs: number, action: () => void): () => void;
 }
 

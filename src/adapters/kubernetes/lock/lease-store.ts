@@ -11,9 +11,9 @@ import { type Lease, leaseName, readLease, readTime } from "./lease.ts";
 import type { LeaseChange } from "./lease-change.ts";
 
 export interface LeaseStore {
-  /** `date` is the server's clock. */
+  /** Reads the Lease, if it exists, and the API server's current time. */
   read(options: CallOptions): Promise<{ readonly lease: Lease | undefined; readonly date: Date | undefined }>;
-  /** Creates the Lease if it is undefined. After a retry, the conflict can be with our own first attempt. */
+  /** Patches the Lease, or creates it if `lease` is undefined. A conflict can come from our own retried request. */
   change(lease: Lease | undefined, change: LeaseChange, options: CallOptions): Promise<Lease | "conflict">;
 }
 

@@ -8,7 +8,7 @@ import { expectPresent } from "../connection/api-failure.ts";
 
 export const leaseName = "talos-chatops";
 
-/** State that a Lease has no fields for. */
+/** The annotations for state that a Lease has no fields for. */
 export const annotations = {
   holder: "talos-chatops/holder",
   /** Unique for each acquisition. Distinguishes two holders with the same identity. */
@@ -17,7 +17,7 @@ export const annotations = {
   record: "talos-chatops/record",
   /** Proves who wrote the journal, and which version it is. */
   signature: "talos-chatops/signature",
-  /** Set while a person holds the lock. */
+  /** Set while a user holds a manual lock. */
   person: "talos-chatops/person",
   /** Set by `abort`. */
   abort: "talos-chatops/abort",
@@ -30,24 +30,24 @@ export interface SignedJournal {
 
 export interface Lease {
   readonly resourceVersion: string;
-  /** Undefined when nobody holds it. */
+  /** Undefined if the lock is free. */
   readonly holder?: LockHolder;
   readonly acquisition?: string;
-  /** ISO 8601. */
+  /** When the lock was acquired, in ISO 8601. Empty if unknown. */
   readonly since: string;
   /** The last heartbeat, in Unix milliseconds. */
   readonly renewedAt?: number;
   readonly durationSeconds: number;
   readonly transitions: number;
   readonly person?: { readonly reason?: string } | undefined;
-  /** Not verified yet. */
+  /** The stored journal, which is untrusted until it passes `verifyJournal`. */
   readonly journal: SignedJournal | undefined;
   readonly abortedBy?: string;
 }
 
-/** A Lease written by another program may have a different duration. */
+/** The duration of our own Leases. Another program may write a different duration. */
 export const leaseSeconds = 60;
-/** One write to the Lease must not block repairs for good. */
+/** The longest duration that we honor, so that one write to the Lease can't block repairs forever. */
 const maxLeaseSeconds = 600;
 
 export const personSchema = z.object({ reason: z.optional(z.string()) });
@@ -106,7 +106,7 @@ export function readAnnotation<Schema extends z.ZodMiniType>(
   }
 }
 
-/** Makes the name safe to show. Any program can write it. */
+/** Returns the holder's name, sanitized for display, because any program can write to the Lease. */
 export function describeHolder({ name }: Pick<LockHolder, "name">): string {
   const plain = name.replaceAll(/[^\p{L}\p{N} .,:;@/#()+_-]/gu, "").trim();
   return plain === "" ? "an unknown holder" : plain.slice(0, 80);

@@ -1,6 +1,6 @@
 /**
- * A permit lets one unfinished operation go on. It is the uid of an empty ConfigMap, and the journal signs it.
- * The API server assigns each uid once, so nobody can bring back a permit that was revoked.
+ * A permit allows one unfinished operation to continue. The permit is the uid of an empty ConfigMap, and is covered by
+ * the journal's signature. The API server never reuses a uid, so nobody can restore a revoked permit.
  */
 import type { V1ConfigMap } from "@kubernetes/client-node";
 import { managedBy } from "../../../shared/managed-by.ts";
@@ -17,7 +17,7 @@ export interface PermitStore {
   read(options: CallOptions): Promise<string | undefined>;
   /** Returns the current permit, or a new one if there is none. */
   obtain(options: CallOptions): Promise<string>;
-  /** Does nothing if another permit is the current one. */
+  /** Revokes the given permit. Does nothing if that permit is no longer current. */
   revoke(permit: string, options: CallOptions): Promise<void>;
   revokeAny(options: CallOptions): Promise<void>;
 }
@@ -29,7 +29,7 @@ export function createPermitStore(call: CallApi, namespace: string): PermitStore
 
   const find = (options: CallOptions) => requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
 
-  /** Returns undefined if the permit that was in the way is gone before we have read it. */
+  /** Creates the ConfigMap, or reads the existing one. Returns undefined if it was deleted before the read. */
   const create = async (options: CallOptions) => {
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: permitName, labels: managedBy } };
     const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };

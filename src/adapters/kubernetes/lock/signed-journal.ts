@@ -1,4 +1,4 @@
-/** Signs the whole journal, and accepts one only if it is authentic and current. */
+/** Signs and verifies the journal, which records an operation's progress. Forged or outdated journals are rejected. */
 
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
@@ -10,12 +10,13 @@ import { formatVersions, requireKnownFormat } from "../../../shared/stored-forma
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
 
+/** Ties a journal to the checkpoint and the permit, so that an old journal can't be replayed. */
 interface Position {
   /** A random ID for each write of the journal. */
   readonly writeId: string;
   /** The checkpoint's write ID before this write. */
   readonly previousWriteId: string;
-  /** The operation may go on while this permit is the current one. */
+  /** The operation may only continue while this permit is current. */
   readonly permit: string;
 }
 
@@ -36,7 +37,7 @@ export const signatureSchema = z.object({
 
 type Envelope = Omit<z.infer<typeof signatureSchema>, "signature">;
 
-/** A long journal. */
+/** The stored form of a long journal, which is compressed. */
 export const packedSchema = z.object({ brotli: z.string() });
 
 /** Serializes the record, and signs it together with its position and format version. */
@@ -63,7 +64,7 @@ export function verifyJournal(
   if (journal === undefined || envelope === undefined) return undefined;
 
   const { signature, formatVersion, signedAt, ...position } = envelope;
-  // The checkpoint is written after the Lease, and the process can die in between.
+  // Also accept the previous ID, because the process can die between writing the Lease and the checkpoint.
   const isCurrent = checkpoint.writeId === position.writeId || checkpoint.writeId === position.previousWriteId;
   if (!isCurrent || !signer.verify(statementOf(journal.record, envelope), signature)) return undefined;
   requireKnownFormat("journal", formatVersion, "in the lock's Lease");
@@ -74,7 +75,7 @@ export function verifyJournal(
   return record !== undefined && signedTimeOf(record) === signedAt ? { ...position, record } : undefined;
 }
 
-/** Returns the record. It is cancelled if its permit was revoked, even if no process noticed that. */
+/** Returns the journal's record, marked as canceled if the journal's permit isn't the current `permit`. */
 export function withPermit(
   journal: VerifiedJournal | undefined,
   permit: string | undefined,
@@ -89,7 +90,10 @@ export function hasEnded(record: OperationRecord | undefined): boolean {
   return record === undefined || isStopped(record);
 }
 
-/** An expired certificate could backdate the start. A backdated approval expires. */
+/**
+ * Returns the time at which the signer's certificate must be valid: the start or the approval, whichever is later.
+ * The owner of an expired certificate could backdate the start, but a backdated approval expires.
+ */
 function signedTimeOf({ startedAt, approval }: OperationRecord): number {
   return Math.max(startedAt, approval?.at ?? 0);
 }

@@ -1,4 +1,4 @@
-/** Signs what the checkpoint says about merges and bad changes. A field without a valid signature counts as missing. */
+/** Signs the checkpoint's records of merges and faulty changes. A field without a valid signature counts as missing. */
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import { badChangeSchema } from "../../../operations/state/bad-change-schema.ts";
@@ -39,7 +39,7 @@ export function signMergeState({ applied, handled, soak }: MergeStateChange, at:
   };
 }
 
-/** All annotations of the Namespace share 256 KiB, and an `abort` must always find room. */
+/** The size limit for `applied`. The Namespace's annotations share 256 KiB, and `abort` must always find room. */
 const maxPackedBytes = 192 * 1024;
 
 function pack(applied: MergeState["applied"]): string {
@@ -51,7 +51,7 @@ function pack(applied: MergeState["applied"]): string {
   throw new UserError("Cannot record the nodes: they have too many fields", { code: "kubernetes_failed", hint });
 }
 
-/** Reads the parts of the state that are authentic. */
+/** Reads the merge state, leaving out each field that lacks a valid signature. */
 export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner): MergeState {
   const packed = verify(checkpoint, "applied", signer);
   return {
@@ -61,12 +61,12 @@ export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner):
   };
 }
 
-/** Serializes and signs the bad changes. Without any, it removes the field. */
+/** Serializes and signs the faulty changes. An empty list becomes null, which removes the field. */
 export function signBadChanges(changes: readonly BadChange[], at: number, signer: ClusterSigner) {
   return { badChanges: changes.length === 0 ? null : sign(changes, "bad-changes", at, signer) };
 }
 
-/** Reads the bad changes. Undefined if there are none. */
+/** Reads the faulty changes. Returns undefined if there are none or the signature is invalid. */
 export function verifyBadChanges(checkpoint: Checkpoint, signer: ClusterSigner): readonly BadChange[] | undefined {
   return readAnnotation(verify(checkpoint, "badChanges", signer), badChangesSchema);
 }

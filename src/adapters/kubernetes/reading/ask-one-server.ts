@@ -1,4 +1,4 @@
-/** Asks one API server. No other server stands in for it. */
+/** Calls one specific API server, without failover. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
@@ -9,7 +9,7 @@ import { type Credentials, serverUrl } from "../connection/credentials.ts";
 import type { ApiRequest, ApiResponse, RequestLimits } from "../connection/send-request.ts";
 import type { Server } from "../connection/server.ts";
 
-/** Unlike `/version`, this needs a valid certificate and etcd. */
+/** A cheap request that tests a server. Unlike `/version`, it needs a valid certificate and a working etcd. */
 export const probeRequest = { path: "/api/v1/nodes", query: { limit: "1" } };
 
 export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" | "admits">;
@@ -38,10 +38,9 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
   };
 }
 
-/** Returns the way to the API server of this very node. Without a node, any server that answers will do. */
+/** Returns a client for the given node's API server. Without a node, the client uses any available server. */
 export type CallVia = (server: Node | undefined) => CallApi;
 
-/** Creates `CallVia`. */
 export function createCallVia(anyServer: CallApi, credentials: Credentials, limits: RequestLimits): CallVia {
   return (server) => (server ? createCallApi(withNewConnections(credentials, at(server.address)), limits) : anyServer);
 }
@@ -55,14 +54,19 @@ function at(address: string): Choice {
   return (servers) => servers.filter(({ url }) => url.hostname === hostname);
 }
 
+/** Tells whether the impersonated user has access. Returns undefined if the response is inconclusive. */
 function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
-  // A refusal to impersonate is about us, not about the client.
+  // A refusal to impersonate concerns our own permissions, not those of the impersonated user.
   if (status === 403) return text.includes("cannot impersonate") ? undefined : false;
-  // The server looks for an object only after it has admitted the client.
+  // 404 counts as access, because the server only looks for an object after authorizing the request.
   return status === 200 || status === 404 ? true : undefined;
 }
 
-/** Talos' firewall lets open connections go on, so only a new one shows that the port is still open. */
+/**
+ * Limits the credentials to the chosen servers, and disables connection pooling.
+ * Only a new connection proves that the port is open, because Talos' firewall accepts established connections.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
+ */
 function withNewConnections(credentials: Credentials, choose: Choice): Credentials {
   const access = async () => {
     const { kubeconfig, servers } = await credentials.access();

@@ -27,9 +27,9 @@ import type { ReadUpgraders } from "./create-upgrader-reader.ts";
 import { readLeaderLease } from "./leader-lease.ts";
 import { readSelector } from "./read-selector.ts";
 
-/** The API server would wait 30 seconds for a kubelet that it has no route to. */
+/** The timeout for a kubelet request. The API server would wait 30 seconds for an unreachable kubelet. */
 const kubeletMs = 10_000;
-/** Source: `RoundTrip` in k8s.io/apimachinery/pkg/util/proxy/transport.go. */
+/** The error text for an unreachable kubelet. See `RoundTrip` in k8s.io/apimachinery/pkg/util/proxy/transport.go. */
 const proxyFailure = "error trying to reach service";
 
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
@@ -106,7 +106,7 @@ function listNodes(call: CallApi, name: string | undefined, abortable: Abortable
   return listAll(call, { path: "/api/v1/nodes", query }, readNode, abortable);
 }
 
-/** A field selector takes one Node. For more than these, one list of all pods is cheaper than a request for each. */
+/** Above this many nodes or namespaces, listing all pods is cheaper than sending one request for each. */
 const maxPodLists = 32;
 
 async function listPods(call: CallApi, scope: KubernetesScope, abortable: Abortable) {
@@ -140,15 +140,17 @@ async function listBudgets(call: CallApi, abortable: Abortable) {
 export const cordonAnnotation = "talos-chatops/cordon";
 
 /**
- * How Talos marks a cordon. A node sets one while it shuts down, and talosctl 1.15 or later while it drains a node.
- * Each of them removes any cordon that has its mark. Other clients of Sidero Labs use the mark of talosctl.
+ * The annotations of Talos' own cordons. Whoever sets an annotation also removes any cordon that has it.
+ * - `node` is set by a node that shuts down. See Talos v1.13.9,
+ *   internal/app/machined/pkg/controllers/k8s/node_apply.go.
+ * - `client` is set during a drain by talosctl 1.15 or later, and by other Sidero Labs clients.
  */
 export const talosCordonAnnotations = { node: "talos.dev/cordoned", client: "talos.dev/client-cordoned" } as const;
 
 /**
  * Tells which part of Talos has cordoned the Node, if any.
  *
- * We remove Talos' marks with each cordon of ours. So beside one of them, our own mark is left from an earlier cordon.
+ * Our cordons always remove Talos' annotations, so if a Node has both, our annotation is stale.
  */
 export function readTalosCordon({ metadata, spec }: V1Node): KubernetesNode["talosCordon"] {
   if (!spec?.unschedulable) return undefined;
@@ -270,9 +272,9 @@ export function readTrouble(status: V1PodStatus = {}): KubernetesPod["trouble"] 
 /** The kubelet gives these reasons for a container that it finds dead after a power cut. */
 const lostReasons: readonly (string | undefined)[] = ["Unknown", "ContainerStatusUnknown"];
 
-/** Finds when a container last started again after a crash. */
+/** Returns when a container of the pod last restarted after a crash, in Unix milliseconds. */
 function readRecovery({ conditions = [], containerStatuses = [] }: V1PodStatus = {}): number | undefined {
-  // A reboot stops containers with any exit code. But it also gives the pod a new sandbox, which a crash doesn't.
+  // A reboot stops containers with any exit code, but unlike a crash, a reboot also gives the pod a new sandbox.
   const sandbox = conditions.find(({ type }) => type === "PodReadyToStartContainers");
   const sandboxAt = toMs(sandbox?.lastTransitionTime) ?? 0;
 
@@ -283,16 +285,16 @@ function readRecovery({ conditions = [], containerStatuses = [] }: V1PodStatus =
   return starts.length > 0 ? Math.max(...starts) : undefined;
 }
 
-/** The types say Date, but JSON has a text or null. */
+/** Converts a time to Unix milliseconds. The client's types say Date, but the JSON has a string or null. */
 const toMs = (time: Date | undefined): number | undefined => (time ? new Date(time).getTime() : undefined);
 
-/** Kubernetes sets `deletionTimestamp` to the end of the grace period, not to its start. */
+/** Reads a terminating pod's grace period. `deletionTimestamp` is the end of that period, not its start. */
 function readGrace({ deletionTimestamp, deletionGracePeriodSeconds = 0 }: V1ObjectMeta): KubernetesPod["grace"] {
   if (deletionTimestamp === undefined) return undefined;
   return { seconds: deletionGracePeriodSeconds, endsAt: new Date(deletionTimestamp).getTime() };
 }
 
-/** Returns undefined for a budget without a selector, which matches no pods in policy/v1. */
+/** Converts a PodDisruptionBudget. Returns undefined if it has no selector, and so matches no pods in policy/v1. */
 function readBudget({ metadata, spec, status }: V1PodDisruptionBudget): DisruptionBudget | undefined {
   const selector = spec?.selector;
   if (selector === undefined) return undefined;

@@ -8,10 +8,12 @@ import type { CallApi } from "../connection/call-api.ts";
 import { listAll } from "../connection/rest.ts";
 import { type UpgraderKind, type UpgraderObject, upgraderKinds } from "./upgrader-kinds.ts";
 
-/** A failure of its own requests is part of the reading, so that it doesn't hide the rest of Kubernetes from a repair. */
+/**
+ * Finds other upgrade tools. Returns a failure instead of throwing, so that a repair still sees the rest of Kubernetes.
+ */
 export type ReadUpgraders = (abortable: Abortable) => Promise<UpgradersReading>;
 
-/** Most clusters lack these kinds, and a rollout observes every few seconds. */
+/** How long to remember that a kind is missing. Most clusters lack these kinds, and a rollout polls every few seconds. */
 const absenceMs = 60_000;
 
 /** Creates the reader for one connection. It asks for a kind that the cluster lacks only once a minute. */
@@ -52,13 +54,16 @@ function readObject(object: UpgraderObject, kind: UpgraderKind) {
   return { ...kind.read(object), kind, name: expectPresent(name), namespace, isDeleted: Boolean(deletionTimestamp) };
 }
 
-/** Charts label a controller in different ways, so its name and its images identify it. Its pod is gone during a drain. */
+/**
+ * Reads a Deployment's replicas, and the name and images that identify a controller.
+ * Labels won't do because they differ between charts, nor will pods because a drain evicts them.
+ */
 function readDeployment({ metadata, spec }: V1Deployment) {
   const images = spec?.template.spec?.containers.map(({ image = "" }) => image) ?? [];
   return { names: [metadata?.name ?? "", ...images], replicas: spec?.replicas ?? 1 };
 }
 
-/** Lists the labels of the Jobs that haven't ended. A Job goes on if its controller is suspended or gone. */
+/** Lists the labels of unfinished Jobs. A Job keeps running even if its controller is suspended or removed. */
 async function listOpenJobs(call: CallApi, objects: readonly LiveObject[], abortable: Abortable) {
   const read = ({ metadata, status }: V1Job): readonly Labels[] => {
     const hasEnded = status?.conditions?.some(
@@ -86,7 +91,7 @@ function toUpgrader(object: LiveObject, { deployments, jobs }: Surroundings): Up
   );
   const isActive = hasController && !object.isSuspended && !object.isDeleted;
 
-  // Without a controller, the status stays as it was.
+  // Without an active controller, the object's status may be stale.
   const reported = isActive ? object.work : undefined;
   const withJobs = jobs.flatMap((labels) => (labels[jobLabels.object] === name ? (labels[jobLabels.node] ?? []) : []));
   const isAtWork = reported !== undefined || withJobs.length > 0;

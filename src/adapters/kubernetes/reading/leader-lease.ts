@@ -7,7 +7,7 @@ import { requestJson } from "../connection/rest.ts";
 export const leaderLeasePath = (component: ElectedComponent): string =>
   `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${component}`;
 
-/** Reads who leads a component. Returns undefined if its instances have never held an election. */
+/** Reads a component's leader election Lease. Returns undefined if there has never been an election. */
 export async function readLeaderLease(
   call: CallApi,
   component: ElectedComponent,

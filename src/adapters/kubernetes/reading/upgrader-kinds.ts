@@ -1,4 +1,4 @@
-/** What the objects of tuppr and of system-upgrade-controller mean, by the sources of those controllers. */
+/** Interprets the custom resources of tuppr and system-upgrade-controller, based on those controllers' source code. */
 
 import type { V1LabelSelector, V1ObjectMeta } from "@kubernetes/client-node";
 import type { LabelSelector, Upgrader } from "../../../health/observation.ts";
@@ -7,12 +7,12 @@ import { readSelector } from "./read-selector.ts";
 
 export interface UpgraderKind extends Pick<Upgrader, "tool" | "kind"> {
   readonly path: string;
-  /** The labels with which a Job names its object and its node. */
+  /** The Job labels that hold the name of the custom resource and of the target node. */
   readonly jobLabels: { readonly object: string; readonly node: string };
   read(object: UpgraderObject): Wanted;
 }
 
-/** What an object says. It holds only while a controller runs. */
+/** The upgrade that a custom resource describes. It only takes effect while a controller is running. */
 interface Wanted extends Pick<Upgrader, "product" | "version" | "selector" | "work"> {
   readonly isSuspended: boolean;
 }
@@ -64,7 +64,7 @@ export const upgraderKinds: readonly UpgraderKind[] = [
   },
 ];
 
-/** In any other phase, such as `HealthChecking`, tuppr has a node down or is about to take the next one. */
+/** The phases in which tuppr is idle. In others, such as `HealthChecking`, a node is down or about to go down. */
 const idlePhases: ReadonlySet<string> = new Set(["", "Pending", "MaintenanceWindow", "Completed", "Failed"]);
 
 function readTuppr({ metadata, spec, status = {} }: UpgraderObject, product: Product, version?: string): Wanted {
@@ -91,7 +91,7 @@ function readPlan({ metadata, spec = {}, status = {} }: UpgraderObject): Wanted 
   };
 }
 
-/** A Plan runs any container. Those for Talos run talosctl, or the Talos Node Updater, `tnu`. */
+/** Guesses what a Plan upgrades from its container. Plans for Talos run talosctl or the Talos Node Updater, `tnu`. */
 function findProduct({ image = "", command = [], args = [] }: NonNullable<UpgraderObject["spec"]>["upgrade"] = {}) {
   const text = [image, ...command, ...args].join(" ");
   if (/\bupgrade-k8s\b/.test(text)) return "Kubernetes";
@@ -101,9 +101,10 @@ function findProduct({ image = "", command = [], args = [] }: NonNullable<Upgrad
 }
 
 /**
- * Selects the nodes that a Plan upgrades now, or once it has another version.
+ * Returns a selector for the nodes that a Plan manages, including nodes that are already up to date.
  *
- * Many Plans leave out the nodes whose label has the Plan's version. A node can also opt out with a label.
+ * Many Plans exclude nodes that are labeled with the Plan's version, so that condition is dropped. Nodes that have
+ * opted out with the `disabled` label are excluded.
  */
 function selectForPlan({ matchLabels, matchExpressions }: LabelSelector, name = "", version = ""): LabelSelector {
   const lasting = matchExpressions.filter(({ operator, values }) => operator !== "NotIn" || !values.includes(version));

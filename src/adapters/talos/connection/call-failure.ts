@@ -3,6 +3,7 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 
+/** One attempt to call a node through one endpoint. */
 export interface Attempt {
   readonly node: Node;
   readonly endpoint: Endpoint;
@@ -19,9 +20,9 @@ export interface Attempt {
 export interface CallFailure {
   readonly problem: NodeProblem;
   readonly about: "endpoint" | "node";
-  /** The connection ended during the call. It may have been dead already, so a new one can work. */
+  /** The connection ended during the call. It may have been stale, so reconnecting can help. */
   readonly lost: boolean;
-  /** Whether another endpoint could answer differently. */
+  /** The call could succeed through another endpoint. */
   readonly elsewhere: boolean;
   /** The resource or method doesn't exist, or our role can't see it. */
   readonly absent: boolean;
@@ -29,7 +30,7 @@ export interface CallFailure {
   readonly unanswered: boolean;
   /** The problem's message already says which action failed. */
   readonly namesAction?: boolean;
-  /** For `UserErrorOptions.lead`, if the message names the node before its reason. */
+  /** The start of the message, such as "Cannot start the reboot on cp-1". See `UserErrorOptions.lead`. */
   readonly lead?: string;
 }
 
@@ -64,7 +65,7 @@ export function timedOut({ node, endpoint, action, limitMs }: Attempt): CallFail
   return aboutNode({ kind: "timeout", message, hint }, { elsewhere: true, unanswered: true, namesAction: true });
 }
 
-/** Creates the failure for a long call whose node has stopped answering. */
+/** Creates the failure for a long call whose node has become unreachable. */
 export function nodeGone({ name, address }: Node, silentMs: number): CallFailure {
   const message = `${name} (${address}) hasn't responded for ${silentMs / 1000} s`;
   const hint = "Check the node's console. It may have lost power or its network.";

@@ -1,28 +1,31 @@
-/** Every wait has one of these timeouts. */
+/** The timeouts for calls to the Talos API. */
 export interface CallLimits {
-  /** To connect to an endpoint, including the TLS handshake. */
+  /** The timeout for connecting to an endpoint, including the TLS handshake. */
   readonly dialMs: number;
-  /** After this much silence during a call, the endpoint is pinged. */
+  /** How long a call may receive no data before the endpoint is pinged. */
   readonly silenceMs: number;
-  /** For the response to that ping. */
+  /** The timeout for the response to a ping. */
   readonly pingMs: number;
-  /** For one call to one endpoint. */
+  /** The timeout for one call through one endpoint. */
   readonly callMs: number;
-  /** For a host that a node calls for us. The rest of `callMs` is to see that the node itself still answers. */
+  /** The timeout for a node's own call to another host. The rest of `callMs` is used to check the node itself. */
   readonly outboundMs: number;
-  /** To read one node, including attempts at other endpoints. */
+  /** The timeout for reading one node, including failover to other endpoints. */
   readonly nodeMs: number;
-  /** From deciding to take a node down to sending the request. After a longer pause, the lock may be lost. */
+  /** The longest delay between deciding to take a node down and sending the request. Later, the lock may be lost. */
   readonly readyMs: number;
-  /** From the response to the start of the sequence. A node can spend a minute stopping other work first. */
+  /**
+   * How long to wait for an accepted sequence, such as a reboot, to start. Stopping other work can take a minute.
+   * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_controller.go.
+   */
   readonly startMs: number;
-  /** For long calls: image pulls, installs and snapshots. */
+  /** The timeout for long calls: image pulls, installs and snapshots. */
   readonly workMs: number;
-  /** During a long call, a node that answers no other call for this long is gone. */
+  /** How long a node may ignore heartbeat probes before a long call fails. See start-heartbeat.ts. */
   readonly goneMs: number;
 }
 
-/** A dead endpoint is detected (`silenceMs + pingMs`) in time to try another one. */
+/** The default timeouts. `silenceMs + pingMs` must be short enough to leave time for failover from a dead endpoint. */
 export const defaultLimits: CallLimits = {
   dialMs: 5_000,
   silenceMs: 4_000,

@@ -16,11 +16,11 @@ import { type Heartbeat, startHeartbeat } from "./start-heartbeat.ts";
 import type { DataCallOptions, Sessions } from "./stream-data.ts";
 
 export interface NodeCall<Value> {
-  /** Completes "Cannot …". */
+  /** Completes "Cannot …" in error messages, for example "read the version". */
   readonly action: string;
   /** The least privileged role that allows the call. */
   readonly neededRole: string;
-  /** Default: `callMs` of the limits. A call with a longer limit also ends when its node is gone. */
+  /** The timeout (default: `callMs`). With a longer timeout, a heartbeat ends the call if the node is unreachable. */
   readonly limitMs?: number;
   /** `run` returns a stream that stays open until the signal is aborted. */
   readonly staysOpen?: boolean;
@@ -29,7 +29,7 @@ export interface NodeCall<Value> {
   readonly run: (transport: Transport, options: DataCallOptions, sessions: Sessions) => Promise<Value>;
 }
 
-/** Reports a call that has failed for good. See CallFailure for the fields. */
+/** Reports a call that won't be retried anymore. See CallFailure for the fields. */
 export class NodeCallError extends Error {
   override readonly name = "NodeCallError";
   readonly problem: NodeProblem;
@@ -48,7 +48,7 @@ export class NodeCallError extends Error {
   }
 }
 
-/** @throws NodeCallError, or the signal's reason when it is aborted */
+/** Calls a node, with failover between endpoints. @throws NodeCallError, or the signal's reason after an abort */
 export type CallNode = <Value>(
   node: Node,
   call: NodeCall<Value>,
@@ -56,7 +56,7 @@ export type CallNode = <Value>(
 ) => Promise<Value>;
 
 export interface Caller {
-  /** At least one. */
+  /** One channel for each endpoint. Must not be empty. */
   readonly channels: readonly Channel[];
   readonly limits: CallLimits;
   /** The roles in the current client certificate. */
@@ -67,8 +67,10 @@ export interface Caller {
 
 /**
  * Creates the function that calls a node, with failover between the endpoints.
- * Tries the node itself first if it is an endpoint: other endpoints back off for up to 20 s after it was down.
- * Then tries the endpoint that worked last, then the rest.
+ *
+ * The order is the node itself if it is an endpoint, then the endpoint that worked last, then the rest. The node comes
+ * first because other endpoints back off for up to about 15 seconds after the node was down.
+ * See Talos v1.13.9, internal/app/apid/pkg/backend/apid.go.
  */
 export function createCallNode(caller: Caller): CallNode {
   let lastGood: Channel | undefined;
@@ -112,8 +114,8 @@ type CallResult<Value> =
   | { readonly kind: "failed"; readonly failure: CallFailure };
 
 /**
- * Calls through one endpoint, and once more if the connection was lost and the call may be repeated.
- * An open connection may have died unnoticed, so try a new one before the next endpoint.
+ * Calls through one endpoint, and retries once if the connection was lost and the call is safe to repeat.
+ * An open connection may have died unnoticed, so reconnecting is worth a try before failing over.
  */
 async function tryChannel<Value>(channel: Channel, details: CallContext<Value>): Promise<CallResult<Value>> {
   const result = await tryOnce(channel, details);
@@ -133,6 +135,7 @@ async function tryOnce<Value>(
   try {
     connected = await untilAborted(() => channel.open(), signal);
     // With a `node` header, apid would forward the call to itself over a second connection.
+    // See Talos v1.13.9, internal/app/apid/pkg/director/director.go.
     const headers = isDirect(channel, node) ? caller.headers : { ...caller.headers, node: node.address };
     const { transport, sessions } = connected;
     if (limitMs > callMs) heartbeat = startHeartbeat(transport, { headers, goneMs, signal });
@@ -163,14 +166,11 @@ async function tryOnce<Value>(
   }
 }
 
-/**
- * Tells whether to skip the remaining endpoints.
- * A node that stays silent through two endpoints would also do so through the third.
- */
+/** Tells whether to skip the remaining endpoints, because the call has already timed out through two endpoints. */
 const isHopeless = (failures: readonly CallFailure[]): boolean =>
   failures.filter(({ problem }) => problem.kind === "timeout").length >= 2;
 
-/** Prefers a failure of the node, then an endpoint failure that a person must fix. */
+/** Chooses the failure to report: preferably the node's own, then an endpoint failure that the user must fix. */
 function mostUseful(failures: readonly CallFailure[]): CallFailure {
   const [best] = failures.toSorted((left, right) => rank(left) - rank(right));
   if (best === undefined) throw new TypeError("a caller needs at least one channel");

@@ -1,4 +1,4 @@
-/** One endpoint and the one connection that all calls through it share. */
+/** A channel is the single connection that all calls through one endpoint share. */
 import type { Socket } from "node:net";
 import type { SecureContext, TLSSocket } from "node:tls";
 import { connect } from "node:tls";
@@ -22,7 +22,7 @@ export interface Channel {
 
 export interface Connection {
   readonly transport: Transport;
-  /** For calls that bypass the transport for speed. */
+  /** The raw HTTP/2 sessions, for calls that bypass the gRPC transport for speed. */
   readonly sessions: SessionManager;
 }
 
@@ -37,14 +37,14 @@ export class DialError extends Error {
   }
 }
 
-/** The same limit as in Talos. Nodes can send more than gRPC's default of 4 MiB. */
+/** The largest gRPC message. gRPC's default is only 4 MiB. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
 const messageBytes = 32 * 1024 * 1024;
 
 export interface ChannelOptions {
   readonly limits: CallLimits;
   /** Called for each dial, to pick up a renewed certificate. */
   readonly secureContext: () => Promise<SecureContext>;
-  /** Used by the first dial. */
+  /** A TCP connection that was opened in advance, for the first dial. */
   readonly ahead: AheadConnection | undefined;
 }
 
@@ -54,7 +54,7 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
   let dialling: Promise<Connection> | undefined;
   let silence: { readonly until: number; readonly error: DialError } | undefined;
 
-  /** Lets the next calls fail fast instead of waiting for the same timeout. */
+  /** Remembers a dial timeout, so that the next calls fail fast instead of waiting for the same timeout. */
   function noteSilence(error: DialError): DialError {
     silence = { until: performance.now() + 2 * limits.dialMs, error };
     return error;
@@ -132,7 +132,7 @@ async function settledWithin<Value>(promise: Promise<Value>, limitMs: number): P
   }
 }
 
-/** The certificate name of a node in maintenance mode. */
+/** The certificate's common name in maintenance mode. See Talos v1.13.9, pkg/machinery/constants/constants.go. */
 const maintenanceName = "maintenance-service.talos.dev";
 
 /**
@@ -151,7 +151,7 @@ export async function isInMaintenance(endpoint: Endpoint, { limitMs }: { readonl
 /** Tells whether the peer's certificate has the name of maintenance mode. Anyone can issue such a certificate. */
 export const hasMaintenanceName = (socket: TLSSocket) => socket.getPeerCertificate().subject?.CN === maintenanceName;
 
-/** Opens a TLS connection without verifying the peer. If that fails, it returns why, as words that follow the endpoint. */
+/** Opens a TLS connection without verifying the peer. On failure, returns a reason such as "doesn't respond". */
 export async function dialUnverified({ host, port, proxy }: Endpoint, limitMs: number): Promise<TLSSocket | string> {
   const tunnel =
     proxy === undefined ? undefined : await openTunnel(proxy, { host, port }, limitMs).catch((error: Error) => error);

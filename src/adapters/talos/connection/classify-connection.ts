@@ -53,7 +53,7 @@ function classifyCall(error: ConnectError, attempt: Attempt): CallFailure {
   return endpointFailure(interrupted, attempt, { lost: true, unanswered: true });
 }
 
-/** Completes a message that begins with the endpoint. */
+/** Creates an endpoint failure, and prefixes the problem's message with the endpoint's address. */
 function endpointFailure(
   problem: NodeProblem,
   { endpoint }: Attempt,
@@ -67,7 +67,7 @@ function problemOfCode(code: string): NodeProblem | undefined {
   return isRejectedCertificate(code) ? refusedCertificate : byCode[code];
 }
 
-/** Detects a plain web server. A part that is missing or incomplete only means that a response was truncated. */
+/** Detects a server that doesn't speak gRPC. The excluded protocol errors only mean that a response was truncated. */
 const isNotGrpc = (error: ConnectError): boolean =>
   /^(HTTP \d|unsupported content type|protocol error(?!: (missing|incomplete|promised)))/.test(error.rawMessage);
 

@@ -68,7 +68,8 @@ function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): C
 }
 
 function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
-  // Only control plane nodes have the key that is needed to forward requests.
+  // Only control plane nodes have the client certificate that is needed to forward requests.
+  // See Talos v1.13.9, internal/app/apid/service.go and internal/app/apid/pkg/director/director.go.
   if (error.rawMessage.includes("no request forwarding")) {
     return aboutEndpoint({
       kind: "unreachable",
@@ -81,7 +82,7 @@ function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
   return aboutNode({ kind: "credential", message, hint }, { absent: true, namesAction: true, lead });
 }
 
-/** Explains why this endpoint couldn't reach the node. Another one might. */
+/** Explains why the endpoint couldn't reach the node, and allows failover to another endpoint. */
 function classifyUnavailable({ rawMessage }: ConnectError, { node, endpoint }: Attempt): CallFailure {
   const { pattern: _, ...problem } = unavailable.find(({ pattern }) => pattern.test(rawMessage)) ?? unanswered;
   const message = `${node.name} (${node.address}) ${problem.message} (reported by ${endpoint.label})`;
@@ -128,7 +129,7 @@ const unavailable: readonly Unavailable[] = [
   },
 ];
 
-/** With these errors, grpc-go never sent the call. */
+/** Matches the grpc-go errors that prove that the call was never sent. */
 const neverDialled = /while dialing|dial tcp|handshake failed|name resolver|produced zero addresses/i;
 
 const unanswered: Unavailable = { pattern: /^/, kind: "unreachable", message: "doesn't respond", hint: checkNode };

@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 
-/** With more unread chunks, the stream pauses until all are read. */
+/** The number of unread chunks above which the stream pauses until all chunks are read. */
 const maxUnread = 8;
 
 /**

@@ -8,12 +8,15 @@ import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 import type { CallLimits } from "./call-limits.ts";
 import { readByEvents } from "./read-by-events.ts";
 
-/** The default allows 64 KiB per round trip. With 50 ms of latency, 100 MB would take minutes. */
+/** The HTTP/2 flow control window. With the default of 64 KiB and 50 ms of latency, 100 MB would take minutes. */
 const windowBytes = 8 * 1024 * 1024;
-/** Node counts buffered data against this and refuses new streams above it. */
+/** A session's memory limit. Node.js refuses new streams while the buffered data exceeds the limit. */
 const memoryMegabytes = 64;
 
-/** gRPC servers in Go end a connection after the third ping without data within five minutes. */
+/**
+ * The pings to send before slowing down to `pauseMs`. Go's gRPC servers disconnect after the third ping without data
+ * within five minutes.
+ */
 const freePings = 2;
 const pauseMs = 5 * 60_000 + 1_000;
 
@@ -131,7 +134,7 @@ export class SessionManager extends Http2SessionManager {
 
 /**
  * Returns a function that opens verified TLS connections to the endpoint.
- * The first connection uses `socket`, if there is one. Through a proxy there is no second one: the channel dials again.
+ * The first connection uses `socket`, if given. With a proxy, later calls throw, and the channel must dial again.
  */
 export function tlsConnector(
   { host, port, proxy }: Endpoint,

@@ -1,9 +1,9 @@
-/** Notices that the node of a long call is gone. A ping can't do that, because it tests only the endpoint. */
+/** Detects that a node has become unreachable during a long call. An HTTP/2 ping only tests the endpoint. */
 import { type CallOptions, Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 
 export interface Heartbeat {
-  /** Aborted when the node hasn't answered for `goneMs`. */
+  /** Aborted when the node hasn't responded for `goneMs`. */
   readonly gone: AbortSignal;
   stop(): void;
 }
@@ -16,17 +16,17 @@ interface HeartbeatOptions extends Pick<CallOptions, "headers"> {
 const probesUntilGone = 6;
 
 /**
- * Asks a node for its version again and again, by the route of a long call, until it is stopped or aborted.
+ * Polls a node's version through the same endpoint as a long call, until stopped or aborted.
  *
- * apid doesn't notice that a node behind it has lost power until it sends something. If the node has booted again,
- * a probe makes it reset that connection, and apid ends the long call. If it stays off, the probes get no answer.
+ * apid only notices that a node has lost power when apid sends data to the node. If the node has rebooted, a probe
+ * makes the node reset the connection, and apid ends the long call. If the node stays off, the probes time out.
  */
 export function startHeartbeat(transport: Transport, { headers, goneMs, signal }: HeartbeatOptions): Heartbeat {
   const gone = new AbortController();
   const stopped = new AbortController();
   const ended = AbortSignal.any([signal, gone.signal, stopped.signal]);
 
-  // Counts probes instead of time, so that a pause of our own process isn't taken for the node's silence.
+  // Count probes instead of time, so that a pause of our own process isn't mistaken for an unreachable node.
   let unanswered = 0;
   const probe = async () => {
     if (ended.aborted) return clearInterval(timer);
@@ -39,7 +39,11 @@ export function startHeartbeat(transport: Transport, { headers, goneMs, signal }
   return { gone: gone.signal, stop: () => stopped.abort() };
 }
 
-/** A denial is an answer too: the role os:etcd:backup may take a snapshot, but may not read the version. */
+/**
+ * Checks whether the node responds. A denial counts, because os:etcd:backup may take snapshots but not read the
+ * version.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
+ */
 function answers(transport: Transport, options: CallOptions): Promise<boolean> {
   return createClient(MachineService, transport)
     .version({}, options)

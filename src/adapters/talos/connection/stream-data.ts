@@ -105,13 +105,15 @@ const dataField = 2;
 const wireTypes = { varint: 0, lengthDelimited: 2 };
 const maxMessageBytes = 32 * 1024 * 1024;
 
+/** What the reader expects next: a gRPC frame header, or part of a protobuf field. `other` is content to skip. */
 type Part = "frame" | "tag" | "varint" | "length" | "data" | "other";
 
 /**
- * Extracts the bytes from a gRPC stream of common.Data without assembling its messages.
- * Nodes send a snapshot in 1 KB messages. Decoding each one would be slower than the network.
- * The returned function takes the chunks of the response in order, and overwrites each with its data.
- * It throws RangeError for a malformed stream.
+ * Creates a parser that extracts the payload from a gRPC stream of common.Data without assembling the messages.
+ *
+ * Pass the response's chunks in order. The parser overwrites each chunk with its payload and returns that part, or
+ * throws RangeError for a malformed stream. Nodes send a snapshot in 1 KiB messages, and decoding each message would be
+ * slower than the network. See Talos v1.13.9, pkg/chunker/stream/stream.go.
  */
 export function createDataReader(): (chunk: Buffer) => Buffer {
   let part: Part = "frame";

@@ -1,4 +1,4 @@
-/** Lets a node call other hosts, to see whether they answer it. Nothing is stored on the node. */
+/** Tests whether a node can reach other hosts by making the node call them. Nothing is stored on the node. */
 
 import { randomUUID } from "node:crypto";
 import { type CallOptions, Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
@@ -15,12 +15,13 @@ import { hostnameCall } from "./node-calls.ts";
 import type { ApiCall } from "./query-node.ts";
 import { queryOrThrow } from "./read-components.ts";
 
+/** A Talos API call that makes the node contact another host. */
 interface Question {
   /** Completes "Cannot …". */
   readonly action: string;
   readonly neededRole: string;
   readonly send: (transport: Transport, options: CallOptions) => Promise<unknown>;
-  /** Tells whether the node's error reports an answer of the other host. */
+  /** Tells whether the node's error proves that the other host responded. */
   readonly isAnswer: (error: ConnectError) => boolean;
 }
 
@@ -39,14 +40,14 @@ export function createOutboundProbe(call: CallNode, { callMs, outboundMs }: Call
   };
 }
 
-/** A registry answers 404 also if it has the manifest only in a format that the client doesn't accept. */
+/** Checks from the runner whether a URL returns 404. Without the right `accept`, a registry also returns 404. */
 async function isNotFound(url: string, options: RetryOptions): Promise<boolean> {
   const request = { method: "HEAD", redirect: "manual", headers: { accept: manifestTypes } } as const;
   const response = await fetchRetrying(url, request, options).catch(() => options.signal.throwIfAborted());
   return response?.status === 404;
 }
 
-/** With these codes, Talos passes on how its own call has ended. The others are about our call to the node. */
+/** The status codes that describe the node's outbound call. All other codes describe our call to the node. */
 const outcomeCodes: readonly Code[] = [Code.Unknown, Code.Internal, Code.NotFound];
 
 function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCall<boolean> {
@@ -61,7 +62,7 @@ function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCa
         if (error.metadata.has("grpc-status") && outcomeCodes.includes(error.code)) return isAnswer(error);
         if (error.code !== Code.DeadlineExceeded) throw error;
 
-        // The silence is the other host's only if the node itself still answers.
+        // Blame the other host for the timeout only if the node itself still responds.
         await hostnameCall.run(transport, options, sessions);
         return false;
       }
@@ -72,21 +73,23 @@ function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCa
 function timeQuestion(server: string): Question {
   return {
     action: "query a time server",
-    // Before Talos 1.15, os:reader is enough.
+    // Before Talos 1.15, os:reader is enough. See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
     neededRole: "os:operator",
     send: (transport, options) => createClient(TimeService, transport).timeCheck({ server }, options),
-    // That is how a server tells a client to ask less often.
+    // A "kiss of death" is an NTP server's response to a client that polls too often.
     isAnswer: ({ rawMessage }) => /kiss of death/i.test(rawMessage),
   };
 }
 
 /**
- * Talos has no call that only resolves a name, but it resolves that of a time server.
- * If the upstreams of its host DNS are dead, that answers SERVFAIL, which Go reports as "server misbehaving".
+ * Tests DNS by querying a time server with a random name, because Talos has no call that only resolves a name.
+ *
+ * If the upstream nameservers are down, Talos' host DNS returns SERVFAIL, which Go reports as "server misbehaving".
+ * See Talos v1.13.9, internal/pkg/dns/dns.go.
  */
 function nameQuestion(): Question {
   return {
-    // The last dot keeps the search domains out.
+    // The trailing dot disables the search domains.
     ...timeQuestion(`${randomUUID()}.example.com.`),
     action: "query a nameserver",
     // Some nameservers make up an address for every name. Then the error is about the time, not about the lookup.
@@ -94,6 +97,7 @@ function nameQuestion(): Question {
   };
 }
 
+/** Tests a registry by pulling a tag that doesn't exist. NotFound proves that the registry responded. */
 function registryQuestion(repository: string): Question {
   return {
     action: "query a registry",
@@ -103,7 +107,10 @@ function registryQuestion(repository: string): Question {
   };
 }
 
-/** Tries the older method first, because every supported version has it. Talos has announced to remove it. */
+/**
+ * Starts an image pull. Tries the deprecated method first, because every supported Talos version has it.
+ * The method's removal is planned for 1.18. See Talos v1.13.9, api/machine/machine.proto.
+ */
 async function pull(image: string, transport: Transport, options: CallOptions): Promise<void> {
   const namespace = ContainerdNamespace.NS_CRI;
   try {

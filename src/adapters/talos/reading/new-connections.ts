@@ -1,4 +1,7 @@
-/** Talos' firewall lets open connections go on. Only a new one shows whether the next run can reach a node. */
+/**
+ * Tests with new connections whether the next run can reach a node. Talos' firewall accepts established connections.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
+ */
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { type CallNode, NodeCallError } from "../connection/call-node.ts";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
@@ -6,11 +9,14 @@ import { hostnameCall } from "./node-calls.ts";
 
 export interface Dialler {
   readonly endpoints: readonly Endpoint[];
-  /** Connects anew to these endpoints, and closes the connections when `use` has ended. */
+  /** Runs `use` with new connections to the endpoints, and closes the connections afterward. */
   withNew<Value>(endpoints: readonly Endpoint[], use: (call: CallNode) => Promise<Value>): Promise<Value>;
 }
 
-/** Finds the endpoints at which the node itself accepts a new connection. A name or a virtual IP can lead there too. */
+/**
+ * Finds the endpoints that lead to the node itself, including DNS names and virtual IPs, and accept a new connection.
+ * Returns their labels as `own`. `hasSilent` is true if a candidate endpoint was unreachable.
+ */
 export async function findEndpointsOf(node: Node, hostname: string, dialler: Dialler, signal: AbortSignal) {
   // A worker forwards no calls, so it is an endpoint only for itself.
   const candidates = dialler.endpoints.filter(({ host }) => node.role === "controlplane" || host === node.address);
@@ -19,7 +25,7 @@ export async function findEndpointsOf(node: Node, hostname: string, dialler: Dia
   return { own, hasSilent: answers.includes(undefined) };
 }
 
-/** Checks that each of these endpoints accepts a new connection, and that a new run would reach the node. */
+/** Checks that each endpoint in `labels` accepts a new connection, and that a new run would reach the node. */
 export async function acceptsConnection(node: Node, labels: readonly string[], dialler: Dialler, signal: AbortSignal) {
   const own = dialler.endpoints.filter(({ label }) => labels.includes(label));
   const others = dialler.endpoints.filter(({ label }) => !labels.includes(label));
@@ -31,7 +37,7 @@ export async function acceptsConnection(node: Node, labels: readonly string[], d
   return !answers.includes(undefined);
 }
 
-/** Asks whichever node is at the endpoint, because a call to the endpoint's own address isn't forwarded. */
+/** Reads the hostname of whichever node is at the endpoint. A call to the endpoint's own address isn't forwarded. */
 function askEndpoint(node: Node, endpoint: Endpoint, dialler: Dialler, signal: AbortSignal) {
   return askHostname({ ...node, address: endpoint.host }, [endpoint], dialler, signal);
 }

@@ -59,7 +59,10 @@ export const extensionsCall: ApiCall<readonly Extension[]> = {
   },
 };
 
-/** Not real extensions: the Image Factory adds the first, Talos the second. */
+/**
+ * Two entries that aren't real extensions: the Image Factory adds `schematic`, and Talos adds `modules.dep`.
+ * See Talos v1.13.9, internal/pkg/extensions/kernel_modules.go.
+ */
 const schematicName = "schematic";
 const modulesIndexName = "modules.dep";
 

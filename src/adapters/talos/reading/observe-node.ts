@@ -40,7 +40,7 @@ export async function observeNode(node: Node, { roles, ...options }: ObserveOpti
   return result.problem.kind === "maintenance" ? { kind: "maintenance" } : result;
 }
 
-/** Reads only the node's stage, and whether it is ready. Undefined if the node doesn't tell. */
+/** Reads only the node's stage and readiness. Returns undefined if the call fails. */
 export async function readMachineStatus(node: Node, options: Omit<QueryOptions, "neededRole">) {
   const read = async (callApi: CallTalosApi) => (await ifPresent(callApi(statusCall))) ?? unknownStatus;
   const result = await queryNode(node, read, { ...options, neededRole: "os:reader" });
@@ -81,7 +81,6 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     ifPresent(callApi(metaCall)),
     readEntry(callApi),
     mayReadConfig && ifPresent(callApi(configsCall)),
-    // The holder of the virtual IP is elected in etcd, so it is always a control plane node.
     isControlPlane && ifPresent(callApi(virtualAddressesCall)),
     isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
     isControlPlane ? readStaticPods(callApi) : undefined,
@@ -155,7 +154,7 @@ const servicesCall: ApiCall<readonly ServiceFacts[]> = {
 
 type Status = Pick<NodeFacts, "stage" | "ready" | "unmetConditions" | "bootId">;
 
-/** Early in its boot a machine has no status yet. */
+/** The status to assume early in the boot, before Talos has created its MachineStatus resource. */
 const unknownStatus: Status = { stage: "unknown", ready: false, unmetConditions: [] };
 
 const stages: ReadonlySet<string> = new Set<MachineStage>([
@@ -188,7 +187,8 @@ export const statusCall: ApiCall<Status> = {
     const created = resource.metadata?.created;
 
     return {
-      // Talos creates this resource once per boot. It has no resource with a boot id before 1.14.
+      // Talos has no boot ID resource before 1.14, but creates the MachineStatus once per boot.
+      // See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/machine_status.go.
       bootId: created && `${created.seconds}:${created.nanos}`,
       stage: isStage(stage) ? stage : "unknown",
       ready: status.ready,
@@ -209,7 +209,10 @@ const kubePrismCall = resourceCall(
   z.object({ healthy: z.boolean() }),
 );
 
-/** Talos has this status only if a kernel argument or the config names a SideroLink server. */
+/**
+ * Reads the SideroLink status, which only exists if a kernel argument or the config sets a SideroLink server.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/siderolink/status.go.
+ */
 const sideroLinkCall = resourceCall(
   "read the status of SideroLink",
   { namespace: "config", type: "SiderolinkStatuses.siderolink.talos.dev", id: "siderolink-status" },
@@ -222,7 +225,7 @@ async function readSideroLink(callApi: CallTalosApi): Promise<NodeFacts["sideroL
   return status.connected ? "connected" : "disconnected";
 }
 
-/** Detects a staged config or a running try, and identifies the last save. */
+/** Detects a config that is staged or in try mode, and returns an ID for the last time that a config was saved. */
 const configsCall: ApiCall<Pick<NodeFacts, "stagedConfig" | "lastSave">> = {
   action: "read the machine config",
   run: async (transport, options) => {
@@ -234,10 +237,12 @@ const configsCall: ApiCall<Pick<NodeFacts, "stagedConfig" | "lastSave">> = {
     const running = active?.spec?.protoSpec;
     const saved = persistent?.spec?.protoSpec;
 
-    // A node has no `persistent` until it saves a config. Until then only a try and its revert raise the version from 1.
+    // `persistent` is missing until a config is saved in this boot. Until then, only try mode and its rollback
+    // increment the active config's version from 1, so an even version means that try mode is active.
+    // See Talos v1.13.9, internal/app/machined/pkg/controllers/config/acquire.go.
     if (saved === undefined) return { stagedConfig: Number(active?.metadata?.version) % 2 === 0 };
 
-    // The versions start again with each boot.
+    // Resource versions restart with each boot, so add the creation time.
     const lastSave = `${persistent?.metadata?.version} ${persistent?.metadata?.created?.seconds}`;
     return { stagedConfig: running !== undefined && Buffer.compare(running, saved) !== 0, lastSave };
   },
@@ -246,8 +251,10 @@ const configsCall: ApiCall<Pick<NodeFacts, "stagedConfig" | "lastSave">> = {
 const addressSchema = z.object({ address: z.string() });
 
 /**
- * Reads the virtual IPs that the node holds.
- * Only admins can read the virtual IP's settings. Readers can see unmerged addresses, whose ID names their source.
+ * Reads the virtual IPs that the node holds. Only a control plane node can win the election for a virtual IP.
+ *
+ * The virtual IP's settings require os:admin, so this reads the unmerged addresses, whose IDs start with their source.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/operator/vip.go.
  */
 const virtualAddressesCall: ApiCall<readonly string[]> = {
   action: "read the virtual addresses",

@@ -71,7 +71,7 @@ export interface ResourceKind {
   readonly type: string;
 }
 
-/** Reads and validates the content of one COSI resource. */
+/** Creates a call that reads and validates one resource from COSI, the Talos state that `talosctl get` shows. */
 export function resourceCall<Value>(
   action: string,
   resource: ResourceKind & { readonly id: string },
@@ -97,7 +97,7 @@ export async function getResource(
   return resource;
 }
 
-/** Protects against a node that floods us. The longest real list has a route for each node and pod. */
+/** The list limit, in case a node floods us. The longest real list has a route for each node and pod. */
 const maxResources = 10_000;
 const maxSpecLength = 256 * 1024;
 
@@ -133,7 +133,7 @@ const usableIfRedacted: ReadonlySet<string> = new Set([
   "StaticPods.kubernetes.talos.dev",
 ]);
 
-/** An admin still gets every value, and an older Talos ignores the header. */
+/** Adds the header that accepts redacted values. An admin still gets every value, and older Talos ignores the header. */
 function withRedaction({ type }: ResourceKind, options: CallOptions): CallOptions {
   if (!usableIfRedacted.has(type)) return options;
 
@@ -149,5 +149,5 @@ export function parseSpec<Value>(resource: Resource, schema: z.ZodMiniType<Value
   return schema.parse(parseYaml(text));
 }
 
-/** Warnings would go to stderr, with the node's text in them. */
+/** Parses YAML with warnings disabled, because a warning would print the node's text to stderr. */
 const parseYaml = memoize((text): unknown => parse(text, { maxAliasCount: 10, logLevel: "error" }));

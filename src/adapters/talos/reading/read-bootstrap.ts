@@ -3,7 +3,10 @@ import { type CallOptions, createClient, type Transport } from "@connectrpc/conn
 import { type Event, ServiceStateEventSchema } from "../proto/machine/events_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 
-/** Tells whether the node has accepted a bootstrap. Until etcd has started, only the events of this boot show that. */
+/**
+ * Tells whether the node has accepted a bootstrap request. Until etcd starts, this boot's events are the only evidence.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
+ */
 export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
   // The stream never ends, so find out first which event is the last one. Each stream starts with an empty event.
   const last = await findEvent(transport, options, 1, ({ data }) => Boolean(data?.typeUrl));

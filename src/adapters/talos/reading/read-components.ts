@@ -22,7 +22,10 @@ import {
   resourceCall,
 } from "./query-node.ts";
 
-/** Component configs and manifests may contain secrets, so only admins can read them. */
+/**
+ * The default role. The kubelet's and the API server's configs may contain secrets, so only admins can read them.
+ * See Talos v1.13.9, pkg/machinery/resources/k8s/kubelet_spec.go and apiserver_config.go.
+ */
 const neededRole = "os:admin";
 
 type Options = Omit<QueryOptions, "neededRole">;
@@ -53,7 +56,7 @@ export function readVolumes(node: Node, options: Options): Promise<readonly Node
   return queryOrThrow(node, (callApi) => callApi(volumesCall), options);
 }
 
-/** Runs calls that need a role (default: os:admin). @throws UserError `unreachable`, `credential_invalid` */
+/** Like `queryNode`, but throws on failure. @throws UserError `unreachable`, `credential_invalid` */
 export async function queryOrThrow<Value>(
   node: Node,
   read: (callApi: CallTalosApi) => Promise<Value>,
@@ -115,7 +118,7 @@ const objectSchema = z.looseObject({
   }),
 });
 
-/** Each extra or inline manifest is one resource. A bundle of CRDs can have several megabytes. */
+/** The size limit for one manifest resource. A bundle of CRDs can have several megabytes. */
 const maxManifestLength = 16 * 1024 * 1024;
 
 const manifestsCall: ApiCall<readonly Manifest[]> = {
@@ -139,10 +142,10 @@ function containerOf({ name, pod }: LogSource) {
   return { namespace: "k8s.io", driver: ContainerDriver.CRI, id: `${pod}:${name}` };
 }
 
-/** etcd's usage text has about 20 lines. Kubernetes' are longer, but its programs print their error last. */
+/** Enough log lines to get past etcd's usage text of about 20 lines. Kubernetes programs print their error last. */
 const linesWithUsage = 100;
 
-/** Drops the usage text that a program prints after it has named a wrong flag: `Usage:`, and the indented lines below. */
+/** Removes the usage text that a program prints after an invalid flag: `Usage:` and the indented lines below. */
 function withoutUsage(lines: readonly string[]): readonly string[] {
   let isUsage = false;
   return lines.filter((line) => {
@@ -197,6 +200,6 @@ const resourcesCall = (kind: ResourceKind): ApiCall<readonly TalosResource[]> =>
   },
 });
 
-/** Rounds down, as Talos' log does. */
+/** Converts a timestamp to Unix milliseconds. Rounds down, as Talos' log does. */
 export const toMs = (time: Timestamp | undefined) =>
   Number(time?.seconds ?? 0) * 1000 + Math.floor((time?.nanos ?? 0) / 1e6);

@@ -1,4 +1,4 @@
-/** Talos has no resource for the state of its controllers. It only logs when one fails, and when it starts again. */
+/** Finds failing Talos controllers in the controller log, because Talos has no resource for their state. */
 
 import { stripVTControlCharacters } from "node:util";
 import * as z from "zod/mini";
@@ -7,12 +7,12 @@ import { parseJson } from "../../../shared/untrusted-json.ts";
 import { type ApiCall, type CallTalosApi, getResource, ifPresent } from "./query-node.ts";
 import { logCall, toMs } from "./read-components.ts";
 
-/** A failing controller logs at least every 90 seconds. A boot writes about half as many lines. */
+/** The number of log lines to read, about twice what a boot writes. A failing controller logs at least every 90 s. */
 const tailLines = 2000;
 
-/** Lists the controllers that are stopped by a failure, or have failed since the node got its active config. */
+/** Lists the controllers that are stopped by a failure, or have failed since the active config was applied. */
 export async function readControllers(callApi: CallTalosApi): Promise<readonly ControllerFailure[]> {
-  // The config comes first. With a newer one, a failure would pass for that of the older one.
+  // Read the config before the log. Otherwise a config applied in between would make current failures look old.
   const configuredAt = (await ifPresent(callApi(configTimeCall))) ?? 0;
   const lines = await callApi(logCall({ name: "controller-runtime" }, tailLines));
 
@@ -20,7 +20,7 @@ export async function readControllers(callApi: CallTalosApi): Promise<readonly C
   return [...byController.values()].flatMap((events) => summarize(events, configuredAt));
 }
 
-/** Only admins can read this. */
+/** Reads when the active config was applied, in Unix milliseconds. Requires os:admin. */
 const configTimeCall: ApiCall<number> = {
   action: "read the machine config",
   run: async (transport, options) => {

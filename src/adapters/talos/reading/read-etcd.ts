@@ -6,14 +6,14 @@ import { EtcdMemberAlarm_AlarmType as AlarmType, type EtcdMemberStatus } from ".
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { ApiCall, CallTalosApi } from "./query-node.ts";
 
-/** A member that can give its status does so in milliseconds. One that started without a quorum never does. */
+/** Fails fast for an unhealthy member. A member responds within milliseconds, or never if it started without quorum. */
 const unhealthyLimits = { limitMs: 2000, once: true };
 
 /**
- * Reads the status of the node's etcd member, and the members and alarms that it knows.
+ * Reads the status of the node's etcd member, and that member's lists of members and alarms.
  *
- * Talos leaves a call hanging if etcd can't answer it, so each answer decides which calls follow.
- * Undefined if etcd gives no status. Throws if the node itself is unreachable.
+ * Returns undefined if etcd gives no status, and throws if the node itself is unreachable.
+ * A Talos call hangs while etcd can't serve it, so the lists are skipped for a learner or a member without a leader.
  */
 export async function readEtcd(
   callApi: CallTalosApi,

@@ -69,7 +69,8 @@ const configCall = (id: "v1alpha1" | "persistent"): ApiCall<Uint8Array> => ({
   run: async (transport, options) => {
     const kind = { namespace: "config", type: "MachineConfigs.config.talos.dev", id };
     const { spec } = await getResource(transport, kind, options);
-    // This is the YAML as it was applied. `yamlSpec` differs between Talos versions.
+    // `protoSpec` has the YAML as it was applied, whereas `yamlSpec` differs between Talos versions.
+    // See Talos v1.13.9, pkg/machinery/resources/config/machine_config.go.
     return fromBinary(MachineConfigSpecSchema, spec?.protoSpec ?? new Uint8Array()).yamlMarshalled;
   },
 });

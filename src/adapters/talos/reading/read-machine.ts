@@ -11,7 +11,7 @@ export async function readMachine(callApi: CallTalosApi) {
   if ((await callApi(statusCall)).stage !== "maintenance") return undefined;
 
   const [version, disks, volumes, devices, [system]] = await Promise.all([
-    // Before Talos 1.13, maintenance mode doesn't answer this call.
+    // Before Talos 1.13, anonymous clients get Unimplemented. See Talos v1.12.0, internal/app/maintenance/server.go.
     ifPresent(callApi(versionCall)),
     callApi(listCall("Disks", diskSchema)),
     callApi(listCall("DiscoveredVolumes", volumeSchema)),

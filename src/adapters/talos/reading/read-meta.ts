@@ -1,4 +1,4 @@
-/** Reads machined's copy of the META partition. The role os:reader is enough. */
+/** Reads machined's copy of META, a small key-value partition. The role os:reader is enough. */
 import * as z from "zod/mini";
 import type { BootFacts, InstallRecord, TalosSystem } from "../../../diff/install-record.ts";
 import { installSchema, unknownVersion } from "../../../diff/install-schema.ts";
@@ -15,8 +15,12 @@ export interface Meta {
   readonly recordKey: number | undefined;
 }
 
+/** The META key that makes Talos roll back to the other boot entry if a boot fails. */
 export const fallbackKey = 0x06;
-/** Talos reserves these for users. Other tools tend to start with the lowest. */
+/**
+ * The META keys that Talos reserves for users, highest first, because other tools tend to start with the lowest.
+ * See Talos v1.13.9, pkg/machinery/meta/constants.go.
+ */
 const userKeys = [0x0e, 0x0d, 0x0c];
 const recordPrefix = "talos-chatops ";
 
@@ -44,15 +48,15 @@ export const metaCall: ApiCall<Meta> = {
   },
 };
 
-/** Another tool's value can be binary. */
+/** Coerces the value to text, because another tool's value can be binary. */
 const keySchema = z.object({ value: z.coerce.string() });
 
-/** Returns the value for META, which replaces a damaged one. Throws for a record that couldn't be read again. */
+/** Serializes an install record for META, without `isDamaged`. Throws if the record couldn't be parsed again. */
 export function formatInstallRecord({ isDamaged: _, ...record }: InstallRecord): string {
   return recordPrefix + toVersionedJson("install record", installSchema.parse(record));
 }
 
-/** Parses the install record. A damaged record must not pass for "nothing is installed". */
+/** Parses the install record. Returns `damaged` for an unreadable record, which must not look like "no install". */
 function parseRecord(json: string): InstallRecord | "damaged" {
   if (findNewerVersion("install record", json) !== undefined) return "damaged";
 
@@ -60,7 +64,7 @@ function parseRecord(json: string): InstallRecord | "damaged" {
   return installSchema.safeParse(record).data ?? "damaged";
 }
 
-/** Stands in for a damaged record. It assumes the worst: an installer ran in this boot, and may have failed. */
+/** Creates a placeholder for a damaged record. Assumes the worst: an installer ran in this boot and may have failed. */
 export function unknownInstall({ version, schematicId, entry, bootId = "" }: TalosSystem & BootFacts): InstallRecord {
   const previous = { version, schematicId, entry };
   return { version: unknownVersion, imageHash: "", previous, bootId, startedAt: 0, state: "started", isDamaged: true };

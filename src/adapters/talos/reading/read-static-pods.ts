@@ -1,4 +1,3 @@
-/** Reads which static pods a control plane node has to run, and how they are. */
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { StaticPodFacts } from "../../../health/observation.ts";
@@ -9,14 +8,15 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 import { type ApiCall, type CallTalosApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
 import { configCall, podSources } from "./read-components.ts";
 
-/** Returns the enabled pods. The role os:reader is enough. */
+/** Reads the health of each enabled static pod on a control plane node. The role os:reader is enough. */
 export async function readStaticPods(callApi: CallTalosApi): Promise<readonly StaticPodFacts[]> {
   const [statuses = [], manifests] = await Promise.all([
     ifPresent(callApi(statusesCall)),
     ifPresent(callApi(manifestsCall)),
   ]);
 
-  // Talos has the status of all static pods, or of none, because it gets them from the kubelet in one request.
+  // Talos has the status of either all static pods or none, because it queries the kubelet in one request.
+  // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/kubelet_static_pod.go.
   const isUnread = statuses.length === 0;
   const containers = isUnread ? await readRunningContainers(callApi) : undefined;
 
@@ -37,7 +37,7 @@ export async function readStaticPods(callApi: CallTalosApi): Promise<readonly St
   return (await Promise.all(pods)).flat();
 }
 
-/** A pod needs a manifest and a running container. Only the kubelet knows whether such a pod is ready. */
+/** Infers a pod's state from its manifest and container. Never returns `ready`, which only the kubelet knows. */
 function stateWithoutKubelet(
   name: StaticPod,
   manifests: ReadonlyMap<string, string> | undefined,
@@ -47,7 +47,7 @@ function stateWithoutKubelet(
   return containers?.includes(name) === false ? "not ready" : "unknown";
 }
 
-/** Names the running containers of the static pods. Undefined if the container runtime doesn't answer. */
+/** Lists the names of the static pods' running containers. Returns undefined if the call fails. */
 async function readRunningContainers(callApi: CallTalosApi): Promise<readonly string[] | undefined> {
   try {
     return await callApi(containersCall);
@@ -79,8 +79,8 @@ const statusSchema = z.object({
 type Status = z.infer<typeof statusSchema> & { readonly id: string };
 
 /**
- * Finds a component's status.
- * Ids end with the node's name. A user's own pod, such as `kube-scheduler-gpu`, has a longer one.
+ * Finds a component's status by its ID, such as `kube-system/kube-scheduler-cp-1`.
+ * The shortest match wins, because a user's own pod, such as `kube-scheduler-gpu`, has a longer ID.
  */
 function findStatus(statuses: readonly Status[], name: StaticPod): Status | undefined {
   return statuses
@@ -105,6 +105,7 @@ const statusesCall: ApiCall<readonly Status[]> = {
 
 const manifestSchema = z.object({ metadata: z.object({ annotations: z.record(z.string(), z.string()) }) });
 
+/** Maps each component to its manifest's version, which combines the versions of its config and secrets. */
 const manifestsCall: ApiCall<ReadonlyMap<string, string>> = {
   action: "read the static pods",
   run: async (transport, options) => {

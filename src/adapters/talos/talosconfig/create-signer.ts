@@ -9,7 +9,11 @@ import { rolesOf } from "./read-credential.ts";
 
 type Keys = Pick<TalosContext, "authorities" | "certificate" | "key">;
 
-/** The roles that Talos lets do the same. Workers get certificates from this CA too, but without a role. */
+/**
+ * The roles that may sign for each purpose: those that Talos allows to change nodes or take snapshots.
+ * Workers get certificates from the same CA, but without a role.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go and internal/app/trustd/internal/reg/reg.go.
+ */
 const signingRoles: Readonly<Record<Statement["purpose"], readonly string[]>> = {
   "bad-changes": ["os:admin"],
   journal: ["os:admin"],
@@ -64,7 +68,7 @@ function isTrusted(certificate: X509Certificate, keys: Keys): boolean {
   return isOurCertificate || authorities.some((pem) => certificate.verify(new X509Certificate(pem).publicKey));
 }
 
-/** Returns the bytes to sign. The key also signs TLS handshakes. None of them starts like this. */
+/** Returns the bytes to sign. The prefix keeps them distinct from the TLS handshakes that the same key signs. */
 function encode({ purpose, at, fields }: Statement): Buffer {
   return Buffer.from(JSON.stringify(["talos-chatops", purpose, at, ...fields]));
 }

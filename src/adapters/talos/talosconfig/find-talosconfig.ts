@@ -1,9 +1,9 @@
-/** Searches for a talosconfig in the same order as `talosctl`. */
+/** Searches for a talosconfig in the same order as `talosctl`. See Talos v1.13.9, pkg/machinery/client/config/path.go. */
 import { readFile } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 
-/** Mounted into pods that have a Talos service account. */
+/** Where the talosconfig is mounted in a pod that has a Talos service account. */
 const inClusterPath = "/var/run/secrets/talos.dev/config";
 
 export interface TalosconfigSearch {

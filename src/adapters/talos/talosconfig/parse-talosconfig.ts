@@ -10,9 +10,9 @@ import { parseProxy } from "../../../shared/proxy/parse-proxy.ts";
 
 export interface TalosContext {
   readonly name: string;
-  /** As written: hosts, `host:port` or URLs. At least one. */
+  /** At least one endpoint, as written in the file: a host, `host:port` or a URL. */
   readonly endpoints: readonly string[];
-  /** PEM (default: the system's CAs). */
+  /** The CA certificates as PEM (default: the system's CAs). */
   readonly authorities?: string;
   /** PEM of the client certificate and its private key. */
   readonly certificate: string;
@@ -141,12 +141,12 @@ const invalid = (message: string, hint?: string): UserError =>
   new UserError(message, { code: "talosconfig_invalid", hint });
 
 export interface Endpoint {
-  /** Without brackets. */
+  /** A host name or an IP address, without brackets. */
   readonly host: string;
   readonly port: number;
   /** `host:port`, with brackets around an IPv6 address. */
   readonly label: string;
-  /** The URL of the proxy to dial it through. It may contain a password. */
+  /** The URL of the endpoint's proxy, which may contain a password. */
   readonly proxy?: string;
 }
 
@@ -182,5 +182,5 @@ const isPort = (text: string | undefined): boolean => text === undefined || (Num
 /** Tells whether this is an IPv6 address without a zone (`%eth0`), which a URL cannot carry. */
 const isAddress = (text: string): boolean => isV6(text) && !text.includes("%");
 
-/** The first call of isIPv6 takes milliseconds to compile a pattern, so avoid it if possible. */
+/** Detects an IPv6 address. Counts colons first, because the first call of isIPv6 spends milliseconds on a pattern. */
 const isV6 = (text: string): boolean => text.split(":").length > 2 && isIPv6(text);

@@ -13,7 +13,10 @@ export interface ClientCertificate {
   readonly expires: Date;
   /** Whole days left. Negative after the expiry. */
   readonly daysLeft: number;
-  /** Valid for a day at most. Talos issues such certificates to pods and renews them every few hours. */
+  /**
+   * The certificate's lifetime is under two days. Talos issues and renews six-hour certificates for pods.
+   * See Talos v1.13.9, internal/app/machined/pkg/controllers/kubeaccess/serviceaccount/crd_controller.go.
+   */
   readonly shortLived: boolean;
 }
 

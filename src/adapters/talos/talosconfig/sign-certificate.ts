@@ -16,7 +16,7 @@ import {
 import { signatureAlgorithms, type TalosAuthority } from "./read-authority.ts";
 
 export interface SignedClient {
-  /** PEM. */
+  /** PEM of the new certificate. */
   readonly certificate: string;
   /** PEM of the new private key. */
   readonly key: string;
@@ -29,13 +29,14 @@ interface ClientRequest {
   readonly now: Date;
 }
 
-/** A node whose clock is a little behind must accept the certificate at once. */
+/** How far to backdate a certificate, so that a node with a slightly slow clock accepts it immediately. */
 const backdateMs = 5 * 60_000;
 
 /**
- * Creates an Ed25519 key and its certificate, with the roles and key usages that a Talos node would give it.
+ * Creates an Ed25519 key and its client certificate (RFC 5280, section 4.1).
  *
- * The certificate ends with the CA at the latest, because no node accepts it after that. The fields are in RFC 5280, 4.1.
+ * The certificate expires no later than the CA, because nodes would reject it afterward. The roles and key usages match
+ * those that Talos issues. See Talos v1.13.9, pkg/machinery/config/generate/secrets/ca.go.
  */
 export function signCertificate(authority: TalosAuthority, { roles, hours, now }: ClientRequest): SignedClient {
   const { publicKey, privateKey } = generateKeyPairSync("ed25519");
@@ -67,7 +68,7 @@ function subjectOf({ raw }: X509Certificate): Buffer {
   return subject.whole;
 }
 
-/** Talos reads the roles from the subject's organizations. DER sorts a set by its bytes. */
+/** Encodes roles as the subject's organizations, sorted by their bytes as DER requires. */
 function encodeRoles(roles: readonly string[]): Buffer {
   const organizations = roles.map((role) => sequence(objectIdentifier("2.5.4.10"), utf8String(role)));
   return sequence(set(...organizations.sort(Buffer.compare)));

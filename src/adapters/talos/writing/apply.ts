@@ -1,4 +1,8 @@
-/** Applies a machine config to a node. */
+/**
+ * Applies a machine config to a node.
+ * For the modes and errors, see Talos v1.13.9 and v1.14.0-rc.1,
+ * internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
@@ -7,10 +11,10 @@ import { MachineService, ApplyConfigurationRequest_Mode as Mode } from "../proto
 import type { ControlCall, Execute, TalosRefusal } from "./execute.ts";
 
 /**
- * Sends a config to the node. Returns the mode that Talos used, and its warnings.
+ * Sends a config to the node. Returns the mode that Talos used and Talos' warnings, which a dry run doesn't include.
  *
  * If the response is lost, only dry runs and idempotent modes are retried.
- * `auto` may reboot, and a second `try` would revert to the config of the first.
+ * `auto` may reboot, and a second `try` would roll back to the config of the first `try`.
  */
 export function apply(
   node: Node,
@@ -32,7 +36,7 @@ export function apply(
       );
       const answer = messages[0];
       if (answer === undefined) throw new TypeError("an empty response");
-      // The rest of the response is a diff with unredacted secrets.
+      // Ignore `modeDetails`, which can contain a diff with unredacted secrets.
       return { resolved: resolvedModes[answer.mode] ?? "no-reboot", warnings: answer.warnings };
     },
   };
@@ -40,7 +44,7 @@ export function apply(
   return execute(node, call, { signal });
 }
 
-/** Always set a mode. The default is REBOOT, which Talos 1.14 removed. */
+/** The API value for each mode. Always send a mode, because the default is REBOOT, which Talos 1.14 rejects. */
 const modes: Readonly<Record<ApplyRequest["mode"], Mode>> = {
   auto: Mode.AUTO,
   "no-reboot": Mode.NO_REBOOT,
@@ -72,7 +76,7 @@ const refusals: readonly TalosRefusal[] = [
     hint: "Run talosctl apply-config --dry-run to see why. The reason may contain secrets.",
   },
   {
-    // Source: `internal/app/maintenance/server.go` in Talos 1.12.
+    // See Talos v1.12.0, internal/app/maintenance/server.go.
     code: Code.Unknown,
     text: /^failed to parse config/,
     as: "config_rejected",

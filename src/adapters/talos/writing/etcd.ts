@@ -49,6 +49,7 @@ const bootstrap = (recoverEtcd: boolean): ControlCall<void> => ({
   },
 });
 
+/** Checks whether the node has etcd data on disk, or has already accepted a bootstrap request. */
 export const etcdDataCall: ControlCall<boolean> = {
   action: "check for etcd data",
   roles: ["os:reader", "os:operator"],
@@ -93,7 +94,7 @@ async function* toMessages(chunks: AsyncIterable<Uint8Array>) {
   }
 }
 
-/** It is sent once, because a second one would pause the member again without a gate. */
+/** Defragments the node's etcd member. A retry would pause the member again without a gate, so there is none. */
 const defragment: ControlCall<void> = {
   action: "defragment etcd",
   roles: ["os:operator"],
@@ -135,7 +136,7 @@ const forfeit: ControlCall<void> = {
     try {
       await createClient(MachineService, transport).etcdForfeitLeadership({}, options);
     } catch (error) {
-      // A single member stays the leader.
+      // A single member stays the leader. See Talos v1.13.9, internal/pkg/etcd/etcd.go.
       const isOnlyMember = error instanceof ConnectError && /only one member/.test(error.rawMessage);
       if (!isOnlyMember) throw error;
     }
@@ -178,7 +179,8 @@ export interface EtcdSnapshotOptions extends Abortable {
 
 /**
  * Yields an etcd snapshot in chunks.
- * A node can end the stream early without an error, so the caller must verify the snapshot.
+ * After a read error, the node ends the stream with the status OK, so the caller must verify the snapshot.
+ * See Talos v1.13.9, pkg/chunker/stream/stream.go.
  */
 export async function* streamSnapshot(
   node: Node,

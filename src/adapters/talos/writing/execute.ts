@@ -10,7 +10,7 @@ import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
 
 export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> {
-  /** Any of these roles is enough, and so is os:admin. Messages suggest the first. */
+  /** The roles that allow the call, besides os:admin. Error messages suggest the first role. */
   readonly roles: readonly string[];
   /** Explains the node's errors. The first match wins. */
   readonly refusals?: readonly TalosRefusal[];
@@ -22,7 +22,7 @@ export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> 
 export class UnansweredError extends UserError {}
 
 export interface Execute {
-  /** @throws UserError, or the signal's reason when it is aborted */
+  /** Checks our role and calls the node. @throws UserError, or the signal's reason after an abort */
   <Value>(node: Node, controlCall: ControlCall<Value>, abortable: Abortable): Promise<Value>;
   /** Checks the role early, before any preparing calls. Throws `credential_invalid`. */
   requireRole(node: Node, controlCall: Pick<ControlCall<unknown>, "action" | "roles">): void;
@@ -66,7 +66,7 @@ type Settled<Value> =
   | { readonly kind: "done"; readonly value: Value }
   | { readonly kind: "refused"; readonly error: UserError };
 
-/** Returns the node's own errors as values, so that they aren't retried at another endpoint. */
+/** Runs the call, and returns the node's own errors as values so that they aren't retried at another endpoint. */
 async function settle<Value>(
   node: Node,
   { action, refusals, run }: ControlCall<Value>,
@@ -103,10 +103,10 @@ function failureOf(failure: NodeCallError, node: Node, { action, once, isDownloa
   return new UserError(cannot, { code, hint: problem.hint, lead, isOutage: isDownload && code === "timeout" });
 }
 
-/** Explains one gRPC status. Its text may contain secrets, so it is matched but never shown. */
+/** Maps a gRPC status to the UserError code `as`. The status text may contain secrets, so it is never shown. */
 export interface TalosRefusal extends Problem {
   readonly code: Code;
-  /** Default: any text. */
+  /** The pattern that the status text must match (default: any text). */
   readonly text?: RegExp;
   readonly as: Extract<ErrorCode, "config_rejected" | "node_busy" | "operation_refused" | "operation_unsupported">;
   /** Follows the node's name: "is busy with another apply". */

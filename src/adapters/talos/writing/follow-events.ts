@@ -7,7 +7,7 @@ import { type Event, SequenceEvent_Action as SequenceAction, SequenceEventSchema
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 
-/** A sequence's change of state. The names come from the node and are untrusted. */
+/** A state change of a sequence, such as a reboot. The names come from the node and are untrusted. */
 export interface MachineEvent {
   readonly actor: string;
   readonly name: string;
@@ -42,6 +42,7 @@ export async function followEvents(
         const events = createClient(MachineService, transport).events({ tailEvents: past ? -1 : 0 }, options);
         const iterator = events[Symbol.asyncIterator]();
         // Talos confirms the subscription with an empty event.
+        // See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
         await iterator.next();
         return iterator;
       },

@@ -45,7 +45,7 @@ export interface LineSplitter {
   end(): void;
 }
 
-/** An endless line must not fill the memory. */
+/** Longer lines are truncated, so that an endless line can't exhaust memory. */
 const maxLength = 2_000;
 
 /** Splits streamed text into lines, and skips empty ones. */

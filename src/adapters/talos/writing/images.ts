@@ -19,7 +19,10 @@ type Images = Pick<NodeControl, "pullImage" | "installImage">;
 
 type Store = NonNullable<PullOptions["store"]>;
 
-/** The same stores as in talosctl. The pull and the install must use the same one. */
+/**
+ * The containerd image stores, named as in talosctl. An install must use the store that its image was pulled into.
+ * See Talos v1.13.9, cmd/talosctl/cmd/talos/image.go.
+ */
 const stores = {
   cri: { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_CRI },
   system: { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_SYSTEM },
@@ -66,8 +69,8 @@ const needsLaterTalos = ({ name }: Node): UserError =>
   });
 
 /**
- * Only a missing image has its own status, so other definite answers are recognized by their text.
- * See internal/app/images/images.go and internal/pkg/containers/image/pull.go in Talos 1.14.
+ * The pull errors that a retry won't fix. They are matched by text, because only a missing image has its own status.
+ * See Talos v1.14.0-rc.1, internal/app/images/images.go and internal/pkg/containers/image/pull.go.
  */
 const permanentPullFailures = [
   {
@@ -111,8 +114,8 @@ export const pullRefusals: readonly TalosRefusal[] = [
 ];
 
 /**
- * Explains the errors of the pull inside an upgrade before Talos 1.13. They share one status with the call's other errors.
- * The node has already retried for 20 minutes: see `Pull` in internal/pkg/containers/image/image.go in Talos 1.12.
+ * Explains the pull errors of an upgrade before Talos 1.13, which have the same status as other upgrade errors.
+ * The node has already retried for up to 20 minutes. See Talos v1.12.0, internal/pkg/containers/image/image.go.
  */
 export const upgradePullRefusals: readonly TalosRefusal[] = [
   { ...missingImage, text: /: not found/ },
@@ -204,7 +207,10 @@ const missingResult = (action: string): UserError =>
     hint: "Check the node before you try again. It may have been shutting down.",
   });
 
-/** From pkg/machinery/constants of Talos 1.14. Earlier installers exit with 1 for every failure. */
+/**
+ * The meaning of the installer's exit codes. Before 1.14, installers exit with 1 for every failure.
+ * See Talos v1.14.0-rc.1, pkg/machinery/constants/constants.go.
+ */
 const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
   1: ["node_failed", "unspecified error"],
   2: ["operation_refused", "invalid input"],

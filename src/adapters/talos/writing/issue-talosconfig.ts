@@ -17,20 +17,23 @@ export interface TalosconfigRequest {
 }
 
 export interface IssuedTalosconfig {
-  /** Contains the private key. */
+  /** The talosconfig as YAML, including the private key. */
   readonly text: string;
   /** ISO 8601. */
   readonly expiresAt: string;
 }
 
-/** The node's own talosconfig has no endpoints, and a context name that the settings don't know. So we write one. */
+/**
+ * A request with the context to write. The talosconfig that Talos returns has no endpoints and another context name.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 export interface ContextRequest extends TalosconfigRequest {
   readonly context: string;
   readonly endpoints: readonly string[];
   readonly proxyUrl?: string;
 }
 
-/** Has the node issue a client certificate with these roles, and returns a talosconfig with it. */
+/** Asks the node for a client certificate with the requested roles, and builds a talosconfig from the response. */
 export async function requestTalosconfig(
   node: Node,
   { roles, hours, context, endpoints, keepsProxy, proxyUrl }: ContextRequest,

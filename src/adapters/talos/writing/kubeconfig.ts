@@ -9,7 +9,7 @@ import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 
-/** A real kubeconfig has about 5 KB. */
+/** The size limit for the response. A real kubeconfig has about 5 KB. */
 const maxBytes = 1024 * 1024;
 const unpack = promisify(gunzip);
 
@@ -43,7 +43,7 @@ async function readKubeconfig(node: Node, packed: Uint8Array): Promise<string> {
     const archive = await unpack(packed, { maxOutputLength: maxBytes });
     return new TextDecoder("utf-8", { fatal: true }).decode(readTarFile(archive, "kubeconfig"));
   } catch {
-    // The cause could quote the file.
+    // Drop the cause, because it could quote the kubeconfig.
     throw unreadable(node);
   }
 }
@@ -55,7 +55,10 @@ const unreadable = ({ name }: Node): UserError =>
 
 const blockBytes = 512;
 
-/** Reads the first entry of a ustar archive, which must be this file. Talos omits the end-of-archive marker. */
+/**
+ * Reads the first file of a ustar archive, which must be called `name`. Talos omits the end-of-archive marker.
+ * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 export function readTarFile(archive: Uint8Array, name: string): Uint8Array {
   const header = archive.subarray(0, blockBytes);
   if (header.length < blockBytes || readOctal(header, 148, 8) !== checksum(header))

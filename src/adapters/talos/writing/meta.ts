@@ -1,4 +1,7 @@
-/** Writes to a node's META partition. Each write replaces all of it with machined's copy. */
+/**
+ * Writes to a node's META partition. Each write overwrites the whole partition with machined's in-memory copy.
+ * See Talos v1.13.9, internal/pkg/meta/meta.go.
+ */
 
 import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
@@ -28,7 +31,8 @@ export function createMeta(
 
       await execute(node, deleteKey("delete the install record", recordKey), abortable);
     },
-    // Talos only logs the value. It switches to the other entry for any that isn't empty (machined's revert.go).
+    // Any non-empty value enables the fallback to the other boot entry. Talos only logs the value itself.
+    // See Talos v1.13.9, internal/app/machined/revert.go.
     setFallback: (node, isOn, abortable) =>
       execute(node, writeKey("set the boot fallback", fallbackKey, isOn ? "previous" : ""), abortable),
   };

@@ -1,4 +1,8 @@
-/** Everything that takes a node down: reboot, shutdown, reset, rollback and the upgrade before Talos 1.13. */
+/**
+ * The sequences that take a node down: reboot, shutdown, reset, rollback and the upgrade before Talos 1.13.
+ * For how Talos handles these requests, see Talos v1.13.9,
+ * internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ */
 
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node, RebootMode } from "../../../desired/cluster/cluster.ts";
@@ -87,7 +91,7 @@ const resetRequest = ({ partitions, graceful, reboot }: ResetRequest): SequenceR
   },
 });
 
-/** Throws unless the reset names valid partitions. With no partition named, Talos wipes the whole system disk. */
+/** Throws unless the reset lists valid partition labels. Without a label, Talos wipes the whole system disk. */
 function refuseWholeDisk({ name }: Node, { partitions }: ResetRequest): void {
   const hasValidLabels = partitions.every((label) => /^[A-Z][A-Z0-9_-]*$/i.test(label));
   if (partitions.length > 0 && hasValidLabels) return;

@@ -13,7 +13,7 @@ import { type FollowOptions, followEvents, type MachineEvent } from "./follow-ev
 export interface SequenceRequest extends Omit<ControlCall<string>, "once"> {
   /** Talos' name for the sequence, such as `reboot`. */
   readonly sequence: string;
-  /** Returns the actor ID that marks this request's events, or "" if there is none. */
+  /** Sends the request. Returns the actor ID with which Talos tags the request's events, or "" if there is none. */
   readonly run: ControlCall<string>["run"];
 }
 
@@ -93,9 +93,9 @@ const tookTooLong = (node: Node, { action }: SequenceRequest): UserError =>
 interface PendingSequence {
   readonly node: Node;
   readonly request: SequenceRequest;
-  /** Empty if unknown. */
+  /** The request's actor ID, or "" if unknown. */
   readonly actor: string;
-  /** Before the request. */
+  /** The node's boot time before the request, in Unix seconds. */
   readonly bootTime: number;
   readonly following: FollowOptions;
 }
@@ -134,7 +134,7 @@ async function followAgain(pending: PendingSequence): Promise<AsyncIterable<Mach
   }
 }
 
-/** The boot time is derived from the uptime, so a clock adjustment shifts it. */
+/** The tolerance for comparing boot times. A boot time is derived from the uptime, so a clock adjustment shifts it. */
 const clockStepSeconds = 2;
 
 const readBootTime = (node: Node, { execute, signal }: FollowOptions): Promise<number> =>
@@ -146,6 +146,7 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
 
   const isOurs = actor === "" || event.actor === actor;
   // Talos reports a locked sequence without an actor ID.
+  // See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_controller.go.
   if (event.state === "locked" && (isOurs || event.actor === "")) {
     throw failedCall(`Cannot ${request.action}`, `${node.name} is busy with another sequence`, {
       code: "node_busy",

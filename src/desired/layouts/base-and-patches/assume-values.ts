@@ -1,12 +1,15 @@
-/** What an offline diff uses for a name whose value the recipe doesn't reveal. */
+/** Chooses the value that an offline diff uses for a template variable whose real value is unknown. */
 
 import { placeholder } from "../../../talos/tree/placeholder.ts";
 import type { Definition } from "../../cluster/cluster.ts";
 
 /**
- * Chooses the value for an unknown name by how the templates use it.
+ * Chooses a value for an unknown variable, based on how the templates use the variable.
  *
- * @returns undefined to leave it unset, null for a placeholder, or a map of placeholders if templates look into it
+ * @param templates the combined text of the templates
+ * @param options.isPassed the recipe passes some value for the variable
+ * @returns undefined to leave the variable unset, null for a placeholder, or a map of placeholders if the templates
+ * read fields of the variable
  */
 export function assumeValue(name: string, templates: string, { isPassed }: { readonly isPassed: boolean }) {
   const word = new RegExp(`(?<![\\w-])${escaped(name)}(?![\\w-])`);

@@ -1,7 +1,7 @@
 import { findNodeFiles } from "../find-node-files.ts";
 import type { Layout } from "../layout.ts";
 
-/** A whole config is in Git, with patches for it. Each file is plain YAML or a minijinja template. */
+/** The layout with a full base config and patches in Git. Each file is plain YAML or a minijinja template. */
 export const baseAndPatches: Layout = {
   setting: "base",
   hasNodeList: false,

@@ -1,4 +1,4 @@
-/** The repository's files in, each node's layers out: as its recipes build them, or else as the file names suggest. */
+/** Finds the files that make up each node's config, by simulating the repository's recipes or guessing from names. */
 
 import { posix } from "node:path";
 import type { Role } from "../../../talos/role.ts";
@@ -8,20 +8,21 @@ import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";
 import { type Layer, type NodeFile, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
 import { stemOf, yamlEnding } from "../file-names.ts";
 
+/** How one node's config is built. A layer is one of the files that are merged into the config. */
 export interface NodeBuild extends NodeFile {
   readonly trace: Trace;
   /** The base, then the patches. */
   readonly layers: readonly Layer[];
-  /** Where the recipe sends the config. */
+  /** The address that the recipe applies the config to. */
   readonly address?: string;
-  /** What else the recipe does to the config. */
+  /** A description of the steps that change the config but couldn't be simulated. */
   readonly unclear?: string;
-  /** The role whose files stand in for the node's own, because nothing tells its role. */
+  /** The role that was used to guess the layers. It defaults to `controlplane` if the node's role is unknown. */
   readonly assumedRole?: Role;
 }
 
 export interface ClusterBuild {
-  /** Absent if the layout is a guess. */
+  /** The recipe that builds the nodes, such as `apply in justfile`. Undefined if the layers were guessed. */
   readonly recipe?: string;
   readonly nodes: readonly NodeBuild[];
   readonly questions: string[];
@@ -45,7 +46,7 @@ function isTalosConfig(text = ""): boolean {
   );
 }
 
-/** Finds the layout of each cluster. It follows the recipes first, and guesses for the folders that remain. */
+/** Finds how each cluster is built. Simulates the recipes first, then guesses from file names for other folders. */
 export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const recipes = readRecipes(texts);
   const candidates = findCandidates(texts);
@@ -86,7 +87,7 @@ const titleOf = ({ name, file }: Recipe) => `${name} in ${file}`;
 export const filesOf = ({ layers }: NodeBuild) => layers.map(({ file }) => file);
 const clusterOf = (node: NodeBuild) => `${folderOf(node)} ${node.trace.cluster ?? clusterFolder(folderOf(node))}`;
 
-/** Finds the folder that holds all layers of a node, whatever its role. It ends in `/`, or is empty for the root. */
+/** Finds the folder that contains all of a node's layers, above any role folder. Ends in `/`, or is "" for the root. */
 export function folderOf(node: NodeBuild): string {
   const [first = "", ...rest] = filesOf(node);
   let folder = posix.dirname(first);
@@ -134,9 +135,9 @@ function followNode(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): r
 }
 
 /**
- * Follows a recipe for a candidate, and returns the builds that use its file once.
+ * Simulates a recipe for a candidate node, and returns the builds that use the candidate's file exactly once.
  *
- * A file that the recipe also uses for another name is a shared layer, not a node.
+ * If the recipe also uses the file for a made-up node name, the file is a shared layer and doesn't define a node.
  */
 function buildsOfNode(node: NodeFile, follow: (node: NodeFile) => readonly NodeBuild[]): readonly NodeBuild[] {
   const uses = (build: NodeBuild) => filesOf(build).filter((file) => file === node.file).length;
@@ -152,7 +153,7 @@ function byCluster(builds: readonly NodeBuild[]): readonly (readonly NodeBuild[]
   return [...Map.groupBy(sorted, clusterOf).values()];
 }
 
-/** Adds a cluster's layout unless it has one. A build from other files becomes a question. */
+/** Adds a cluster to `layouts` if it is new. If a recipe builds a known node from other files, adds a question. */
 function addLayout(layouts: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): void {
   const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
   const folders = builds.map(clusterOf);

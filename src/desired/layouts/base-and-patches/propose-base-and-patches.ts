@@ -1,4 +1,4 @@
-/** Each node's layers in, settings that give the same layers out. What doesn't fit becomes a question. */
+/** Proposes settings that reproduce each node's layers. Whatever they can't express becomes a `config.todo` entry. */
 
 import { posix } from "node:path";
 import { layerPath } from "../../cluster/node-sources.ts";
@@ -16,7 +16,7 @@ import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBui
 import { proposeValues } from "./propose-values.ts";
 import { isFollowedOption, templateSettingsOf } from "./read-template-options.ts";
 
-/** Proposes a cluster for each folder that has a base and a file for each node, unless those are another tool's. */
+/** Proposes a cluster for each folder with a base and per-node files, unless topf or talhelper owns the files. */
 export function proposeBaseAndPatches({ texts, context, inTime }: Survey): readonly Proposal[] {
   const toolFiles = [...findTopfFiles(texts), ...findTalconfigs(texts)];
   const isTaken = (build: ClusterBuild) => toolFiles.some((file) => belongsToTool(build, file, texts));
@@ -25,7 +25,7 @@ export function proposeBaseAndPatches({ texts, context, inTime }: Survey): reado
   return builds.map((build) => inTime(() => proposeCluster(build, builds, texts, context.templates)));
 }
 
-/** Checks whether files that no recipe applies are only the patches or the output of a talconfig or a topf file. */
+/** Checks whether a guessed cluster's files are really the patches or output of a talconfig or topf file. */
 function belongsToTool({ nodes, recipe }: ClusterBuild, toolFile: string, texts: Texts): boolean {
   if (recipe !== undefined) return false;
 
@@ -125,8 +125,8 @@ function proposeCluster(
 }
 
 /**
- * Finds the schematic whose id the recipe passes to the templates, else one that is named after the node or its role,
- * else the folder's.
+ * Finds a node's schematic. Prefers the schematic whose ID the recipe passes to the templates, then a schematic named
+ * after the node or its role, then the folder's `schematic.yaml`.
  */
 function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undefined {
   const { trace, layers, name, role } = node;
@@ -145,6 +145,7 @@ function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undef
   return file === undefined ? undefined : { ...layers[0], file };
 }
 
+/** Returns the schematic path for the whole cluster, or undefined if the nodes need individual settings. */
 function sharedSchematic(nodes: readonly (NodeBuild & { schematic: Layer | undefined })[]): string | undefined {
   const patterns = nodes.map((node) => node.schematic && toPattern(node.schematic.file, node));
   if (patterns.includes(undefined)) return undefined;
@@ -160,6 +161,7 @@ function toPattern(file: string, { name, assumedRole, role = assumedRole, file: 
   return role === undefined ? pattern : pattern.replace(roleWords[role], "{role}");
 }
 
+/** Derives `base`, `patches` and `roleNames` from the layers. `misbuilt` lists the nodes that these don't reproduce. */
 function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
   const seen = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.probed)];
   const words = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), seen.join(" "));
@@ -226,7 +228,7 @@ function checkOptions(nodes: readonly NodeBuild[], templates: TemplateSettings) 
   );
 }
 
-/** Finds what the recipe does and talos-chatops wouldn't. */
+/** Returns a question for each step of the recipe that talos-chatops can't reproduce. */
 function checkSteps({ name, unclear, layers, trace }: NodeBuild): readonly string[] {
   const unrendered = layers.filter(
     ({ file, template }) => !template && /\{[{%#](?! *op:)/.test(trace.texts.get(file) ?? ""),

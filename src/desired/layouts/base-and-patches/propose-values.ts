@@ -1,4 +1,4 @@
-/** Gives each name in the templates the value that the recipe passes. A name without a known value stays empty. */
+/** Proposes a value for each template variable, based on what the recipe passes. Unknown values become TODOs. */
 import { Scalar } from "yaml";
 import type { Definition } from "../../cluster/cluster.ts";
 import { entriesAt, readData } from "../../recipes/read-data.ts";
@@ -9,21 +9,25 @@ import type { NodeBuild } from "./find-builds.ts";
 
 type Node = NodeBuild & { readonly schematic: Layer | undefined };
 
-/** One layer of one node uses a name. */
+/** One use of a template variable in one of a node's layers. */
 interface Use {
   readonly section: "variables" | "definitions";
   readonly name: string;
   readonly node: Node;
   readonly file: string;
-  /** What the recipe passes, with marks. */
+  /** The value that the recipe passes. It can contain marks (see `Trace`). */
   readonly passed: string | undefined;
-  /** The same as a value for the settings. */
+  /** `passed`, converted to a template for the settings. Undefined if the value is unknown. */
   readonly value: string | undefined;
 }
 
 /**
- * Proposes the variables, definitions and data files that the templates need. `byNode` has the variables that differ
- * between nodes, and `assumed` the values for an offline diff. For a guessed layout, shared values come from naming conventions.
+ * Proposes the variables, definitions and data files that the templates need.
+ *
+ * In the result, `byNode` has the variables that differ between nodes, and `assumed` has the values for an offline
+ * diff.
+ * @param options.isGuess there is no recipe, so shared values come from naming conventions
+ * @param options.defined the names that `.minijinja.toml` already defines
  */
 export function proposeValues(
   nodes: readonly Node[],
@@ -82,7 +86,7 @@ function withoutUnset(values: ReadonlyMap<string, unknown>) {
   return Object.fromEntries([...values].filter(([, value]) => value !== undefined));
 }
 
-/** Chooses what an offline diff uses for an unknown value: what its name means, or else what the templates need. */
+/** Chooses an unknown variable's value for an offline diff: by naming convention, or by how the templates use it. */
 function assume({ name, section, node }: Use, uses: readonly Use[]): Definition | undefined {
   const convention = conventions.find(([pattern]) => pattern.test(name))?.[1];
   const lacksSchematic = convention?.includes("schematic") && uses.some((use) => use.node.schematic === undefined);
@@ -118,7 +122,10 @@ function findUses({ file, template }: Layer, node: Node, defined: readonly strin
   });
 }
 
-/** Infers a variable that the recipe doesn't set. A reference only works if the template prints it unchanged. */
+/**
+ * Infers a variable that the recipe doesn't set: the role for `MACHINE_TYPE`, or an `env://` reference for a
+ * credential. A reference only works if the template prints it unchanged.
+ */
 function implicitValue(name: string, template: string, { role }: Node): string | undefined {
   const fields = template
     .split("\n")
@@ -137,6 +144,7 @@ function isFlagOff({ name, file, node, passed }: Use, uses: readonly Use[]): boo
   return passed === undefined && !canTell && uses.some((other) => other.file === file && other.value === "true");
 }
 
+/** Converts a passed value to a template for the settings. Returns undefined if any part of the value is unknown. */
 function toSetting(passed: string | undefined, { trace, schematic }: Node): string | undefined {
   if (!passed) return passed;
 
@@ -146,6 +154,7 @@ function toSetting(passed: string | undefined, { trace, schematic }: Node): stri
   });
 }
 
+/** A variable name, the template to propose for it, and the value that a recipe must pass for the template to fit. */
 type Convention = readonly [name: RegExp, value: string, valueFor: (node: Node) => string | undefined];
 
 const roleFlag = (name: RegExp, role: string): readonly Convention[] => [
@@ -153,7 +162,7 @@ const roleFlag = (name: RegExp, role: string): readonly Convention[] => [
   [name, `{{ node.role == '${role}' }}`, (node) => node.role && `{{ ${node.role === role} }}`],
 ];
 
-/** What common names mean. This keeps the settings right for a role that the cluster doesn't have yet. */
+/** The meanings of common variable names. They keep the settings correct for roles that the cluster adds later. */
 const conventions: readonly Convention[] = [
   ...roleFlag(/^(IS_?)?(CONTROLLER|CONTROL_?PLANE|CP|MASTER)$/i, "controlplane"),
   ...roleFlag(/^(IS_?)?WORKER$/i, "worker"),

@@ -4,7 +4,7 @@ import type { Texts } from "../../recipes/trace.ts";
 const settingOption = /^(autoescape=(auto|html|json|none)|trim-blocks|lstrip-blocks)$/;
 const fileOption = "config-file=";
 
-/** Checks whether `templateSettingsOf` follows this option of minijinja-cli. */
+/** Checks whether `templateSettingsOf` can reproduce a minijinja-cli option. */
 export function isFollowedOption(option: string, texts: Texts): boolean {
   return settingOption.test(option) || texts.has(option.replace(fileOption, ""));
 }

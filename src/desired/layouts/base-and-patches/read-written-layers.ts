@@ -24,7 +24,7 @@ export function readWrittenLayers(cluster: Cluster, node: Node, context: RenderC
   });
 }
 
-/** Nodes with the same role usually render the same base. */
+/** Caches parsed bases, because nodes with the same role usually render the same text. */
 const parsedBases = new WeakMap<RenderedText, MachineConfig>();
 
 function parseBase(file: string, rendered: RenderedText): MachineConfig {

@@ -1,7 +1,7 @@
 import { findNodeFiles } from "../find-node-files.ts";
 import type { Layout } from "../layout.ts";
 
-/** The settings have the options of `talosctl gen config`, and the patches. It is never detected. */
+/** The layout whose base is generated from `talosctl gen config` options in the settings. It is never detected. */
 export const genConfig: Layout = {
   setting: "generate",
   hasNodeList: false,

@@ -1,5 +1,3 @@
-/** `config.generate` comes in. The config that the patches start from goes out. */
-
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
 import type { Role } from "../../../talos/role.ts";
 import { buildScalar } from "../../../talos/tree/build-map.ts";
@@ -22,9 +20,7 @@ export function readGeneratedLayers(cluster: Cluster, node: Node, context: Rende
   });
 }
 
-/**
- * Generates a node's base config from `config.generate`, after rendering the templates in its options.
- */
+/** Generates a node's base config from `config.generate`, after rendering the templates in its options. */
 async function generateBase(
   { secretsBundle, additionalSans, ...options }: GenerateSettings,
   scope: VariableScope & { readonly node: { readonly role: Role } },

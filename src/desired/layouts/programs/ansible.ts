@@ -6,7 +6,7 @@ const task = /^ *- +(name|hosts|ansible\.builtin\.\w+):/m;
 const ansibleFile = /(^|\/)(ansible|playbooks?|roles|tasks)\/|(^|\/)(site|playbook)[^/]*$/;
 const variables = /(^|\/)((group|host)_vars|inventor(y|ies))(\/|\.)|(^|\/)hosts\.(ini|ya?ml)$/;
 
-/** The inputs are the roles that call Talos' tools, their playbooks, the files that they name, and the inventory. */
+/** Finds Ansible's inputs: the roles that call Talos tools, their playbooks and referenced files, and the inventory. */
 export const findAnsibleInputs: FindInputs = (texts) => {
   const isPlay = (file: string, text = "") =>
     task.test(text) && (ansibleFile.test(file) || /^[ -]+hosts:|ansible\./m.test(text));

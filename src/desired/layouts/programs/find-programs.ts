@@ -1,4 +1,4 @@
-/** One revision comes in. The programs that can change its nodes go out, with their inputs. */
+/** Finds the programs in a revision that can change nodes, such as Terraform or tuppr, and their input files. */
 
 import { once } from "../../../shared/memoize.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
@@ -18,15 +18,15 @@ export interface Program {
 }
 
 export interface Programs {
-  /** Those that build configs. */
+  /** The programs that build machine configs. */
   readonly builders: readonly Program[];
   /** Empty unless the repository has one of tuppr's objects. */
   readonly tuppr: readonly Program[];
-  /** A script that builds or applies configs names the file. */
+  /** Checks whether a script that builds or applies configs refers to the file. */
   readonly isNamedByScript: IsInput;
-  /** The file may count if the layout isn't understood. */
+  /** Checks whether the file could be an input. This broad test is for repositories with an unknown layout. */
   readonly mayBeInput: IsInput;
-  /** The files that were read to find them. */
+  /** The files that were read to find the programs. */
   readonly texts: Texts;
 }
 
@@ -39,7 +39,7 @@ const builders: Finders = [
   ["talm", findTalmInputs],
 ];
 
-/** Each cluster of a repository asks. */
+/** Caches the result by revision, because every cluster in the repository needs it. */
 const known = new WeakMap<RepositoryFiles, Promise<Programs>>();
 
 /** Finds the programs of a revision. It reads only the files that are likely to reveal them. */

@@ -1,4 +1,4 @@
-/** A program builds the configs in a language of its own. Nothing evaluates it, so only its inputs are known. */
+/** Helpers for finding the input files of programs such as Terraform, which build configs but are never evaluated. */
 import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
 
@@ -10,7 +10,7 @@ export type IsInput = (path: string) => boolean;
 /** Finds a program's inputs. Returns undefined if the program builds no Talos configs in this repository. */
 export type FindInputs = (texts: Texts) => IsInput | undefined;
 
-/** Lists the files whose path matches, and whose text does outside of its comments. */
+/** Lists the files whose path matches `path` and whose content, without comment lines, matches `text`. */
 export function filesWith(texts: Texts, path: RegExp, text: RegExp): readonly string[] {
   return [...texts].flatMap(([file, source]) => (path.test(file) && text.test(codeOf(source)) ? file : []));
 }
@@ -18,16 +18,17 @@ export function filesWith(texts: Texts, path: RegExp, text: RegExp): readonly st
 /** Drops the lines that are comments. */
 export const codeOf = (source = "") => source.replace(/^[ \t]*(#|\/\/).*/gm, "");
 
-/** Such a line installs apps after the nodes have their configs. */
+/** Matches a line that installs apps. The paths on such a line don't affect the machine configs. */
 const deploysApps = /\b(helm|helmfile|kubectl|kustomize|flux|argocd) /;
 const variable = /\$\{[^}\n]{0,200}\}|\{\{[^}\n]{0,200}\}\}|\$\([^)\n]{0,200}\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
 const commonName = /^\*\/(values|kustomization|helmrelease|ks|namespace|secrets?|config)\./;
 const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
 
 /**
- * Finds the paths that some files name, such as `file("${path.module}/../sites/${var.site}.yaml")`.
+ * Returns a test for whether any of `files` refers to a path, as in `file("${path.module}/../sites/${var.site}.yaml")`.
  *
- * A path starts at its file, or at the root. A whole folder counts only if its name suggests configs.
+ * A path may be relative to the referring file or to the repository root. A reference to a whole folder only counts if
+ * the folder's name suggests configs.
  */
 export function namedBy(files: readonly string[], texts: Texts): IsInput {
   const words = files.flatMap((file) => listPaths(texts.get(file)).map((word) => ({ file, word })));
@@ -67,13 +68,17 @@ function listPaths(source: string | undefined): readonly string[] {
 const appFolder = /(^|\/)(apps|kubernetes|k8s|flux|argocd|gitops)\//;
 const toolFile = /^(\.(?!env)|renovate|mise|aqua|devbox|flake|taskfile|justfile|makefile)/i;
 
-/** Checks whether a file is in one of a program's folders, and isn't an app or a tool's. Of the root, no subfolder counts. */
+/**
+ * Checks whether a file is inside one of a program's folders, excluding app manifests and tool settings.
+ *
+ * If the folder is the repository root, only the files directly in the root count.
+ */
 export function isInProject(folders: ReadonlySet<string | undefined>, path: string): boolean {
   const folder = foldersOf(path).find((one, depth) => folders.has(one) && (one !== "." || depth === 0));
   return folder !== undefined && !appFolder.test(path.slice(folder.length)) && !toolFile.test(posix.basename(path));
 }
 
-/** Lists the folders around a path, nearest first. The root is `.`. */
+/** Lists a path's parent folders, nearest first. The root is `.`. */
 export function foldersOf(path: string): readonly string[] {
   const parent = posix.dirname(path);
   return parent === "." ? [parent] : [parent, ...foldersOf(parent)];

@@ -5,7 +5,7 @@ const source =
   /\.(ts|mts|js|mjs|py|go|cs|fs|java)$|(^|\/)(Pulumi(\.[\w-]+)?\.ya?ml|package\.json|go\.mod|requirements\.txt|pyproject\.toml)$/;
 const usesTalos = /pulumiverse[/_.-]talos|pulumi[_-]talos|\btalos:machine|talosctl/i;
 
-/** The inputs of a Pulumi project are the files in its folder, and the files that its Talos code names. */
+/** Finds Pulumi's inputs: the files in a project that uses Talos, and the files that its Talos code refers to. */
 export const findPulumiInputs: FindInputs = (texts) => {
   const projects = filesWith(texts, /(^|\/)Pulumi\.ya?ml$/, /^/).map((file) => posix.dirname(file));
   const projectOf = (path: string) => foldersOf(path).find((folder) => projects.includes(folder));

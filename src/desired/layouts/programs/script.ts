@@ -6,14 +6,14 @@ const code = /\.(py|go|ts|js|mjs|nix|ps1|nu|rb|cue|jsonnet|k)$/;
 const generatedName = /(^|\/)(controlplane\.ya?ml|worker\.ya?ml|talosconfig)\.\w+$/;
 const talosFolder = /(^|\/)\.?talos([-_]?(linux|os|configs?|clusters?))?\//i;
 
-/** The files that a script names can hold values for its commands, although no layout reads them. */
+/** Finds the files that config-building scripts refer to. They can hold values even though no layout reads them. */
 export function findScriptInputs(texts: Texts): IsInput {
   const scripts = findScripts(texts);
   const isNamed = namedBy(scripts, texts);
   return (path) => !scripts.includes(path) && isNamed(path);
 }
 
-/** If the layout isn't understood, the scripts are inputs too, and so is all that is named after Talos or its files. */
+/** Finds the possible inputs of an unknown layout: config-building scripts, and files with Talos-related paths. */
 export function findUnknownInputs(texts: Texts): IsInput {
   const scripts = findScripts(texts);
   return (path) =>

@@ -1,7 +1,7 @@
 import { folderBefore } from "../file-names.ts";
 import { type FindInputs, filesWith } from "./program.ts";
 
-/** talm renders a Helm chart, which has options for Talos in its Chart.yaml: https://github.com/cozystack/talm */
+/** Finds the inputs of talm, a Helm chart with Talos options in its Chart.yaml: https://github.com/cozystack/talm */
 export const findTalmInputs: FindInputs = (texts) => {
   const charts = filesWith(texts, /(^|\/)Chart\.yaml$/, /^(template|global|apply)Options:/m).map(folderBefore);
   if (charts.length === 0) return undefined;

@@ -2,16 +2,16 @@ import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
 import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
 
-/** Packer has the same language. */
+/** Matches HCL source files, except for those of Packer, which uses the same language. */
 const code = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
 const values = /\.(tfvars(\.json)?|tftpl)$/;
 const usesTalos =
   /\btalos_(machine|image|cluster|version)|siderolabs\/talos|\bsource *= *".{0,300}(talos|hcloud-k8s)|talosctl|talhelper|talconfig/;
 
 /**
- * Terraform, OpenTofu and Terragrunt. The inputs are their files, whatever is next to those, and the files that they name.
+ * Finds the inputs of Terraform, OpenTofu and Terragrunt: their source files, adjacent files and referenced files.
  *
- * Only a module with providers of its own and no link to Talos is left out, such as one for DNS.
+ * A module is only excluded if it has its own providers and no link to Talos, such as a DNS module.
  */
 export const findTerraformInputs: FindInputs = (texts) => {
   const talos = filesWith(texts, code, usesTalos).map((file) => posix.dirname(file));
@@ -33,7 +33,7 @@ export const findTerraformInputs: FindInputs = (texts) => {
   };
 };
 
-/** Adds the modules that call these, and then all that those call: any of them can pass a value on. */
+/** Adds the modules that call `folders`, and then every module that is called. Any of them can pass a value along. */
 function withLinkedModules(folders: ReadonlySet<string>, texts: Texts): ReadonlySet<string> {
   const calls = [...texts].flatMap(([file, text]) => {
     const sources = code.test(file) ? (text.match(/(?<=\bsource *= *")\.[^"\n]*/g) ?? []) : [];
@@ -41,7 +41,7 @@ function withLinkedModules(folders: ReadonlySet<string>, texts: Texts): Readonly
     return sources.map((source) => ({ caller, called: posix.join(caller, source, ".") }));
   });
 
-  // A loop over a set also visits what it adds.
+  // Iterating over a Set also visits the entries added during the loop, so these loops are transitive.
   const linked = new Set(folders);
   for (const folder of linked) for (const { caller, called } of calls) if (called === folder) linked.add(caller);
   for (const folder of linked) for (const { caller, called } of calls) if (caller === folder) linked.add(called);

@@ -13,7 +13,7 @@ function kustomizationOf(file: string): string {
   return posix.join(posix.dirname(file), "kustomization.yaml");
 }
 
-/** The inputs are the objects, their patches, and the lists that include them. */
+/** Finds tuppr's inputs: its objects, their patches, and the kustomizations next to them. */
 export const findTupprInputs: FindInputs = (texts) => {
   const inputs = findTupprFiles(texts).flatMap((file) => [file, kustomizationOf(file)]);
   return inputs.length === 0 ? undefined : (path) => inputs.includes(path);

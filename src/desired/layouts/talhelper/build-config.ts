@@ -1,4 +1,4 @@
-/** One node of talconfig.yaml comes in. The config that talhelper generates for it goes out. */
+/** Builds the config that talhelper would generate for one node in talconfig.yaml. variables.ts explains marks. */
 
 import type { Note } from "../../../shared/errors.ts";
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
@@ -26,7 +26,7 @@ import { flagAt, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 import { kubernetesVersion, talosVersion, versionContract } from "./versions.ts";
 
-/** A patch, with the configs before and after it. These still have marks. */
+/** A patch, with the configs before and after applying it. Both configs still contain marks. */
 export interface PatchStep {
   readonly patch: Patch;
   readonly before: MachineConfig;
@@ -37,7 +37,7 @@ export interface PatchStep {
 /** talhelper merges with the Talos library that it was built with. */
 const mergeRules = { talosVersion: "v1.14.0" };
 
-/** Builds a node's config as talhelper would, with references for secrets. A patch that fails goes to the remarks. */
+/** Builds a node's config as talhelper would, with references for secrets. Patch errors go to `talconfig.remarks`. */
 export async function buildConfig(
   node: TalhelperNode,
   bundle: SecretsBundle,
@@ -92,7 +92,7 @@ function applyPatch(before: MachineConfig, patch: Patch, talconfig: Talconfig): 
   return { patch, before, after: { documents: [...config.documents, ...others] }, notes };
 }
 
-/** Refuses a secret in a key. An offline diff gets a stand-in for it. */
+/** Throws if a map key contains a secret or unset variable. An offline diff uses a stand-in word instead. */
 function withPlainKeys(node: ConfigNode, talconfig: Talconfig): ConfigNode {
   if (node.kind === "scalar") return node;
   if (node.kind === "list") return mapChildren(node, (item) => withPlainKeys(item, talconfig));
@@ -110,9 +110,9 @@ function withPlainKeys(node: ConfigNode, talconfig: Talconfig): ConfigNode {
 }
 
 /**
- * Reads the fields that only older versions of talhelper have, for an offline diff.
+ * Converts the fields that only older versions of talhelper support into patches, for an offline diff.
  *
- * Anywhere else they are refused: only the user knows whether the nodes have what they say.
+ * Throws outside an offline diff, because only the user knows whether those fields were applied to the nodes.
  */
 function removedFields({ declaration, section }: TalhelperNode, talconfig: Talconfig): readonly Patch[] {
   const toPatch = (map: ConfigNode | undefined, key: string): readonly Patch[] => {
@@ -132,6 +132,7 @@ function removedFields({ declaration, section }: TalhelperNode, talconfig: Talco
   return [declaration, section].flatMap((map) => keys.flatMap((key) => toPatch(map, key)));
 }
 
+/** Lists a node's patches and extra manifests in the order in which they are applied. */
 function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode): readonly PatchEntry[] {
   const from = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
     talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
@@ -146,6 +147,7 @@ function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode)
   ];
 }
 
+/** Replaces the remaining marks in a config with values and secret references. */
 async function withoutMarks(
   { documents }: MachineConfig,
   node: TalhelperNode,

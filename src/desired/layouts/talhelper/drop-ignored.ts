@@ -1,4 +1,7 @@
-/** talhelper ignores unknown keys at any depth. Talos would refuse them, or start to use them. */
+/**
+ * Removes unknown keys from a talconfig, because talhelper ignores them at any depth. If such a key were passed on, it
+ * would either invalidate the config or start to take effect.
+ */
 
 import { type Field, list, object } from "../../../talos/fields/field.ts";
 import { childField, findField } from "../../../talos/fields/find-field.ts";
@@ -10,6 +13,7 @@ const root = (path: string) => findField(undefined, path.split(".")) ?? anything
 const keys = (names: string, kind = "") =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, findField(kind, [name]) ?? anything]));
 
+/** The keys that are valid both in a node and in the `controlPlane` and `worker` sections. */
 const shared = {
   ...keys(`nodeLabels nodeAnnotations nodeTaints disableSearchDomain nameservers extraManifests certSANs patches
     talosImageURL noSchematicValidate schematic imageSchematic filenameTmpl configPatches inlinePatch extensions`),
@@ -44,9 +48,7 @@ const talconfig = object({
   ),
 });
 
-/**
- * Removes nulls, and the keys that talhelper ignores. Those are reported, unless they start with `x-`, `.` or `_`.
- */
+/** Removes nulls and the keys that talhelper ignores. Warns about each key that doesn't start with `x-`, `.` or `_`. */
 export function dropIgnored(node: ConfigNode, remarks: Remarks, field: Field = talconfig): ConfigNode {
   if (node.kind === "scalar" || (field.kind !== "object" && field.kind !== "list")) return node;
 

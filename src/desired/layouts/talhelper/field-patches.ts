@@ -1,4 +1,4 @@
-/** The fields of talconfig.yaml come in. Patches that do the same for one node go out. */
+/** Converts the fields of talconfig.yaml, such as `installDisk`, into equivalent patches for one node. */
 
 import { hasFeature } from "../../../talos/releases.ts";
 import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
@@ -20,9 +20,10 @@ import { entriesOf, flagAt, type Talconfig, talconfigItemsAt } from "./talconfig
 import { mark } from "./variables.ts";
 import { versionContract } from "./versions.ts";
 
-/** @param keys the fields that it comes from */
+/** A patch as plain data. `keys` lists the talconfig fields that the patch comes from, separated by spaces. */
 type Draft = readonly [name: string, keys: string, ...documents: MapData[]];
 
+/** The internal variable in which `readBundle` stores the bundle's AES-CBC key. */
 export const aescbcVariable = "aescbcencryptionsecret";
 
 /** Converts the fields of talconfig.yaml that apply to a node into patches. Empty patches are left out. */
@@ -45,6 +46,7 @@ export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): P
   ].filter(({ documents }) => documents.length > 0);
 }
 
+/** Removes empty lists and empty generated maps. A map that the user wrote has a line number, and is kept. */
 function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
   if (node.kind === "scalar") return node;
   const isWritten = node.kind === "map" && node.origin?.line !== undefined;

@@ -2,7 +2,7 @@ import type { Texts } from "../../recipes/trace.ts";
 
 const talconfigName = /(^|\/)talconfig\.ya?ml$/;
 
-/** Finds talhelper's cluster files. They can have any name, so their keys identify them too. */
+/** Finds talconfig files by their default name or, because they can have any name, by their keys. */
 export function findTalconfigs(texts: Texts): readonly string[] {
   const keys = [/^clusterName:/m, /^endpoint:/m, /^nodes:/m, /\bhostname:/, /\bcontrolPlane:/];
   const isTalconfig = ([file, text]: readonly [string, string]) =>

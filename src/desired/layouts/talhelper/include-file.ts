@@ -9,7 +9,7 @@ import { sopsVersionOf } from "../../sops/sops-file.ts";
 import { isLeftOut, patchPathOf } from "./read-patch.ts";
 import { isEncrypted, type Talconfig } from "./talconfig.ts";
 
-/** The code of the warning that an included text may not be exactly talhelper's. */
+/** The code of the warning that an included file may be formatted differently than by talhelper. */
 export const reformatted = "file_reformatted";
 
 /**

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 
-/** Checks whether a line of a .gitignore above a file names it or its folder. It knows `*`, but not `!`. */
+/** Checks whether a .gitignore in any parent folder matches a file. Supports `*`, but not negation with `!`. */
 export async function isIgnored(file: string, files: RepositoryFiles): Promise<boolean> {
   const steps = file.split("/");
   for (const depth of steps.keys()) {
@@ -18,7 +18,7 @@ function namesPath(line: string, steps: readonly string[]): boolean {
   return patterns.length > 0 && steps.some((_, start) => startsAt(start));
 }
 
-/** A pull request writes the pattern, so it doesn't become a regular expression. */
+/** Matches a name against a pattern with `*`. Avoids regular expressions, because a pull request controls the pattern. */
 function matches(pattern: string, name: string | undefined): boolean {
   if (name === undefined || !pattern.includes("*")) return name === pattern;
 

@@ -1,4 +1,4 @@
-/** `networkInterfaces` come in. The documents that talhelper writes for them from Talos 1.12 on go out. */
+/** Converts `networkInterfaces` to the documents that talhelper generates for Talos 1.12 and later. */
 
 import type { MapData } from "../../../talos/tree/build-map.ts";
 import { type ConfigNode, nodeAt, scalarAt, withText } from "../../../talos/tree/config-node.ts";
@@ -30,6 +30,7 @@ export function linkDocuments(devices: readonly ConfigNode[], talconfig: Talconf
 const prefixes = Object.entries({ bond: "bond", bridge: "br", wireguard: "wg" });
 const logicalPrefix = (device: ConfigNode) => prefixes.find(([key]) => nodeAt(device, key))?.[1];
 
+/** Returns a device's interface name. For a `deviceSelector`, picks a free name like `ethSel0` and adds it to `used`. */
 function nameOf(device: ConfigNode, used: Set<string | undefined>): string {
   const given = scalarAt(device, "interface")?.text;
   if (given !== undefined || !nodeAt(device, "deviceSelector")) return given ?? "";
@@ -68,6 +69,7 @@ function memberAliases({ name, device }: Link): readonly MapData[] {
   );
 }
 
+/** The bond options that have a different name in `BondConfig`. */
 const bondNames: Readonly<Record<string, string>> = {
   mode: "bondMode",
   arpIPTarget: "arpIpTargets",
@@ -157,6 +159,7 @@ function addressing({ device, talconfig }: Link): MapData {
   return settings;
 }
 
+/** Adds `/32` or `/128` to an address without a prefix length. For a secret address, warns instead. */
 function withLength(node: ConfigNode, { remarks }: Talconfig): ConfigNode {
   if (node.kind !== "scalar" || node.text.includes("/")) return node;
   if (!hasMark(node.text)) return withText(node, `${node.text}/${node.text.includes(":") ? 128 : 32}`);

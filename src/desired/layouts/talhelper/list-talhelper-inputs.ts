@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 
-/** Lists the patches and files that a talconfig names outside its folder. A path with a variable ends before it. */
+/** Lists the files outside a talconfig's folder that it refers to. A path with a variable is cut to its fixed folder. */
 export async function listTalhelperInputs(
   { config: { base: file } }: Cluster,
   files: RepositoryFiles,

@@ -33,7 +33,7 @@ function proposeTalconfig(file: string, texts: Texts): Proposal {
   const otherEnvFile = findOtherEnvFile(folder, unsetIn(read(inputs), read(beside("talenv"))), texts);
   const envFiles = [...beside("talenv"), ...(otherEnvFile ? [otherEnvFile] : [])];
 
-  // A variable may be a secret, so it counts as one until you move it to config.variables.
+  // An unset variable may be a secret, so treat it as a secret until the user moves it to config.variables.
   const fromShell = unsetIn(read(inputs), read(envFiles)).map((name) => `env://${name}`);
   const text = [read(inputs), read(envFiles), ...fromShell].join("\n");
 
@@ -59,7 +59,7 @@ function unsetIn(text: string, env: string): readonly string[] {
     .filter((name) => !known.has(name));
 }
 
-/** Finds the file for `--secret-file`, such as generated/talsecret.yaml. With several, it doesn't guess. */
+/** Finds the file for `--secret-file`, such as generated/talsecret.yaml. Returns undefined if several files match. */
 function findOtherBundle(folder: string, texts: Texts): string | undefined {
   const isBelow = (path: string) => !posix.relative(folder, path).startsWith("../");
   const found = [...texts].filter(

@@ -12,16 +12,16 @@ import { hasMark, mark, replaceMarks } from "./variables.ts";
 import { talosVersion } from "./versions.ts";
 
 export interface TalhelperNode {
-  /** Its hostname without a secret domain. Empty if the rest is a secret too. */
+  /** The hostname, without the domain if that is a secret. Empty if the first label is a secret. */
   readonly host: string;
   readonly role: Role;
-  /** Its entry under `nodes`. */
+  /** The node's entry under `nodes`. */
   readonly declaration: ConfigNode;
   /** The `controlPlane` or `worker` section. */
   readonly section: ConfigNode | undefined;
-  /** Its own fields, and those of the section that it doesn't have. */
+  /** The fields of `declaration`, with missing fields inherited from `section`. */
   readonly fields: ConfigNode;
-  /** The version and a computed schematic id are marks. */
+  /** The install image. The version and a computed schematic ID are still marks (see variables.ts). */
   readonly image: string;
   readonly schematic: { readonly id: string; readonly text?: string; readonly written?: ConfigNode };
 }
@@ -91,7 +91,7 @@ async function readSchematic(fields: ConfigNode, talconfig: Talconfig): Promise<
   const origins = text.split("\n").map(() => node.origin);
   const id = await resolveSchematicId(text, { ...talconfig, file, origins });
 
-  // The id of a schematic with stand-ins names no real image.
+  // A schematic with stand-in values has an ID that belongs to no real image.
   return { id: needsSecret ? unknownId(text) : id, text, written: node };
 }
 

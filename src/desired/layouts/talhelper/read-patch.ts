@@ -21,14 +21,14 @@ import { hasMark } from "./variables.ts";
 export type PatchScope = "all" | "role" | "node";
 
 export interface Patch {
-  /** Its subject, or its file's name without a number and `.yaml`. */
+  /** A topic such as `hostname`, or the file name without its numeric prefix and extension. */
   readonly name?: string;
   readonly scope: PatchScope;
-  /** Secret variables are marks. */
+  /** The parsed patch. Secret variables are still marks (see variables.ts). */
   readonly documents: readonly ConfigNode[];
-  /** The parts of the talconfig that it comes from. */
+  /** The parts of the talconfig that the patch comes from. */
   readonly sources: readonly ConfigNode[];
-  /** Set if it was written as text. All variables in it are marks, unless it is encrypted. */
+  /** The source of an inline patch or patch file. Variables are replaced with marks, unless the file is encrypted. */
   readonly text?: string;
   readonly file?: string;
 }
@@ -36,7 +36,7 @@ export interface Patch {
 export interface PatchEntry {
   readonly entry: ConfigNode;
   readonly scope: PatchScope;
-  /** An entry of `extraManifests` is always a path, and its file has no variables. */
+  /** The entry is from `extraManifests`, so it is always a path, and variables in the file aren't substituted. */
   readonly isManifest?: boolean;
 }
 
@@ -49,7 +49,8 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
 
   const { variables } = talconfig;
   const patch = { scope, sources: [entry] };
-  // Talos itself reads a path without @, so that file has no variables and no actions.
+  // A path without @ is read by the Talos library, so talhelper doesn't expand variables or actions in the file.
+  // See Talos v1.13.9, pkg/machinery/config/configpatcher/load.go.
   const isVerbatim = /^[\w./-]+$/.test(entry.text) && !isManifest;
   if (!isVerbatim && !isManifest && !entry.text.startsWith("@")) {
     const start = startOfText(entry, talconfig);
@@ -78,7 +79,7 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   return { ...patch, name, file, text, documents };
 }
 
-/** Checks whether an offline diff can do without a file: it isn't there because Git ignores it. Adds a note then. */
+/** Checks whether an offline diff can skip a missing file because Git ignores it. If so, also adds a note. */
 export async function isLeftOut(file: string, { files, remarks, allowsPlaceholders }: Talconfig): Promise<boolean> {
   const isMissing = allowsPlaceholders && (await files.read(file)) === undefined;
   if (!isMissing || !(await isIgnored(file, files))) return false;
@@ -91,7 +92,7 @@ export async function isLeftOut(file: string, { files, remarks, allowsPlaceholde
   return true;
 }
 
-/** A block of text starts below its `|`. */
+/** Returns where an inline patch starts, which is the line below its `|`. */
 function startOfText({ origin }: ScalarNode, { file }: Talconfig): Start {
   return { file, line: (origin?.line ?? 0) + 1 };
 }
@@ -107,7 +108,7 @@ function asWritten(text: string, { file, line }: Start) {
   return { text, origins: text.split("\n").map((_, index) => ({ file, line: line + index })) };
 }
 
-/** Expands a value that an encrypted patch has in plain text. */
+/** Expands the actions and variables in an unencrypted value of an encrypted patch. */
 function expandScalar(value: ScalarNode, node: TalhelperNode, talconfig: Talconfig): ScalarNode {
   const { variables } = talconfig;
   const origin = value.origin ?? { file: talconfig.file };

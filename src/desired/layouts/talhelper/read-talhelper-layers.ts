@@ -1,4 +1,4 @@
-/** talconfig.yaml comes in. One node's config goes out, as `talhelper genconfig` would write it. */
+/** Builds one node's config from talconfig.yaml, as `talhelper genconfig` would. */
 
 import { blobId } from "../../../shared/blob-id.ts";
 import { type Note, UserError } from "../../../shared/errors.ts";
@@ -23,7 +23,7 @@ import { traceOrigins } from "./trace-origins.ts";
 import { hasMark, type TalhelperEnvironment, type Variable } from "./variables.ts";
 import { isUnknown, talosVersion, versionContract } from "./versions.ts";
 
-/** Builds one node's config from a talconfig. Its patches are already applied, because talhelper has its own rules. */
+/** Returns a node's merged config as the base, without patches, because talhelper has its own patching rules. */
 export async function readTalhelperLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
   const { base: file, envFiles, secretsBundle: secretFile } = cluster.config;
   const remarks = new Remarks();
@@ -54,7 +54,7 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
   };
 }
 
-/** Offers only the variables that the settings name, so that a pull request can't read any other. */
+/** Creates talhelper's environment. It has only the variables in the settings, so a pull request can't read others. */
 async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<TalhelperEnvironment> {
   const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
   // talhelper reads its env files itself, because they can be encrypted.
@@ -67,7 +67,7 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
     variables.set(name, { kind: "plain", text, origin: undefined });
 
   const referTo: TalhelperEnvironment["referTo"] = (name, place, source) => {
-    // A placeholder is shown in any field, so it must not hold the value itself.
+    // Placeholders are never redacted, so use a hash instead of the value.
     const version = source && (source.version ?? blobId(source.text).slice(0, 8));
     if (context.allowsPlaceholders) return placeholder(version ? `${name}/${version}` : name);
     throw refusal(
@@ -79,7 +79,7 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
   return { variables, referTo };
 }
 
-/** The files of a render context belong to one cluster. */
+/** Caches the talconfig's nodes. The files are enough as a key, because a render context belongs to one cluster. */
 const discovered = new WeakMap<Talconfig["files"], Promise<DiscoveredNodes>>();
 
 async function findDeclaration(
@@ -119,13 +119,16 @@ function checkVersion(talconfig: Talconfig): readonly Note[] {
   return [{ code: "form_outdated", severity: "warning", message, location }];
 }
 
-/** The documents that take the place of generated fields in the form of Talos 1.14. */
+/**
+ * Matches the document kinds that replace v1alpha1 fields in configs generated for Talos 1.14.
+ * See Talos v1.14.0-rc.1, pkg/machinery/config/contract.go and pkg/machinery/config/generate/init.go.
+ */
 const newerKind = /\b(Kube(?!Span|StaticPod|\w+Manifest)\w+|Discovery\w+|UnattendedInstall)Config\b/;
 
 /**
- * Ends a node's offline diff if a patch changes or deletes a document that only the form of Talos 1.14 has.
+ * Throws `layout_unknown` in an offline diff if a patch changes or deletes a document that is new in Talos 1.14.
  *
- * talhelper generates the form of an alpha of 1.14, so such a patch may work there although it conflicts here.
+ * talhelper generates the format of a 1.14 alpha, so the patch may work there but conflict with our 1.13 format.
  */
 function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): void {
   const version = talosVersion(talconfig);
@@ -142,7 +145,11 @@ function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): voi
   });
 }
 
-/** Warns if a node is contacted by its hostname. Refuses a name that was made up, which might be another machine's. */
+/**
+ * Warns if a node is contacted by its hostname because its address is a secret.
+ *
+ * Throws if the node's name is a generated one, such as `node-1`, which might resolve to another machine.
+ */
 function checkAddress(entry: TalhelperNode, cluster: Cluster, node: Node, talconfig: Talconfig): readonly Note[] {
   const written = scalarAt(entry.declaration, "ipAddress");
   const isContactedByName = node.address === nodeSources(cluster, node.name).fileName;

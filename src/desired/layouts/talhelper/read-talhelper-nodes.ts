@@ -35,7 +35,7 @@ async function readPlainVariables(file: string, config: ConfigSources, files: Re
   return variables;
 }
 
-/** @param variables null stands for a value that is set, but unknown */
+/** Builds a schema that substitutes variables and validates the nodes. A null variable is set, but its value unknown. */
 function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
   const substitute = (value: unknown) =>
     String(value ?? "").replace(/\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g, (whole, bare, braced, fallback) => {
@@ -59,7 +59,7 @@ function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
   return z.object({ nodes: z.array(node, listRule).check(z.minLength(1, listRule)) }, "must be a map");
 }
 
-/** SOPS doesn't hide lengths, and `true` has four bytes, `false` five. Any other length tells nothing. */
+/** Recognizes a true flag, even if encrypted: SOPS doesn't hide lengths, and `true` has four bytes, `false` five. */
 const isTrue = (flag: string) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
 const isFalse = (flag: string) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
 
@@ -70,7 +70,7 @@ function addressesOf(list: string): readonly string[] {
 
 type Declaration = Readonly<Record<"hostname" | "ipAddress" | "controlPlane", string>>;
 
-/** An entry with several addresses is a group of machines with the same config. Each is a node. */
+/** Converts a talconfig entry to nodes. An entry with several addresses gives one node per address. */
 function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position: number): readonly NodeEntry[] {
   const host = hostOf(hostname) ?? `node-${position + 1}`;
   const role = isTrue(controlPlane) ? "controlplane" : "worker";
@@ -89,7 +89,7 @@ function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position:
   return addresses.map((address, index) => entry(toName(`${host}-${address}`) ?? `${host}-${index + 1}`, address));
 }
 
-/** Leaves out a secret domain. If the rest is a secret too, the name of its variable takes its place. */
+/** Derives a node name from a hostname: `a.${DOMAIN}` gives `a`, and `${HOST}` gives `HOST`. Undefined if encrypted. */
 function hostOf(hostname: string): string | undefined {
   if (isEncrypted(hostname)) return undefined;
   return isUnknown(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;

@@ -7,7 +7,7 @@ import { type TalhelperNode, withNodeValues } from "./read-node.ts";
 import type { Talconfig } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
-/** An action that only prints a field or a text. */
+/** Matches a template action that only prints a field, a string or an environment variable. */
 const simpleAction = /\{\{-?\s*(\.[.\w]+|(env\s+)?"[^"]*"|`[^`]*`)\s*-?\}\}/g;
 
 /** Checks whether a text has a template action. 1Password's `{{ op://… }}` is a secret reference instead. */
@@ -16,7 +16,7 @@ export const hasAction = (text: string): boolean => /\{\{(?! *op:\/\/)/.test(tex
 /**
  * Renders the Go template actions in a text, and returns the origin of each line.
  *
- * talhelper's templates can read the whole config. These can read the fields of `templateData`.
+ * In talhelper, templates can read the whole config. Here, they can only read the fields in `templateData`.
  */
 export function renderActions(source: string, { file, line = 1 }: Origin, node: TalhelperNode, talconfig: Talconfig) {
   const { variables } = talconfig;
@@ -25,7 +25,7 @@ export function renderActions(source: string, { file, line = 1 }: Origin, node: 
   const unsupported = (reason: string, origin = place.origin) =>
     refusal({ origin }, `Cannot render this template (${reason})`, "Write its result instead.");
 
-  // A function has to compute with values instead of marks.
+  // A template that does more than print needs the actual values instead of marks.
   const computes = source.replace(simpleAction, "").includes("{{");
   const known = (text: string) => (computes ? variables.withPlainValues(withNodeValues(text, node, talconfig)) : text);
   const toValue = (text: string) => (hasMark(known(text)) ? new Placeholder(known(text)) : known(text));

@@ -24,7 +24,7 @@ import { hasMark, mark, type TalhelperEnvironment, Variables } from "./variables
 
 export interface TalhelperPaths {
   readonly file: string;
-  /** Default: the talenv files next to `file`. */
+  /** The env files to read. Default: the talenv files next to `file`. */
   readonly envFiles: readonly string[] | undefined;
   readonly secretFile: string | undefined;
 }
@@ -36,24 +36,26 @@ interface Reading
   > {
   readonly shell: TalhelperEnvironment;
   readonly remarks: Remarks;
-  /** Applies if the talconfig has no `talosVersion`. */
+  /** The Talos version to use if the talconfig has no `talosVersion`. */
   readonly defaultVersion?: string;
 }
 
+/** A parsed talconfig, with the state that is collected while configs are built. variables.ts explains marks. */
 export interface Talconfig extends Reading {
   readonly file: string;
   readonly folder: string;
-  /** Plain variables have their values, and secret ones are marks. Patches are as written. */
+  /** The talconfig with values for plain variables and marks for secret variables. Patches are left as written. */
   readonly root: ConfigNode;
+  /** The talconfig before variables are substituted. */
   readonly written: ConfigNode;
-  /** It may not exist. */
+  /** The path of the secrets bundle. The file may be missing. */
   readonly bundleFile: string;
   readonly variables: Variables;
   /** The encrypted files that were read so far, by path. */
   readonly encrypted: Map<string, SopsFile>;
   /** The plain files that were read so far. */
   readonly plain: Set<string>;
-  /** The templates so far that do more than print a value. */
+  /** The locations of the templates rendered so far that do more than print a value. */
   readonly computed: RemarkLocation[];
 }
 
@@ -91,7 +93,7 @@ export async function readTalconfig(
   return { ...reading, file, folder, root, written, bundleFile, variables, encrypted, plain, computed: [] };
 }
 
-/** Makes each encrypted value of the talconfig a variable of its own. */
+/** Registers each encrypted value in the talconfig as a secret variable, and replaces the value with its mark. */
 function markEncrypted(source: SopsFile, variables: Variables): ConfigNode {
   const { file, metadata } = source;
   const [root] = withReferences(source);
@@ -138,7 +140,7 @@ function substitute(node: ConfigNode, variables: Variables, file: string): Confi
   return respell(parsed ?? withText(node, text));
 }
 
-/** Spells a scalar as talhelper does. It decodes and encodes the file, so `1.10` becomes `1.1`. */
+/** Normalizes a scalar as talhelper does by decoding and re-encoding the file. For example, `1.10` becomes `1.1`. */
 function respell(node: ConfigNode): ConfigNode {
   if (node.kind !== "scalar" || /^0o[0-7]{3}$/.test(node.text)) return node;
   const value = goScalar(node);
@@ -168,7 +170,7 @@ export function flagAt(map: ConfigNode | undefined, key: string, fallback = fals
   throw refusal(node ?? {}, `${key} isn't a boolean`, "Write true or false.");
 }
 
-/** Reads a list's items, without nulls. A missing key gives none, and any other value is refused. */
+/** Reads a list's non-null items. Returns no items if the key is missing, and throws if the value isn't a list. */
 export function talconfigItemsAt(map: ConfigNode | undefined, key: string): readonly ConfigNode[] {
   const list = nodeAt(map, key);
   if (list === undefined) return [];
@@ -176,5 +178,5 @@ export function talconfigItemsAt(map: ConfigNode | undefined, key: string): read
   return list.items.filter((item) => item.kind !== "scalar" || item.value !== null);
 }
 
-/** Returns a map's entries as an object. Anything else gives an empty one. */
+/** Returns a map's entries as an object, or an empty object if the value isn't a map. */
 export const entriesOf = (map: ConfigNode | undefined) => Object.fromEntries(map?.kind === "map" ? map.entries : []);

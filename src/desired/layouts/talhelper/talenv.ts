@@ -1,4 +1,4 @@
-/** talhelper's env files. They are here because the names of the nodes can depend on them. */
+/** Finds talhelper's default env and secret files. Node discovery needs them too: node names can use variables. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 

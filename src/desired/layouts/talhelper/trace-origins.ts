@@ -10,9 +10,10 @@ import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import type { Talconfig } from "./talconfig.ts";
 
 /**
- * Points each part of a config to the line that a person would edit.
+ * Sets the origin of each part of a config to the line that a user would edit to change it.
  *
- * A value that is one variable gets its line in the env file. A generated map or list gets the line of its content.
+ * A value that comes from a variable points to the env file. A generated map or list points to its first child that has
+ * a line.
  */
 export function traceOrigins({ documents }: MachineConfig, talconfig: Talconfig): MachineConfig {
   const traced = documents.map((document) => {
@@ -32,6 +33,7 @@ function trace(node: ConfigNode, talconfig: Talconfig): ConfigNode {
   return { ...traced, origin: origins.find((origin) => origin?.line !== undefined) ?? traced.origin };
 }
 
+/** Returns where the variable behind a value is defined, or undefined if the value should keep its origin. */
 function definitionOf({ text, origin }: ScalarNode, { variables, written }: Talconfig): Origin | undefined {
   const isOnLine = (other: Origin | undefined) => other?.file === origin?.file && other?.line === origin?.line;
   const variable = variables.uses.findLast((use) => isOnLine(use.origin))?.variable;

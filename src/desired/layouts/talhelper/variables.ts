@@ -1,4 +1,9 @@
-/** talhelper's `${NAME}` becomes a mark. Later, a mark becomes a value, a reference, or an action in a template for topf. */
+/**
+ * Substitutes talhelper's variables in two steps.
+ *
+ * First, `${NAME}` becomes a mark: the name between two private-use characters, which survives YAML parsing and
+ * merging. Later, the mark becomes a plain value, a secret reference or, in a migration to topf, a template action.
+ */
 
 import { posix } from "node:path";
 import type { ConfigNode, Origin, ScalarNode } from "../../../talos/tree/config-node.ts";
@@ -8,37 +13,33 @@ import { type RemarkLocation, type Remarks, refusal } from "../../config/remarks
 import { type SopsFile, sopsVersionOf } from "../../sops/sops-file.ts";
 import { splitComments } from "./split-comments.ts";
 
-/** Takes the place of the environment that talhelper runs in. The real one is never read while rendering. */
+/** Simulates the environment that talhelper runs in. Rendering never reads the process environment. */
 export interface TalhelperEnvironment {
-  /** Env files override these. */
+  /** The initial variables. Env files override them. */
   readonly variables: ReadonlyMap<string, Variable>;
   /**
-   * Returns the reference that stands for a variable that nothing sets, or throws.
-   * @param source the variable that it is probably derived from
+   * Returns the reference or placeholder to use for an unset variable, or throws.
+   * @param source the variable that the unset variable is probably derived from
    */
   referTo(name: string, place: RemarkLocation, source: Variable | undefined): string;
 }
 
 export interface Variable {
   readonly kind: "plain" | "secret" | "shell";
-  /** The value, or else a secret reference. */
+  /** The value of a `plain` variable. For the other kinds, a secret reference or placeholder. */
   readonly text: string;
   readonly origin: Origin | undefined;
-  /** Changes with an encrypted value. */
+  /** A short hash of the ciphertext, if the value is encrypted. */
   readonly version?: string;
 }
 
-/**
- * Wraps a variable's name in a mark, which stands for its value.
- *
- * Private-use characters are plain text to YAML. A name that starts with a dot is a value of topf.
- */
+/** Returns the mark for a variable. A name with a leading dot, such as `.Node.Host`, is a topf template field. */
 export const mark = (name: string): string => `\uE000${name}\uE001`;
 
 /** Checks whether a text contains a mark. */
 export const hasMark = (text: string): boolean => text.includes("\uE000");
 
-/** Replaces each mark for which `replace` returns a text. The others stay. */
+/** Replaces each mark with the result of `replace`. A mark stays if the result is undefined. */
 export function replaceMarks(text: string, replace: (name: string) => string | undefined): string {
   return text.replace(/\uE000([^\uE000\uE001]*)\uE001/g, (whole, name) => replace(name) ?? whole);
 }
@@ -48,7 +49,7 @@ const maxInserted = 8_000_000;
 /** Collects talhelper's variables, and converts between `${NAME}`, marks and values. */
 export class Variables {
   readonly known: Map<string, Variable>;
-  /** Each place so far that reads a variable which is set. */
+  /** Every use of a known variable that has been marked so far. */
   readonly uses: { readonly variable: Variable; readonly origin: Origin }[] = [];
   private inserted = 0;
   private readonly folder: string;
@@ -98,6 +99,7 @@ export class Variables {
       .join("");
   }
 
+  /** Turns `$NAME` and `${NAME}` into marks, and `$$` into a dollar sign. */
   markText(text: string, { file, line = 1 }: Origin): string {
     let previous = { offset: 0, line };
     return text.replace(/\$\$|\$(?!_\b)([\p{L}\d_]+)|\$\{([^}\n]*)\}?/gu, (whole, bare, braced, offset) => {
@@ -106,7 +108,7 @@ export class Variables {
     });
   }
 
-  /** Marks one variable, given as `NAME` or `NAME:-default`. */
+  /** Returns the mark for `NAME` or `NAME:-default`, or the default if it applies. Errors go to `remarks`. */
   markOne(expression: string, origin: Origin): string {
     const [, name, fallback] = /^([A-Za-z_]\w*)(?::?[-=]([^${]*))?$/.exec(expression) ?? [];
     const variable = this.known.get(name ?? "");
@@ -128,20 +130,27 @@ export class Variables {
     return mark(name);
   }
 
-  /** TrueCharts' clustertool derives NAME_IP, NAME_CIDR and NAME_NETMASK from NAME, so they change with it. */
+  /**
+   * Registers a variable that no env file sets.
+   *
+   * TrueCharts' clustertool derives NAME_IP, NAME_CIDR and NAME_NETMASK from NAME, so they must change with NAME.
+   */
   private addUnset(name: string, origin: Origin): void {
     const source = this.known.get(name.replace(/_(IP|CIDR|NETMASK)$/, ""));
     this.known.set(name, { kind: "shell", text: this.shell.referTo(name, { origin }, source), origin });
   }
 
+  /** Replaces the marks of plain variables with their values. Other marks stay. */
   withPlainValues(text: string): string {
     return this.expand(text, ({ kind, text: value }) => (kind === "plain" ? value : undefined));
   }
 
+  /** Replaces the marks of all known variables with their values or secret references. */
   withReferences(text: string): string {
     return this.expand(text, (variable) => variable.text);
   }
 
+  /** Replaces the marks of all known variables with placeholders, for an offline diff. */
   withPlaceholders(text: string): string {
     return this.expand(text, ({ version }, name) => placeholder(version ? `${name}/${version}` : name));
   }

@@ -7,9 +7,9 @@ import { refusal } from "../../config/remarks.ts";
 import { type Talconfig, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
-/** The last released talhelper generates configs up to this version. */
+/** The newest Talos version whose config format the last talhelper release generates. */
 const newestForm = "v1.13.0";
-/** The generator starts here. */
+/** The oldest Talos version that our config generator supports. */
 const oldestForm = "v1.4.0";
 
 /** Reads `talosVersion`, with a leading `v`. In an offline diff, it may be unknown. */
@@ -24,7 +24,11 @@ export const kubernetesVersion = (talconfig: Talconfig): ScalarNode => readVersi
 /** Checks whether a version is a secret or a placeholder. */
 export const isUnknown = ({ text }: ScalarNode): boolean => hasMark(text) || hasPlaceholder(text);
 
-/** There is no default: talhelper's own depends on which talhelper is installed. */
+/**
+ * Reads a version. If it is missing and there is no `fallback`, throws, or returns a placeholder in an offline diff.
+ *
+ * There is no built-in default, because talhelper's default depends on the installed talhelper release.
+ */
 function readVersion(key: string, talconfig: Talconfig, fallback?: string): ScalarNode {
   const { root, file, allowsPlaceholders } = talconfig;
   const node = talconfigPlainAt(root, key, talconfig);
@@ -34,9 +38,10 @@ function readVersion(key: string, talconfig: Talconfig, fallback?: string): Scal
 }
 
 /**
- * Returns the version that decides the form of the config.
+ * Returns the Talos version whose config format is generated.
  *
- * As in talhelper, that is the version in Git. But a node that runs an older Talos would reject that form.
+ * As in talhelper, this is the version in Git, unless the node runs an older Talos, which would reject newer document
+ * kinds. See Talos v1.13.9, pkg/machinery/config/internal/registry/registry.go.
  */
 export function versionContract(talconfig: Talconfig): ScalarNode {
   const { runningVersion, assumedVersion = newestForm } = talconfig;
@@ -47,6 +52,7 @@ export function versionContract(talconfig: Talconfig): ScalarNode {
   return withText(desired, formOf(isBehind ? runningVersion : desired.text, talconfig));
 }
 
+/** Caps a version at `newestForm`. In an offline diff, also raises an unsupported old version to `oldestForm`. */
 function formOf(version: string, { allowsPlaceholders }: Talconfig): string {
   if (hasFeature(version, "kubernetes-documents")) return newestForm;
 

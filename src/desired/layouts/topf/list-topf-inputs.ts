@@ -2,7 +2,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { type RepositoryFiles, recordReads } from "../../cluster/repository-files.ts";
 import { pathOf, plainAt, readTopfFile } from "./topf-file.ts";
 
-/** Lists the files that topf's file is read from, and the patches, secrets and schematics that it names. */
+/** Lists topf.yaml, the files that it includes, and its patch folder, secrets bundle and schematics. */
 export async function listTopfInputs({ config }: Cluster, files: RepositoryFiles): Promise<readonly string[]> {
   const used = new Map<string, string | undefined>();
   const topf = await readTopfFile(config.base, recordReads(files, used));

@@ -1,11 +1,14 @@
 /**
- * topf prints a secret and then parses the YAML. We parse first, so that a secret can't be cut into keys and values.
- * It is then inserted as it is stored. Refusing one that topf would misread would tell a pull request its characters.
+ * Parses the output of a topf template, in which secrets are still placeholders.
+ *
+ * topf inserts secrets before parsing the YAML. We parse first and insert each secret unchanged, so that a secret can't
+ * be split into keys and values. A secret that topf would misread isn't rejected, because the error would reveal some
+ * of its characters to a pull request.
  */
 import { type ConfigNode, mapScalars, type ScalarNode, withText } from "../../../talos/tree/config-node.ts";
 import { type ParseOptions, parseYaml } from "../../../talos/tree/parse-yaml.ts";
 
-/** A placeholder, and the mark that `quote` and `toJson` leave. */
+/** Matches a `secretref+…+` placeholder, and the `quoteMark` that may follow it (see templates/go/format.ts). */
 const parsed = /secret(ref\+\w+:\/\/[^+\s]*\+)((?:\||\\u007c)quote(?:&|\\u0026))?/g;
 
 /** Parses a template's output, and turns its placeholders into references. */
@@ -15,9 +18,9 @@ export function parsePrinted(text: string, options: ParseOptions): readonly Conf
 
 function toReferences(node: ScalarNode): ScalarNode {
   const text = node.text.replace(parsed, (_all, reference, mark, offset) => {
-    // The short form would take this word for its prefix.
+    // After the literal word "secret", keep the long form. Otherwise, the word would be read as part of `secretref+`.
     const prefix = node.text.endsWith("secret", offset) ? "secret" : "";
-    // A secret needs escaping only if its quotes are still in the value.
+    // If YAML didn't decode the mark's escape, the quotes are still in the value, so the secret needs escaping.
     return prefix + reference + (mark?.startsWith("\\") ? "|quote" : "");
   });
   return text === node.text ? node : withText(node, text);

@@ -12,7 +12,7 @@ export function proposeTopf({ texts }: Survey): readonly Proposal[] {
   return findTopfFiles(texts).map((file) => proposeTopfFile(file, texts));
 }
 
-/** Finds topf's cluster files. They can have any name, so their keys identify them too. */
+/** Finds topf files by their default name or, because they can have any name, by their keys. */
 export function findTopfFiles(texts: Texts): readonly string[] {
   const keys = [/^clusterEndpoint:/m, /^kubernetesVersion:/m, /^nodes:/m, /\bhost:/, /\brole: ["']?control-plane/];
   const isTopf = ([file, text]: readonly [string, string]) =>
@@ -43,7 +43,7 @@ export function proposeTopfFile(file: string, texts: Texts): Proposal {
     ],
     config: { topf: file },
     nodes: [],
-    // A variable may be a secret, so it counts as one until you move it to config.variables.
+    // A variable may be a secret, so treat it as a secret until the user moves it to config.variables.
     secrets: proposeSecrets(text.replace(/(?:\benv "|ref\+envsubst:\/\/\$\{?)(\w+)/g, " env://$1 ")),
   };
 }

@@ -20,7 +20,7 @@ export async function readPatches(
   render: RenderPatch,
 ): Promise<readonly ConfigPatch[]> {
   const files = await findPatchFiles(topf, node);
-  // Fetch them together, but report the first problem in their order.
+  // Prefetch the files in parallel. The loop then reports the first problem in patch order.
   await Promise.allSettled(files.map((file) => topf.files.read(file)));
 
   const patches: ConfigPatch[] = [];
@@ -61,7 +61,7 @@ function filesBelow(folder: string, paths: readonly string[]): readonly string[]
     throw topfError({ origin: { file: link.slice(0, -1) } }, "it is a symbolic link or a submodule", hint);
   }
 
-  // topf sorts each folder by itself, so a/z.yaml comes before a.yaml.
+  // topf sorts each folder separately, so a/z.yaml comes before a.yaml.
   const walkOrder = (path: string) => path.replaceAll("/", "\0");
   return paths.filter((path) => path.startsWith(folder)).sort((a, b) => compareBytes(walkOrder(a), walkOrder(b)));
 }
@@ -81,8 +81,10 @@ function toPatch(document: ConfigNode, file: string): ConfigPatch {
 }
 
 /**
- * Rewrites a patch as topf does by decoding and encoding it. So `1.10` becomes `1.1`, and a deletion selects by its
- * first key in the alphabet.
+ * Normalizes a patch as topf does by decoding and re-encoding it.
+ *
+ * `1.10` becomes `1.1`, and the keys next to `$patch` are sorted, so a deletion selects by the alphabetically first
+ * key.
  */
 function rewrite(node: ConfigNode, key: string | number): ConfigNode {
   if (node.kind === "scalar") {

@@ -1,5 +1,3 @@
-/** topf.yaml comes in. One node's generated config and its patches go out. */
-
 import type { Note } from "../../../shared/errors.ts";
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
 import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
@@ -93,8 +91,9 @@ function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNo
 }
 
 /**
- * Reads the Talos version from topf.yaml or the settings. There is no default: topf's own depends on which topf is
- * installed.
+ * Reads the Talos version from topf.yaml or the settings. In an offline diff, a missing version is a placeholder.
+ *
+ * There is no default, because topf's default depends on the installed topf release.
  */
 function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, context: RenderContext): ScalarNode {
   const text = cluster.talosVersion ?? (context.allowsPlaceholders ? placeholder("talosVersion") : undefined);
@@ -102,7 +101,7 @@ function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, con
   return inherited(topf, entry, "talosVersion") ?? fallback ?? requiredAt(topf.root, "talosVersion");
 }
 
-/** Decides the form of the config in an offline diff, if nothing names a version. */
+/** The Talos version that an offline diff generates configs for if no version is specified. */
 const assumedTalos = "v1.13.0";
 
 function assumedVersion(file: string, form: string): Note {

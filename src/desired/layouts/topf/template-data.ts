@@ -1,4 +1,4 @@
-/** topf.yaml as its templates see it. Secrets are placeholders, so a template can't encode one past the redaction. */
+/** Builds the data for topf templates. Secrets are placeholders, so a template can't encode them to evade redaction. */
 
 import { once } from "../../../shared/memoize.ts";
 import { canonicalSpelling } from "../../../talos/fields/canonical-spelling.ts";
@@ -9,7 +9,7 @@ import { compareBytes, type GoValue, Placeholder, Struct } from "../../templates
 import { hasSecureBoot, isSecret, listAt, type TopfFile, topfError } from "./topf-file.ts";
 
 interface NodeFacts {
-  /** `@FILE` while that file is rendered. */
+  /** The schematic ID, or `@FILE` while the schematic file itself is being rendered. */
   readonly schematicId: string;
   readonly talosVersion: string;
 }
@@ -35,7 +35,7 @@ export function templateData(
   });
 }
 
-/** Every node's templates see all nodes. They can't change a value. */
+/** Caches `.Nodes` for each topf file. Sharing the list is safe because templates can't modify values. */
 const nodeLists = new WeakMap<ConfigNode, GoValue>();
 
 function listNodes(nodes: TopfFile["nodes"]): GoValue {
@@ -88,7 +88,7 @@ export function topfScalar(node: ScalarNode) {
   return goScalar(node);
 }
 
-/** Uses the long form `secretref+…+`, so that the template's text around it can't become part of the reference. */
+/** Converts a secret to a placeholder. The long form `secretref+…+` keeps adjacent text out of the reference. */
 function toPlaceholder(node: ScalarNode): Placeholder {
   const { text, quoted } = node;
   const isOpen = findReferences(node, ["ref+sops"]).at(-1)?.end === text.length && !text.endsWith("+");

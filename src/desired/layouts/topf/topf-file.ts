@@ -71,7 +71,7 @@ const clusterKeys = [
 /**
  * Warns about unknown keys at the top of topf.yaml and in one node's entry.
  *
- * topf ignores a misspelt key, and a newer topf may give it a meaning. Keys such as `x-disks` only hold anchors.
+ * topf ignores a misspelled key, and a newer topf may give it a meaning. Keys such as `x-disks` only hold anchors.
  */
 export function checkKeys({ root }: TopfFile, node: ConfigNode): readonly Note[] {
   const check = (map: ConfigNode, known: readonly string[]) =>
@@ -126,7 +126,7 @@ export function hasSecureBoot(map: ConfigNode): boolean {
 /** Checks whether a scalar contains a `ref+…://` reference. */
 export const isSecret = ({ text }: ScalarNode): boolean => /ref\+\w+:\/\//.test(text);
 
-/** Resolves a path in topf.yaml, which starts at its folder. Throws if it leaves the repository. */
+/** Resolves a path that is relative to topf.yaml. Throws if the path leaves the repository. */
 export function pathOf({ folder }: TopfFile, node: Pick<ScalarNode, "text" | "origin">): string {
   const path = posix.join(folder, node.text, ".");
   const isInRepository = !node.text.startsWith("/") && !/^\.\.(\/|$)/.test(path);

@@ -1,7 +1,7 @@
 import { configsMissing } from "../../cluster/require-configs.ts";
 import type { Layout } from "../layout.ts";
 
-/** Git has only the versions. Each node keeps its config, which another tool or a person has written. */
+/** The layout with only versions in Git. Nodes keep their configs, which are managed manually or by another tool. */
 export const versionsOnly: Layout = {
   setting: "versions",
   hasNodeList: false,

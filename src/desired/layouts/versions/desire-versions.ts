@@ -8,9 +8,9 @@ import { refuseUnfinished } from "../render-node.ts";
 import { readVersions } from "./read-versions.ts";
 
 /**
- * Reads what Git says about a node of a cluster without configs: the versions, and maybe a schematic.
+ * Reads a node's desired versions and optional schematic, for a cluster without configs.
  *
- * @throws UserError `version_invalid`, also if the settings name no version
+ * @throws UserError `version_invalid` if a version can't be read, or the settings specify no version at all
  */
 export async function desireVersions(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredState> {
   if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, node.name));

@@ -3,13 +3,13 @@
 import { isTooLong, type NamedValue } from "./named-value.ts";
 import { type HclToken, tokenizeHcl } from "./tokenize-hcl.ts";
 
-/** A pull request can nest brackets without end. What lies deeper has no name. */
+/** Values that are nested deeper than this are ignored, because a pull request can nest brackets without limit. */
 const maxDepth = 32;
 
 /**
- * Lists the attributes of a file, below the names of their blocks: `locals.talos_version`, `module.talos.version`.
+ * Lists a file's attributes, prefixed with their block names: `locals.talos_version`, `module.talos.version`.
  *
- * A variable's default has the variable's own name. So has the default of an `optional` attribute in its type.
+ * A variable's default is listed under the variable's name, as are the defaults of `optional` attributes in its type.
  */
 export function listHclValues(text: string): readonly NamedValue[] {
   const values = listBody(group(tokenizeHcl(text)), []);
@@ -26,12 +26,12 @@ export function listHclValues(text: string): readonly NamedValue[] {
   const defaultKeys = new Set(defaults.map(({ path }) => path.join()));
   const optionals = below("type").filter(({ path, text }) => text !== undefined && !defaultKeys.has(path.join()));
 
-  // A variable without a default has no value, and its name must not lead to another attribute.
+  // List a variable without a default too, so that its name doesn't match an unrelated attribute instead.
   const unset = variables.filter(({ path }) => path.length === 2 && !defaultKeys.has(path[1] ?? ""));
   return [...defaults, ...optionals, ...unset.map((value) => ({ ...value, path: value.path.slice(1) })), ...others];
 }
 
-/** A token. An opening bracket has all that comes before its closing one. */
+/** A token. For an opening bracket, `inner` holds the terms up to the matching closing bracket. */
 interface Term extends HclToken {
   readonly inner?: readonly Term[];
 }
@@ -68,7 +68,7 @@ function listBody(terms: readonly Term[], parent: readonly string[]): readonly N
   });
 }
 
-/** Lists the attributes of an object, a list or a type. Inside any other expression, they may not be in effect. */
+/** Lists the attributes in an object, list or type. Skips other expressions, whose attributes may not take effect. */
 function listNested([first, second, ...rest]: readonly Term[], path: readonly string[]): readonly NamedValue[] {
   if (first === undefined || rest.length > 0) return [];
   if (second !== undefined) {

@@ -1,4 +1,4 @@
-/** A file comes in. Its named values go out, as they are written. No language is evaluated. */
+/** Lists the named values in a file as they are written, without evaluating any expression. */
 
 import { parse as parseToml, TomlError } from "smol-toml";
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type LineCounter, visit } from "yaml";
@@ -20,7 +20,7 @@ export function listValues(file: string, content: string): readonly NamedValue[]
   return listAssignments(text);
 }
 
-/** Unlike `parseYaml`, it accepts any tag, such as Ansible's `!vault`. */
+/** Lists the values in a YAML or JSON file. Unlike `parseYaml`, accepts any tag, such as Ansible's `!vault`. */
 function listYamlValues(file: string, text: string): readonly NamedValue[] {
   const { documents, lineCounter } = parseDocuments(text);
   return documents.flatMap((document) => {
@@ -30,7 +30,7 @@ function listYamlValues(file: string, text: string): readonly NamedValue[] {
   });
 }
 
-/** Finds the target of each alias in one pass. The library searches the whole document for each. */
+/** Maps each alias to its target in one pass. The YAML library would search the whole document for every alias. */
 function resolveAliases(document: Document): ReadonlyMap<unknown, unknown> {
   const anchors = new Map<string, unknown>();
   const targets = new Map<unknown, unknown>();
@@ -64,7 +64,7 @@ function childrenOf(node: unknown): readonly (readonly [name: string, child: unk
   return node.items.flatMap(({ key, value }) => (isScalar(key) ? [[String(key.value), value] as const] : []));
 }
 
-/** The library gives no positions, so a value's line is the first one with its name and its text. */
+/** Lists the values in a TOML file. The parser gives no positions, so lines are found by searching for name and value. */
 function listTomlValues(file: string, text: string): readonly NamedValue[] {
   const lines = text.split("\n");
   const list = (data: unknown, parent: readonly string[]): readonly NamedValue[] => {
@@ -92,7 +92,7 @@ function listTomlValues(file: string, text: string): readonly NamedValue[] {
   }
 }
 
-/** As in dotenv, a shell, just, make, an Ansible inventory or a constant of a program. */
+/** Matches an assignment in dotenv, shell, just, Make or an Ansible inventory, or a constant in source code. */
 const assignment = /^[ \t]*(?:(?:export|readonly|const|let|var) +){0,2}([A-Za-z_][\w.-]*)[ \t]*[:?]?=[ \t]*(.*)$/s;
 const literal = /^(["']?)([\w.+-]+)\1[,;]?(?:\s+(?:#|\/\/).*)?$/;
 

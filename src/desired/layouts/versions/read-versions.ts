@@ -11,7 +11,7 @@ import { findByKey, keyOf, type NamedValue } from "./named-value.ts";
 
 type Reading = { readonly files: RepositoryFiles; readonly signal: AbortSignal };
 
-/** All nodes of a cluster ask. */
+/** Caches the versions by revision and settings, because every node in a cluster needs them. */
 const known = new WeakMap<RepositoryFiles, WeakMap<VersionSources, Promise<DesiredVersions>>>();
 
 /**
@@ -80,7 +80,7 @@ async function readVersion(
   throw fail(`${key} isn't a version`, hint, found.line);
 }
 
-/** A stranger can choose the names. In a hint, backticks would make them a command to run. */
+/** Sanitizes a key for display. Keys are untrusted, and backticks in a hint would look like a command to run. */
 function showKey(value: NamedValue): string {
   return keyOf(value)
     .slice(0, 100)

@@ -1,10 +1,11 @@
 export interface HclToken {
   readonly kind: "string" | "open" | "close" | "assign" | "separator" | "other";
-  /** A string has no quotes here. */
+  /** The token's text. For a string, the quotes are removed. */
   readonly text: string;
   readonly line: number;
 }
 
+/** Matches the next token. The named group that matches gives the token's kind. */
 const next =
   /(?<skipped>[ \t\r]+|(?:#|\/\/)[^\n]*|\/\*.*?(?:\*\/|$))|(?<open>[{[(])|(?<close>[}\])])|(?<separator>[\n,])|(?<assign>=(?![=>])|:)|<<-?(?<heredoc>[\w-]{1,256})\r?\n|[=!<>]=|[\w.-]+|./sy;
 const kinds = ["open", "close", "assign", "separator"] as const;

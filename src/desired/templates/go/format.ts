@@ -45,7 +45,11 @@ function formatValue(value: GoValue, verb: string): string {
   return value.toString(verb === "d" ? 10 : 16);
 }
 
-/** Follows a quoted secret. Its escape shows later whether YAML has read the quotes, and its `&` whether `toJson` wrote them. */
+/**
+ * The marker that is appended to a quoted secret, and read by layouts/topf/parse-printed.ts.
+ *
+ * If `\u007c` has become `|`, YAML has consumed the quotes. If `&` has become `\u0026`, `toJson` wrote them.
+ */
 const quoteMark = "\\u007cquote&";
 
 /** Prints a value in double quotes. A secret in it gets a mark, so that it can be escaped when it is resolved. */

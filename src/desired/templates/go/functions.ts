@@ -18,7 +18,10 @@ import {
   wrongGoType,
 } from "./values.ts";
 
-/** Its `length` is the number of arguments that it needs. With 0, it takes any number. */
+/**
+ * A template function. Its `length` is the required number of arguments, and 0 allows any number.
+ * A default such as `a = null` keeps that parameter and all later ones out of `length`.
+ */
 export type TemplateFunction = (...values: GoValue[]) => GoValue;
 type Table = Readonly<Record<string, TemplateFunction>>;
 
@@ -103,7 +106,7 @@ const numbers: Table = {
   },
 };
 
-/** All their arguments are strings. */
+/** The functions that only accept strings. */
 const strings: Readonly<Record<string, (...texts: string[]) => GoValue>> = {
   lower: (text) => ascii(text).toLowerCase(),
   upper: (text) => ascii(text).toUpperCase(),
@@ -131,7 +134,7 @@ const strings: Readonly<Record<string, (...texts: string[]) => GoValue>> = {
   urlParse,
 };
 
-/** They copy their arguments into the result, so they work for secrets too. */
+/** The functions that only copy their arguments into the result, and therefore also accept secrets. */
 const printers: Readonly<Record<string, (...values: GoValue[]) => string>> = {
   printf: (format = wrongCount(), ...values) => printf(asString(format), values),
   print: (...values) => {
@@ -164,6 +167,7 @@ function onStrings(compute: (...texts: string[]) => GoValue): TemplateFunction {
   return (...values) => callFunction(compute, values.map(asString));
 }
 
+/** Wraps a printer so that its result stays a `Placeholder` if any argument contains a secret. */
 function keepingSecrets(compute: (...values: GoValue[]) => string): TemplateFunction {
   return (...values) => {
     const text = callFunction(compute, values);

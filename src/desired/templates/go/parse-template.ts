@@ -18,7 +18,7 @@ export interface Block {
 
 export interface Pipeline {
   readonly variables: readonly string[];
-  /** `:=` instead of `=`. */
+  /** True if the variables are declared with `:=` rather than assigned with `=`. */
   readonly declares: boolean;
   readonly commands: readonly (readonly [Operand, ...Operand[]])[];
 }
@@ -35,7 +35,7 @@ interface Parser {
   readonly isFunction: (name: string) => boolean;
 }
 
-/** Parses a Go template. It updates `cursor.line`, so that the caller can locate a TemplateError. */
+/** Parses a Go template. Updates `cursor.line`, so that the caller can locate a `GoTemplateError`. */
 export function parseGoTemplate(
   source: string,
   cursor: Cursor,
@@ -46,7 +46,7 @@ export function parseGoTemplate(
   return body;
 }
 
-/** Reads up to the next `else` or `end`, and returns its tokens too. */
+/** Parses statements up to the next `else` or `end`, and returns that action's tokens in `closing`. */
 function parseBody(parser: Parser): { body: readonly GoStatement[]; closing?: string[] } {
   const body: GoStatement[] = [];
   for (let part = parser.parts.next().value; part !== undefined; part = parser.parts.next().value) {
@@ -151,7 +151,7 @@ const octal = /^0[0-7]{0,20}$/;
 const hexadecimal = /^0x[\da-f]{1,15}$/i;
 const float = /^[-+]?\d*\.\d+$/;
 
-/** Returns undefined if the token isn't a literal. As in Go, `010` is 8 and `0x1f` is 31. */
+/** Parses a literal, or returns undefined for any other token. As in Go, `010` is 8 and `0x1f` is 31. */
 function parseLiteral(text: string): GoValue | undefined {
   if (text === "nil") return null;
   if (text === "true" || text === "false") return text === "true";

@@ -1,4 +1,4 @@
-/** A Go template and its data come in. Text goes out, with the template line of each line. A missing key is an error. */
+/** Evaluates Go templates. Reading a missing key is an error. */
 
 import { type SourceLocation, UserError } from "../../../shared/errors.ts";
 import { newVariableHint } from "../../../shared/init-hints.ts";
@@ -22,9 +22,9 @@ import {
 export interface GoTemplateOptions {
   readonly file: string;
   readonly data: GoValue;
-  /** All that the function `env` can read. */
+  /** The only variables that the `env` function can read. */
   readonly environment: ReadonlyMap<string, GoValue>;
-  /** Templates that share it also share the limit on work. */
+  /** A counter of the work done. Templates that share this object also share the work limit. */
   readonly spent?: { work: number };
 }
 
@@ -184,7 +184,10 @@ class Evaluation implements Cursor {
     return fields.reduce(readField, start ?? null);
   }
 
-  /** Counts work instead of time, so that a runaway template stops at the same place on every machine. */
+  /**
+   * Adds a value's size to the work done, and returns the value. Throws `template_limit` above the limit.
+   * Counting work instead of time stops a runaway template at the same place on every machine.
+   */
   private charge<Charged extends GoValue>(value: Charged): Charged {
     this.spent.work += sizeOf(value);
     checkSize(this.spent.work, 8_000_000);

@@ -1,8 +1,8 @@
-/** https://github.com/Masterminds/semver#checking-version-constraints, without hyphen ranges. */
+/** Implements https://github.com/Masterminds/semver#checking-version-constraints, without hyphen ranges. */
 import { checkSize, GoTemplateError, unsupportedGoFeature } from "./values.ts";
 
 interface Version {
-  /** Fewer than three for `1.14` and `1.14.x`. */
+  /** The major, minor and patch numbers. A partial version such as `1.14` or `1.14.x` has fewer than three. */
   readonly numbers: readonly number[];
   readonly prerelease: string | undefined;
 }
@@ -20,7 +20,7 @@ export function semverCompare(constraints: string, text: string): boolean {
       .split(/[ ,]+/),
   );
 
-  // A prerelease matches only a group that names one.
+  // A prerelease version only matches a group whose constraints contain a prerelease.
   const admits = (group: readonly string[]) => version.prerelease === undefined || group.join().includes("-");
   return groups.some(
     (group) => group.map((constraint) => satisfies(version, constraint)).every(Boolean) && admits(group),

@@ -1,4 +1,4 @@
-/** A Go template comes in. Its texts and the tokens of its actions go out. */
+/** The tokenizer for Go templates. */
 import { checkSize, GoTemplateError } from "./values.ts";
 
 /** The current line, for errors. */
@@ -12,7 +12,7 @@ export interface Part {
   readonly content: string | string[];
 }
 
-/** Go knows only these four, so `\s` would match too much. */
+/** The four whitespace characters of Go templates. `\s` would match too much. */
 const space = String.raw`[ \t\r\n]`;
 
 /** A dash trims the text beside it only if a space separates it from the action: `{{- 1}}` trims, but `{{-1}}` is -1. */

@@ -24,7 +24,7 @@ export class Placeholder {
   }
 }
 
-/** A Go value with fields or methods. Its `String` is what it prints as. Without any field, it is a nil pointer. */
+/** A Go value with fields or methods. It prints as its `String` field. A struct without fields is a nil pointer. */
 export class Struct {
   readonly fields: ReadonlyMap<string, GoValue>;
 
@@ -53,7 +53,7 @@ export function unsupportedGoFeature(
   return new GoTemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }
 
-/** Builds the error for a value of the wrong type. For a secret, it says that templates can't compute with one. */
+/** Builds the error for a value of the wrong type, with a specific message if the value is a secret. */
 export function wrongGoType(value: GoValue | undefined, expected: string): GoTemplateError {
   if (!(value instanceof Placeholder)) return new GoTemplateError(`expected ${expected}`);
   return unsupportedGoFeature(

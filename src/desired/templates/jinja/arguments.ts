@@ -5,7 +5,7 @@ import { type AutoEscape, display } from "./print.ts";
 import { TemplateError } from "./template-error.ts";
 import { asBoolean, isAbsent, isUndefined, itemsOf, type List, textOf, type Value, type ValueMap } from "./values.ts";
 
-/** A filter or test. It reads its arguments in order. Any that it doesn't read are an error. */
+/** A filter or test. It must consume all of its arguments from `args`, because leftover arguments are an error. */
 export type Filter = (value: Value, args: Arguments) => Value;
 
 export interface CallContext {
@@ -17,7 +17,7 @@ export interface CallContext {
 
 export const undefinedHint = `Set the variable, or add \`| default('…')\`. ${newVariableHint}`;
 
-/** Hands out the arguments of one call, and makes the conversions that depend on strict mode and limits. */
+/** The arguments of one call. Reading an argument consumes it. Conversions enforce strict mode and the limits. */
 export class Arguments {
   readonly context: CallContext;
   readonly meter: Meter;
@@ -31,6 +31,7 @@ export class Arguments {
     this.#keywords = keywords;
   }
 
+  /** Calls a filter with these arguments, and throws if the filter leaves any of them unread. */
   passTo(filter: Filter, value?: Value): Value {
     for (const argument of [value, ...this.#positional]) this.meter.scan(textOf(argument));
     const result = filter(value, this);
@@ -73,6 +74,7 @@ export class Arguments {
     return remaining;
   }
 
+  /** Returns the value, or throws if it is undefined in strict mode. */
   defined(value: Value): Value {
     if (this.context.strict && value === undefined) throw new TemplateError("undefined value", undefinedHint);
     return value;

@@ -89,7 +89,7 @@ export const unsupportedBuiltins = {
   function: ["cycler", "debug", "joiner", "lipsum", "now", "randrange"],
 };
 
-/** Includes the unsupported functions, because `debug is defined` is true in minijinja-cli. */
+/** The global functions. Unsupported functions are included, because `debug is defined` is true in minijinja-cli. */
 export const globals: ReadonlyMap<string, Value> = new Map(
   [...builtins.function.keys(), ...unsupportedBuiltins.function].map((name) => [name, new Opaque(name)]),
 );

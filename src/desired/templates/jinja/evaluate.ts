@@ -1,4 +1,4 @@
-/** An expression in, its value out. */
+/** Evaluates Jinja expressions. */
 
 import { Arguments, type CallContext, undefinedHint } from "./arguments.ts";
 import { type BuiltinKind, findBuiltin, globals } from "./builtins.ts";
@@ -49,10 +49,14 @@ export function callBuiltin(kind: BuiltinKind, call: Call, value: Value, context
   return new Arguments(context, evaluateAll(call.positional, context), keywords).passTo(builtin, value);
 }
 
-/** These filters and tests do to a reference what they would do to its secret. */
+/** Matches the filters and tests that are safe on a secret reference, because they treat it like the secret itself. */
 const keepsReference = /^(d|default|defined|undefined|none|safe|string|trim|indent|tojson)$/;
 
-/** Refuses a line with a reference from an env file. `urlencode` would break the reference, and the node would get that. */
+/**
+ * Returns the value, or throws if it is a single line with a secret reference from an env file.
+ *
+ * A filter such as `urlencode` would corrupt the reference, and the corrupted text would be applied to the node.
+ */
 function requirePlain(value: Value): Value {
   const hasReference = typeof value === "string" && !value.includes("\n") && /ref\+op:\/\/[\w./%-]+\+/.test(value);
   if (!hasReference) return value;
@@ -167,7 +171,7 @@ function evaluateComparison({ first, rest }: SyntaxNode<"Compare">, context: Eva
   let left = evaluateDefined(first, context);
   for (const [operator, operand] of rest) {
     const right = evaluateDefined(operand, context);
-    // A secret is never empty, and neither is its reference.
+    // Comparing with "" is allowed, because neither a secret nor its reference is ever empty.
     if (left !== "" && right !== "") [left, right].forEach(requirePlain);
     if (!comparisons[operator](left, right, context.meter)) return false;
     left = right;
@@ -175,7 +179,7 @@ function evaluateComparison({ first, rest }: SyntaxNode<"Compare">, context: Eva
   return true;
 }
 
-/** Lists the undefined names whose value an expression passes on. Those that it tests, or has a default for, don't count. */
+/** Lists the undefined names that end up in an expression's value. Skips names that are only tested or have a default. */
 export function findUndefined(expression: Expression, context: Evaluation): readonly string[] {
   const within = (part: Expression | undefined) => (part === undefined ? [] : findUndefined(part, context));
   switch (expression.typename) {
@@ -197,11 +201,11 @@ export function findUndefined(expression: Expression, context: Evaluation): read
 
 interface TestedName {
   readonly name: string;
-  /** It has a default, or a test such as `is defined`. */
+  /** The name has a default, or is used in a test such as `is defined`. */
   readonly isOptional: boolean;
 }
 
-/** Lists the undefined variables in a condition: `site` or `ENV.SITE`. A missing key of the template's data is normal. */
+/** Lists the undefined variables in a condition, such as `site` or `ENV.SITE`. Ignores missing keys of other maps. */
 export function findTested(expression: Expression, context: Evaluation, isOptional = false): readonly TestedName[] {
   const within = (...parts: readonly Expression[]) => parts.flatMap((part) => findTested(part, context, isOptional));
   context.meter.step();

@@ -49,7 +49,7 @@ interface ExecuteOptions extends WhitespaceRules {
 interface Execution extends Template, ExecuteOptions, Evaluation {
   readonly output: TemplateOutput;
   readonly includeDepth: number;
-  /** By place and name, because a loop prints a line many times. */
+  /** The uses of undefined variables, keyed by line and name so that a loop records each use only once. */
   readonly blanks: Map<string, Blank>;
 }
 
@@ -144,7 +144,7 @@ function writeValue(value: Value, lineno: number, { autoescape, meter, captured,
   output.write(text, (line) => (origins ? origins[line] : here));
 }
 
-/** Remembers the undefined variables that an `if` or a `set` depends on. What a `set` assigns may never be used. */
+/** Records the undefined variables in an `if` or `set`. In a `set` they are optional, as the result may be unused. */
 function noteTested(expression: Expression, { typename, lineno }: JinjaStatement, context: Execution): void {
   const location = { file: context.path, line: lineno + 1 };
   const tested = findTested(expression, context, typename === "Set");

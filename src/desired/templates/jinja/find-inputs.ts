@@ -1,4 +1,4 @@
-/** A template in, the names and files that it reads out. Nothing is rendered. */
+/** Finds the variables and files that a template reads, without rendering the template. */
 import { posix } from "node:path";
 import { globals } from "./builtins.ts";
 import type { AssignmentTarget, Call, Expression, JinjaStatement } from "./nodes.ts";
@@ -6,7 +6,7 @@ import { parseTemplate } from "./parse-template.ts";
 import { TemplateError } from "./template-error.ts";
 
 export interface TemplateInput {
-  /** A variable is `ENV.name`. `unknown` is a computed name, or a template that can't be parsed. */
+  /** `variable` is `ENV.name`, `definition` a top-level name, and `unknown` a computed name or a syntax error. */
   readonly kind: "variable" | "definition" | "include" | "unknown";
   readonly name: string;
   readonly file: string;
@@ -29,7 +29,7 @@ function visitFile(scope: Scope): readonly TemplateInput[] {
   if (visited.has(file)) return [];
   visited.add(file);
 
-  // Plain YAML may have 1Password's braces.
+  // Remove 1Password's `{{ op://… }}`, which can appear in plain YAML but isn't valid Jinja.
   const source = texts.get(file)?.replace(/\{\{ *op:\/\/[^{}"']*\}\}/g, "") ?? "";
   try {
     return visit(parseTemplate(source, { trimBlocks: false, lstripBlocks: false }), scope);

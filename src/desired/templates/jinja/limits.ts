@@ -1,7 +1,7 @@
 import { type Context, createContext, runInContext } from "node:vm";
 import { limitExceeded } from "./template-error.ts";
 
-/** Lengths are in UTF-16 units. */
+/** The limits for rendering one template. Lengths are in UTF-16 code units. */
 export const defaultTemplateLimits = {
   /** Statements, expressions, loop iterations and comparisons. */
   steps: 2_000_000,
@@ -12,7 +12,7 @@ export const defaultTemplateLimits = {
   /** Distinct included files. */
   includes: 64,
   includeDepth: 49,
-  /** Stops work that the other limits miss. */
+  /** The time limit, which stops work that the other limits miss. */
   tookMs: 5_000,
 };
 
@@ -36,7 +36,7 @@ export class Meter {
     if (this.#steps > this.limits.steps) throw limitExceeded(`the template takes more than ${this.limits.steps} steps`);
   }
 
-  /** Counts the work of reading a whole string. Call it first. */
+  /** Counts the work of reading a whole string. Call this before reading the string. */
   scan(text = ""): void {
     this.step(Math.floor(text.length / unitsPerStep));
   }

@@ -3,12 +3,12 @@ import { limitExceeded } from "./template-error.ts";
 
 type Origin = SourceLocation | undefined;
 
-/** An undefined name that a template line has used. */
+/** A use of an undefined variable on a template line. */
 export interface Blank {
-  /** As the template writes it: `ENV.SITE`. */
+  /** The name as written in the template, such as `ENV.SITE`. */
   readonly name: string;
   readonly location: SourceLocation;
-  /** It was printed as nothing, or has decided an `if`. `optional`: the template may expect that, as with a default. */
+  /** `printed`: rendered as empty. `tested`: used in an `if`. `optional`: possibly intended, as with a default. */
   readonly use: "printed" | "tested" | "optional";
 }
 

@@ -1,11 +1,11 @@
-/** Source in, syntax tree out. nunjucks drives the parse and calls back for each statement and expression. */
+/** Parses a template into a syntax tree. nunjucks drives the parse and calls back for each statement and expression. */
 import { constants, ExpressionParser } from "./expression-parser.ts";
 import { type AssignmentTarget, type Body, type Call, type JinjaStatement, node, type SyntaxNode } from "./nodes.ts";
 import { type Position, TemplateError, unsupported } from "./template-error.ts";
 import { TemplateTokenizer, type WhitespaceRules } from "./tokenizer.ts";
 
 const cache = new Map<string, WhitespaceRules & { readonly body: Body }>();
-/** A syntax tree can take fifty times the memory of its source. */
+/** The total source length at which the cache is cleared. A syntax tree can take 50 times its source's memory. */
 const maxCachedLength = 2_000_000;
 let cachedLength = 0;
 

@@ -51,7 +51,7 @@ function printNumber(value: number | bigint): string {
   throw unsupported("printing a float outside the range 0.0001 to 1e16", "Write the number as a string.");
 }
 
-/** A string, because V8 would load the Unicode tables for a regular expression literal at startup. */
+/** The characters to escape. With a regular expression literal, V8 would load the Unicode tables at startup. */
 const needsEscape = String.raw`(?! )["\\\p{C}\p{Z}\p{Grapheme_Extend}]`;
 
 /** Quotes a string in Rust's `Debug` format. */

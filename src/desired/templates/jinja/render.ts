@@ -1,4 +1,4 @@
-/** A template and its variables in; the text and the origin of each line out. */
+/** The entry points for rendering Jinja templates. */
 
 import { posix } from "node:path";
 import { movedFileHint } from "../../../shared/init-hints.ts";
@@ -52,7 +52,7 @@ export async function renderTemplate(path: string, options: RenderOptions): Prom
   }
 }
 
-/** The time limit starts a thread, which costs more than a short file without tags or expressions can. */
+/** Checks for a short file without Jinja syntax. Such a file skips the time limit, which has to start a thread. */
 function isPlainText(template: Template | undefined): boolean {
   return template !== undefined && template.source.length <= 10_000 && !/\{[{%#]/.test(template.source);
 }
@@ -60,7 +60,11 @@ function isPlainText(template: Template | undefined): boolean {
 /** The files read so far. A missing file is `undefined`. */
 type Templates = Map<string, Template | undefined>;
 
-/** Rendering is synchronous, so that the time limit can interrupt it. It starts again after each new file is read. */
+/**
+ * Thrown when a template includes a file that hasn't been read yet. `renderTemplate` reads the file and starts over.
+ *
+ * Rendering can't await the file, because it must be synchronous for the time limit to interrupt it.
+ */
 class UnreadFile {
   readonly path: string;
 

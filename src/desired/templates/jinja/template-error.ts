@@ -6,7 +6,10 @@ export interface Position {
   readonly colno: number;
 }
 
-/** Collects its location while the stack unwinds. It may quote the template, but never a value: values can be secret. */
+/**
+ * An error in a template, which collects its location while the stack unwinds.
+ * The message may quote the template, but never a value, because values can be secret.
+ */
 export class TemplateError extends Error {
   readonly code: ErrorCode;
   hint: string | undefined;
@@ -26,6 +29,7 @@ export class TemplateError extends Error {
     return this;
   }
 
+  /** Moves the current position to `trace`, so that the including file can set its own position. */
   leaveFile(file: string): this {
     const { lineno = 0, colno = 0 } = this.position ?? {};
     this.trace.push({ file, line: lineno + 1, column: colno + 1 });

@@ -56,10 +56,10 @@ export function iterator(items: List): List {
   return items;
 }
 
-/** In sort order. */
+/** The kinds of values, in sort order. */
 export const kinds = ["undefined", "none", "boolean", "number", "string", "list", "map", "iterator"] as const;
 
-/** Names the kind of a value. Throws for `loop` and global functions, which can't be used as values. */
+/** Returns the kind of a value. Throws for `loop` and global functions, which can't be used as values. */
 export function kindOf(value: Value): (typeof kinds)[number] {
   if (value instanceof Opaque) throw unsupported(`using the built-in "${value.name}" as a value`);
   if (isAbsent(value)) return value === null ? "none" : "undefined";

@@ -1,4 +1,4 @@
-/** The stages that fill a running Kubernetes cluster, from `namespaces` to `flux`. */
+/** The bootstrap stages that deploy into a running Kubernetes cluster, from `namespaces` to `flux`. */
 
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import { openRenderContext } from "../../../desired/config/open-render-context.ts";
@@ -28,16 +28,16 @@ export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles 
   };
 }
 
-/** Warns of what these stages leave out. Like them, it reads the default branch. */
+/** Warns about bootstrap files and recipe steps on the default branch that no stage covers. */
 export async function warnOfLeftovers(source: StageSource, defaultBranch: RepositoryFiles | undefined) {
   const context = defaultBranch ? await openRenderContext(defaultBranch, source.context) : source.context;
   return findLeftovers({ ...source, context });
 }
 
 /**
- * Plans a stage from the default branch.
+ * Plans a stage from the default branch, and adds a warning that says so.
  *
- * A hook is code on the runner, and a Pod is code in the cluster. Neither may come from a pull request.
+ * Helmfile hooks run code on the runner, and Pods run code in the cluster, so neither may come from a pull request.
  */
 async function planAt(defaultBranch: RepositoryFiles, plan: Planner, source: StageSource): Promise<Stage> {
   const stores = storesAt(defaultBranch, source.stores);

@@ -11,7 +11,7 @@ import type { Kustomization } from "./read-kustomization.ts";
 import { textAt } from "./to-object.ts";
 
 /**
- * Builds a kustomization's objects. Secret references stay unresolved, so kustomize never sees a secret of a store.
+ * Builds a kustomization's objects. Secret references stay unresolved, so kustomize never sees their values.
  * @returns undefined if neither kustomize nor kubectl is installed
  */
 export async function buildKustomization(
@@ -27,7 +27,7 @@ export async function buildKustomization(
     throw invalid(folder, "it has a template variable", "Write a secret reference, or move the object to a template.");
   }
 
-  // The lines of the output aren't those of any file.
+  // Line numbers in kustomize's output match no source file, so errors point to the folder.
   const origins = text.split("\n").map(() => ({ file: folder }));
   const documents = parseYaml(text, { file: folder, origins });
 

@@ -1,4 +1,4 @@
-/** Chooses the files that helmfile gets. A whole repository would exceed GitHub's rate limit. */
+/** Selects the files to pass to helmfile. Fetching the whole repository would exceed GitHub's rate limit. */
 import { posix } from "node:path";
 import pMap from "p-map";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -12,7 +12,7 @@ interface InputOptions {
 }
 
 /**
- * Reads the helmfiles' folders, the paths that they name, each release's app folder and `include`.
+ * Reads the helmfiles' folders, the paths that they reference, each release's app folder, and `include`.
  * @returns the text of each file, by path
  */
 export async function collectInputs(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
@@ -35,7 +35,7 @@ async function inputRoots(releases: readonly Release[], { files, appsDirectory, 
 const relativePath = /(?<![\w./}-])\.\.?\/[\w./-]*\w\/?(?=["'\s,\]}]|$)/g;
 const pathFromRoot = /(?<="ROOT_DIR" *\}\}\/)\w[\w./-]*(?=["'\s,\]}]|$)/g;
 
-/** Lists the repository paths that a helmfile or one of its templates names. */
+/** Lists the repository paths that a helmfile or template references as `./x`, `../x` or below `ROOT_DIR`. */
 export function namedPaths(file: string, text: string): readonly string[] {
   if (!/\.(ya?ml|gotmpl)$/.test(file)) return [];
   const code = text.replace(/^ *#.*|\{\{-? *\/\*[\s\S]*?\*\//gm, "");

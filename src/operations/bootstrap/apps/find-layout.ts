@@ -1,4 +1,4 @@
-/** Finds the files of the stages from `namespaces` to `flux`, if the settings don't name them. */
+/** Locates the input files of the stages from `namespaces` to `flux`. */
 import { posix } from "node:path";
 import type { BootstrapSettings } from "../../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -54,14 +54,14 @@ export async function findAppsLayout(
 export function bootstrapFolders({ bootstrap, config }: LayoutSettings): readonly string[] {
   if (bootstrap?.directory) return [bootstrap.directory];
 
-  // Each of these folders needs a code owner, even if it doesn't exist.
+  // Keep this list short: each folder needs a code owner, even if it doesn't exist.
   return foldersOf(config.base).flatMap((parent) => {
     const names = posix.basename(parent) === "kubernetes" ? ["bootstrap"] : ["bootstrap", "kubernetes/bootstrap"];
     return names.map((name) => posix.join(parent, name));
   });
 }
 
-/** Lists the nearest folder first, so that each cluster of a repository finds its own. */
+/** Lists candidate folders, nearest to `base` first, so that each cluster in a repository finds its own folder. */
 function candidatesFor(setting: string | undefined, names: readonly string[], base: string): readonly string[] {
   return setting ? [setting] : foldersOf(base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
 }
@@ -74,7 +74,7 @@ export function missingPath(path: string): UserError {
   });
 }
 
-/** Resolves a path that `file` names. Undefined for the repository root, and for anything outside it. */
+/** Resolves a path relative to `file`. Returns undefined for the repository root and anything outside it. */
 export function resolveFrom(file: string, path: string): string | undefined {
   const resolved = posix.join(posix.dirname(file), path).replace(/\/$/, "");
   const isAbsoluteOrRemote = /^\/|:|^github\.com\//.test(path);

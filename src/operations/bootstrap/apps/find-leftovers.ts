@@ -1,4 +1,4 @@
-/** What the repository's own bootstrap has and the stages leave out. The plan names it before any disk is written. */
+/** Finds the parts of the repository's own bootstrap procedure that no stage covers, so that the plan can warn. */
 import { posix } from "node:path";
 import pMap from "p-map";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -36,7 +36,7 @@ export async function findLeftovers({ cluster, context: { files } }: StageSource
 
 type IsUsed = (path: string) => boolean;
 
-/** Returns a test for the files that a stage reads, or that one of its templates or hooks names. */
+/** Returns a predicate for the files that a stage reads, or that its templates or hooks mention. */
 async function readUses(layout: AppsLayout, include: readonly string[], files: RepositoryFiles): Promise<IsUsed> {
   const kustomizations = await pMap(layout.resources, (path) => readKustomization(path, files));
   const templates = layout.resources.filter((_, index) => kustomizations[index] === undefined);
@@ -51,7 +51,7 @@ async function readUses(layout: AppsLayout, include: readonly string[], files: R
   return (path) => words.has(posix.basename(path)) || roots.some((root) => `${path}/`.startsWith(`${root}/`));
 }
 
-/** A Kubernetes object or a helmfile. Talos' own documents have the version `v1alpha1`, without a group. */
+/** Matches a Kubernetes object or a helmfile, but not a Talos document, whose `v1alpha1` has no API group. */
 const appliesSomething = /^apiVersion: *["']?(v1\b|\S+\/)|^releases:|"apiVersion":/m;
 
 async function findUnusedFiles({ directory }: AppsLayout, isUsed: IsUsed, files: RepositoryFiles) {
@@ -68,7 +68,7 @@ async function findUnusedFiles({ directory }: AppsLayout, isUsed: IsUsed, files:
 /** Where repositories keep their bootstrap recipes, besides the bootstrap folder. */
 const bootstrapRecipes = /^(\.taskfiles|\.just|\.mise\/tasks|scripts|hack)\/.*bootstrap/i;
 
-/** Names each recipe with a command that no stage replaces. The commands aren't quoted, because they can hold secrets. */
+/** Lists the recipes with commands that no stage replaces. Arguments are omitted, because they can hold secrets. */
 async function findOtherSteps(layout: AppsLayout, isUsed: IsUsed, files: RepositoryFiles) {
   const paths = (await files.list("")).filter(
     (path) => isRecipeFile(path) && (path.startsWith(`${layout.directory}/`) || bootstrapRecipes.test(path)),

@@ -1,4 +1,4 @@
-/** The adapter sets or passes on these. */
+/** The environment variables that the helmfile adapter sets or passes through. */
 const givenVariable = /^(ROOT_DIR|KUBECONFIG|TMPDIR|PATH|HOME|(HTTPS?|NO)_PROXY)$/i;
 
 const variableCall = /\b(?:env|requiredEnv) +["`](\w+)["`](?! *\)? *\| *default\b)/g;

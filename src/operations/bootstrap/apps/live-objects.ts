@@ -68,7 +68,7 @@ function contains(live: unknown, desired: unknown): boolean {
   return Object.entries(desired ?? {}).every(([key, value]) => contains(Object(live)[key], value));
 }
 
-/** The API server needs a moment to serve a new CRD. */
+/** How long to retry an unknown kind. The API server needs a moment to serve a new CRD. */
 const kindSeconds = 30;
 
 /** Applies the objects that need it, Namespaces and CRDs first. Returns how many it applied. */

@@ -67,7 +67,7 @@ async function install(release: Release, { callFor }: HelmfilePlan, context: Sta
   if (isDone) return false;
 
   if (pending && !isInterrupted) throw busy(release, pending.name);
-  // A killed helm leaves its revision pending, which blocks every retry. Without it, helm adopts the objects.
+  // A killed Helm leaves a pending revision that blocks retries. Once it is deleted, Helm adopts the objects.
   if (pending) await underLock(() => context.ports.kubernetesControl.removeObject(pending, context), context);
 
   await writeNotes({ [noteKey(release)]: "started" }, context);
@@ -78,9 +78,9 @@ async function install(release: Release, { callFor }: HelmfilePlan, context: Sta
 }
 
 /**
- * Reads how far the install of a release has come.
+ * Reads a release's install status from Helm's revision Secrets and from our stage notes.
  *
- * Helm keeps one Secret for each revision. It says `deployed` before helmfile has run the release's hooks.
+ * The notes are needed because Helm reports `deployed` before helmfile has run the release's hooks.
  */
 async function observe(release: Release, cluster: Cluster, reader: ObjectReader) {
   const secrets = { kind: "Secret", namespace: namespaceOf(release) };
@@ -99,7 +99,7 @@ async function observe(release: Release, cluster: Cluster, reader: ObjectReader)
 const namespaceOf = ({ namespace }: Release) => namespace || "default";
 const noteKey = (release: Release) => `release.${namespaceOf(release)}.${release.name}`;
 
-/** `helm uninstall` would also delete the volumes of the release, so the hint removes only the pending revision. */
+/** Creates the error for another client's pending install. The hint avoids `helm uninstall`, which deletes volumes. */
 function busy(release: Release, secret: string): UserError {
   return new UserError(`Cannot install ${release.name}: another Helm client has started to install it`, {
     code: "helmfile_failed",

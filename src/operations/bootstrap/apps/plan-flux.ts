@@ -29,7 +29,7 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
   };
 }
 
-/** Lists the Kustomizations that no other one created. The apps below them can take hours to restore their data. */
+/** Lists the top-level Kustomizations. Their children aren't awaited, because restoring app data can take hours. */
 async function listRoots(reader: ObjectReader): Promise<readonly LiveObject[]> {
   const all = await listLive({ apiVersion: "kustomize.toolkit.fluxcd.io/v1", kind: "Kustomization" }, reader);
   return all.filter(({ metadata: { name, labels } }) => (labels["kustomize.toolkit.fluxcd.io/name"] ?? name) === name);
@@ -40,7 +40,7 @@ async function findProblem(reader: ObjectReader): Promise<string | undefined> {
   if (roots.length === 0) return "Flux has no Kustomization yet";
 
   for (const root of roots) {
-    // The source knows the cause, such as a wrong deploy key.
+    // Prefer the source's error, which shows the cause, such as a wrong deploy key.
     const problem = whyNotReady(root);
     if (problem !== undefined) return (await listSource(root, reader)).map(whyNotReady)[0] ?? problem;
   }

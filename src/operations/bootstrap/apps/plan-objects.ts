@@ -47,7 +47,7 @@ export async function planResources(source: StageSource): Promise<Stage> {
     if (/\.sops\.ya?ml$/.test(file))
       return withReferences(parseSopsFile(await readRequired(file, context.files), file)).flatMap(unwrapList);
 
-    // An undefined variable would become an empty password.
+    // Render strictly, because an undefined variable could otherwise become an empty password.
     const { text, origins } = await context.render(file, {
       environment: cluster.bootstrap?.variables ?? {},
       strict: true,

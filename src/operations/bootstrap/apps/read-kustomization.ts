@@ -15,7 +15,7 @@ import { scalarsAt, textAt } from "./to-object.ts";
 
 export interface Kustomization {
   readonly folder: string;
-  /** Text by path. */
+  /** The contents of the files that the kustomization reads, by path. */
   readonly inputs: ReadonlyMap<string, string>;
 }
 
@@ -23,7 +23,10 @@ export interface Kustomization {
 interface Collection {
   readonly files: RepositoryFiles;
   readonly texts: Map<string, string>;
-  /** As JSON, because kustomize could read other fields from the YAML than we did: it knows more line breaks. */
+  /**
+   * The kustomizations, re-encoded as JSON. kustomize's YAML parser accepts more kinds of line breaks than ours, so the
+   * original text could hide fields from our checks.
+   */
   readonly kustomizations: Map<string, string>;
 }
 
@@ -70,7 +73,7 @@ async function addFile(path: string, { files, texts }: Collection): Promise<stri
   return text;
 }
 
-/** kustomize takes these for Git repositories, even if there is a folder of that name. */
+/** Matches paths that kustomize treats as Git repositories, even if a folder of that name exists. */
 const gitAddress = /^([\w-]+@|github\.com)/i;
 
 function resolveEntry(file: string, entry: ScalarNode): string {
@@ -95,7 +98,7 @@ const generatorFields = ["name", "namespace", "type", "behavior", "options", "li
 const entriesOf = (root: ConfigNode | undefined, lists: readonly string[]) =>
   lists.flatMap((list) => itemsAt(root, list));
 
-/** Refuses other fields wherever a path can be. That includes other spellings, because kustomize ignores case. */
+/** Rejects unknown fields in every map that can hold a path, including case variants, which kustomize accepts. */
 function requireKnownFields(root: ConfigNode | undefined): void {
   requireOnly(rootFields, root);
   requireOnly(["path", "version"], nodeAt(root, "openapi"));
@@ -145,7 +148,7 @@ async function readTransformers(root: ConfigNode | undefined, file: string, coll
       const isHarmless = isBuiltIn && harmlessTransformer.test(textAt(config, "kind") ?? "");
       if (!isHarmless) throw unsupported("a transformer that can read files or run a program", entry);
 
-      // Without slashes, because kustomize tries the text as a path if it isn't a valid object.
+      // Escape slashes, because kustomize tries the text as a path if it isn't a valid object.
       transformers.push(JSON.stringify(toPlain(config)).replaceAll("/", "\\u002f"));
     }
   }

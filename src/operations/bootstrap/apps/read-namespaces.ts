@@ -1,4 +1,4 @@
-/** Finds the Namespace objects that `kustomize build` gives for each folder of `kubernetes/apps`. */
+/** Finds the Namespace objects in each folder of `kubernetes/apps`, by emulating part of `kustomize build`. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
@@ -34,7 +34,7 @@ export async function readNamespaces(directory: string, files: RepositoryFiles) 
     if (found.length === 0) search.warn(`${folder} has no Namespace`);
 
     for (const { metadata, ...object } of found) {
-      // A placeholder such as `_` is left if a transformer or Flux sets the name.
+      // If a transformer or Flux sets the name, it is still a placeholder such as `_`. Use the folder's name then.
       const name = /^[a-z0-9-]+$/.test(metadata.name) ? metadata.name : posix.basename(folder);
       byName.set(name, { ...object, metadata: { ...metadata, name } });
     }
@@ -72,7 +72,7 @@ async function build(folder: string, given: Namespaces, search: Search): Promise
 
 async function include(entry: ScalarNode, file: string, given: Namespaces, search: Search): Promise<Namespaces> {
   const path = resolveFrom(file, entry.text);
-  // Each file costs a call to GitHub, and ks.yaml holds only the Flux Kustomization of an app.
+  // Skip ks.yaml to save a GitHub API call. The file only holds an app's Flux Kustomization.
   if (path?.endsWith("/ks.yaml")) return given;
 
   const isFile = path !== undefined && /\.(ya?ml|json)$/.test(path);
@@ -122,7 +122,10 @@ async function applyPatch(patch: ConfigNode, file: string, found: Namespaces, se
   return found.map((namespace) => (matching.includes(namespace) ? changes.reduce(withMetadata, namespace) : namespace));
 }
 
-/** Null removes a key. `replaces` names a field that loses all its other keys. */
+/**
+ * A change to labels or annotations, or undefined for an unsupported patch.
+ * A null value removes its key. The field in `replaces` is replaced instead of merged.
+ */
 type MetadataChange =
   | { readonly labels?: object; readonly annotations?: object; readonly replaces?: string }
   | undefined;

@@ -16,10 +16,10 @@ export interface Release extends HelmRelease {
   readonly installed: boolean;
 }
 
-/** Formats a release as `needs` names it: `kube-system/cilium`. */
+/** Formats a release as it is written in `needs`, such as `kube-system/cilium`. */
 export const releaseId = ({ namespace, name }: HelmRelease) => (namespace === "" ? name : `${namespace}/${name}`);
 
-/** Returns each release after those that it needs. @throws UserError `helmfile_invalid` */
+/** Reads the releases to install, in dependency order. @throws UserError `helmfile_invalid` */
 export async function readReleases(helmfiles: readonly string[], files: RepositoryFiles): Promise<readonly Release[]> {
   const states = await Promise.all(helmfiles.map((file) => readState(file, files)));
   const releases = states

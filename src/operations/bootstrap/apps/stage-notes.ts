@@ -1,4 +1,4 @@
-/** A ConfigMap for what Helm doesn't record: which CRDs a helmfile gave, and whether a release's hooks have finished. */
+/** Stores what Helm doesn't record in a ConfigMap: the applied CRDs, and whether a release's hooks have finished. */
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
 import type { StageContext } from "../stage.ts";

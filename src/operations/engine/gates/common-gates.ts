@@ -44,7 +44,7 @@ export async function withCommonGates(
   const plan = withJobs(draft, spec);
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
-  // A branch's name may be a guess at a secret.
+  // Don't redact the branch name, because redacting it could confirm a guess at a secret.
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
   const own = gateUnhealthyNodes(plan, prepared.findings);
 
@@ -99,7 +99,7 @@ function gateOnlyNode(
   return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint, isAwaited: true }];
 }
 
-/** Says what the tool that owns the configs finds after the upgrades of this plan. */
+/** Notes how the plan's upgrades affect the external tool that manages the machine configs, if there is one. */
 async function gateConfigOwner({ rollouts = [] }: ExecutablePlan, { cluster, context }: Revision) {
   const products = rollouts.flatMap(({ tasks, isKubernetes }): readonly Product[] => {
     const changing = tasks.filter(({ unchanged }) => !unchanged);
@@ -110,7 +110,7 @@ async function gateConfigOwner({ rollouts = [] }: ExecutablePlan, { cluster, con
   return notes.map((note): GateFinding => ({ ...note, evidence: [] }));
 }
 
-/** Describes the test pods. They also verify a change that an unfinished operation has left. */
+/** Returns the test pod's settings if the plan has a change to verify, including an inherited change. */
 function listTestPod(
   { rollouts = [], intent }: ExecutablePlan,
   { cluster, previous }: OperationSpec,
@@ -127,7 +127,7 @@ function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) 
   return silences.length > 0 && prepared.nodes.some(({ disruptive }) => disruptive) ? silences : undefined;
 }
 
-/** A plan promises no watch if it changes nothing that runs. */
+/** Returns the verification settings to display. There is no stabilization time if all tasks are inert. */
 function describeVerification({ rollouts = [] }: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
   const tasks = rollouts.flatMap((rollout) => rollout.tasks).filter(({ unchanged }) => !unchanged);
   const isInert = tasks.length > 0 && tasks.every((task) => task.isInert);

@@ -1,4 +1,4 @@
-/** A change that has failed on one node may be right for the others. A sync that leaves it there accepts it. */
+/** A change that failed on one node may be right for the others. A sync that leaves the change in place accepts it. */
 
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { describeBadChanges } from "../../state/bad-changes.ts";
@@ -8,7 +8,7 @@ import type { LockReading } from "./gate-lock.ts";
 const hint =
   "The repository also contains that change. After this sync, `status` and `health` no longer report the node.";
 
-/** Warns of each node that keeps a bad change, and that the sync has no work for. It never blocks the repair. */
+/** Warns about nodes that still have a failed change and that the sync leaves unchanged. Never blocks the sync. */
 export function gateBadChanges({ prepared }: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
   if (prepared.command.name !== "sync" || lock.kind === "unreadable" || lock.badChanges === undefined) return [];
 

@@ -1,4 +1,4 @@
-/** Runs the user's checks for a plan. One that fails never refuses it: the plan says what the operation will do about it. */
+/** Runs the user's checks during planning. A failing check never blocks the plan, and only produces a warning. */
 import { type Cluster, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
@@ -13,10 +13,10 @@ import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
 import { type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
 
-/** There is only a finding if no check could run. */
+/** A failed check, or only a finding if the checks couldn't run. */
 type FailingCheck = CheckFailure | { readonly finding: GateFinding; readonly check?: undefined };
 
-/** Runs the checks that guard the plan's work once, if the operation changes a node in a rollout. */
+/** Runs the checks that apply to the plan once, and returns the failures. Empty unless a rollout changes a node. */
 export async function findFailingChecks(
   plan: ExecutablePlan,
   cluster: Cluster,

@@ -53,7 +53,10 @@ async function errorsOnRunningVersion(desired: DesiredNode, { version }: LiveNod
   return (await errorsOn(version, desired.config, desired.node)).map((error) => ({ ...error, hint }));
 }
 
-/** Drops the errors that the same live value has too. Talos accepts those, and our mistake must not block a repair. */
+/**
+ * Drops the validation errors that the same value also causes in the live config.
+ * The node already accepts that value, and a mistake in our validation must not block a repair.
+ */
 async function withoutAccepted(errors: readonly Note[], { node, config }: DesiredNode, live: LiveNode) {
   if (errors.length === 0) return [];
   const running = parseLiveConfig(node, live).config;

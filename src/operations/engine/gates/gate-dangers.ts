@@ -1,4 +1,4 @@
-/** Lists the access that a plan grants, and requires consent for its dangerous changes. `diff/dangers/` lists them. */
+/** Reports the access that a plan grants, and requires consent for dangerous changes. See `diff/dangers/`. */
 
 import pMap from "p-map";
 import type { Node } from "../../../desired/cluster/cluster.ts";
@@ -26,7 +26,7 @@ import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts"
 import type { PreparePorts } from "../planning/operation-spec.ts";
 import { unplannable } from "./gate-plan.ts";
 
-/** Gives one finding for each kind of danger, with the nodes as its evidence. */
+/** Returns one finding for each kind of dangerous change, with the affected nodes as evidence. */
 export async function gateDangers(
   plan: ExecutablePlan,
   inputs: PlanInputs,
@@ -36,7 +36,7 @@ export async function gateDangers(
   const changing = new Set(prepared.nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name));
   const nodes = intent.nodes.filter(({ node }) => changing.has(node.name));
 
-  // The Image Factory builds its installers for all architectures.
+  // Only look up custom installers, because the Image Factory builds its installers for all architectures.
   const architecturesOf = memoize(async (image) =>
     isCustomInstaller(image)
       ? ports.access.registry.architecturesOf(image, inputs.revision.context).catch(ignoreUserError)
@@ -67,7 +67,7 @@ export async function gateDangers(
   ];
 }
 
-/** Gives one warning for each grant, with the nodes as its evidence, and requires consent for those that need it. */
+/** Returns a warning for each grant of access, and requires consent where the grant's rule demands it. */
 export function gateGrants(
   grants: readonly (Grant & { readonly node: Node })[],
   consents: Pick<Consents, "allow">,
@@ -75,7 +75,7 @@ export function gateGrants(
 ): readonly GateFinding[] {
   const nodesOf = (alike: typeof grants) => [...new Set(alike.map(({ node }) => node.name))];
   const byMessage = Map.groupBy(grants, ({ message }) => message);
-  // They quote only Git. Redacting one would confirm a guess at a secret.
+  // The messages only quote Git. Redacting a message would confirm a guess at a secret.
   redactor.addVisible([...byMessage.keys()]);
 
   const warnings = [...byMessage].map(
@@ -112,11 +112,7 @@ function gateStranded(dangers: readonly Danger[], { absences }: PlanInputs): rea
   return [{ code: "dangerous_change", severity: "warning", message, evidence: [...changes], hint }];
 }
 
-/**
- * Finds the dangers in one node's new config and image.
- *
- * @returns undefined if the node doesn't answer
- */
+/** Finds the dangers in one node's new config and image. Returns undefined if the node is unreachable. */
 async function dangersOf(
   { node, target }: NodeIntent,
   plan: ExecutablePlan,
@@ -146,7 +142,10 @@ async function dangersOf(
   };
 }
 
-/** A return to the previous Talos needs no consent by itself, so it gets the check of a rollback. */
+/**
+ * Reports a downgrade to a Talos version that can't read the config, as `rollback` does.
+ * The check is needed because returning to the previous Talos version doesn't otherwise require consent.
+ */
 async function findUnreadableConfig(
   config: MachineConfig,
   { version }: LiveNode,

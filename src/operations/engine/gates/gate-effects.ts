@@ -12,7 +12,7 @@ import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
-/** Names the changed fields for which Talos gives no evidence. */
+/** Reports the changed fields whose effect can't be verified. */
 export function gateUnverified({ rollouts = [] }: ExecutablePlan): readonly GateFinding[] {
   const fields = new Set(rollouts.flatMap(({ tasks }) => tasks.flatMap(({ effects }) => effects?.unverified ?? [])));
   if (fields.size === 0) return [];
@@ -23,7 +23,7 @@ export function gateUnverified({ rollouts = [] }: ExecutablePlan): readonly Gate
   return [{ code: "change_not_verified", severity: "info", message, evidence: [], hint }];
 }
 
-/** Lists the elections by which a changed controller manager or scheduler gets to lead. A single one leads anyway. */
+/** Announces the leader elections that the operation forces to test a changed controller manager or scheduler. */
 export function gateElections(
   { rollouts = [], nodes, intent }: ExecutablePlan,
   settings: OperationSettings,
@@ -42,7 +42,7 @@ export function gateElections(
   return [{ code: "leader_election", severity: "info", message, evidence }];
 }
 
-/** Warns of a failing controller that would keep a node from booting, or that its change depends on. */
+/** Warns about failing Talos controllers that would keep a node from booting, or its change from taking effect. */
 export async function gateRefusedConfigs(
   { rollouts = [], prepared: { redactor } }: ExecutablePlan,
   { observation, revision }: PlanInputs,

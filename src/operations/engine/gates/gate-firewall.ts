@@ -1,7 +1,9 @@
 /**
- * Requires consent for a firewall rule that shuts one node out of another.
+ * Requires consent for a firewall change that blocks traffic between nodes.
  *
- * Their open connections survive the rule, and we can't renew them. So the harm would show only at the next restart.
+ * With the default action `block`, established connections stay open, and we can't force the nodes to reconnect. The
+ * failure would therefore only show at the next restart.
+ * See Talos v1.13.9, internal/app/machined/pkg/controllers/network/nftables_chain_config.go.
  */
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
@@ -14,7 +16,10 @@ import { shortList } from "../../../shared/plain-text.ts";
 import { isIp } from "../../../talos/fields/parse-scalar.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 
-/** A port that other nodes need. The source is the recommended rules in Talos' guide to its ingress firewall. */
+/**
+ * A port that other nodes connect to.
+ * See Talos v1.11.5, website/content/v1.11/talos-guides/network/ingress-firewall.md.
+ */
 interface Flow extends Omit<IncomingConnection, "source"> {
   readonly title: string;
   readonly isUsed: (from: Node, to: Node, cluster: ClusterObservation) => boolean;
@@ -58,7 +63,7 @@ const flows: readonly Flow[] = [
   },
 ];
 
-/** Gives one finding, with each closed port as its evidence. */
+/** Returns one finding that lists every required port that the plan closes, or no finding if all stay open. */
 export function gateFirewall(
   { intent, rollouts = [] }: ExecutablePlan,
   { bound, observation }: PlanInputs,
@@ -107,10 +112,10 @@ function describeClosed(
   return [`${to.name}: ${title} (${port}/${protocol}) is closed to ${shortList(names, maxNames)}`];
 }
 
-/** Checks whether our calls may reach a node through the apid of another, which keeps its connection. */
+/** Checks whether our Talos API calls to `to` may be proxied by `from`, whose apid keeps its connection open. */
 function isForwarded(from: Node, to: Node, { access: { endpoints }, nodes }: ClusterObservation): boolean {
   const isListed = endpoints.some((endpoint) => endpoint.replace(/^\[|\]?:\d+$/g, "") === to.address);
-  // An endpoint can be a name. With enough of them, each control plane node has its own.
+  // Endpoints can be DNS names. If there are enough endpoints, assume that each control plane node has its own.
   const hasOwnName = isControlPlane(to) && endpoints.length >= nodes.filter(({ node }) => isControlPlane(node)).length;
   return isControlPlane(from) && !isListed && !hasOwnName;
 }

@@ -1,4 +1,4 @@
-/** A plan that undoes a change by hand names the field. Only a person who has seen that plan can accept it. */
+/** Reports the manual changes that a plan overwrites. Only a user who has seen the plan can accept overwriting them. */
 
 import { compareFields, isChange } from "../../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../../diff/keyed-hash.ts";
@@ -15,9 +15,9 @@ import type { LockReading } from "./gate-lock.ts";
 type Inputs = Pick<PlanInputs, "found"> & Abortable & { readonly lock: LockReading };
 
 /**
- * Adds the changes by hand that the plan undoes, and a finding for those that nobody has accepted yet.
+ * Adds the manual changes that the plan overwrites, and a finding for those that no user has accepted yet.
  *
- * @throws UserError if the lock could be read, but not the record
+ * @throws UserError if the lock could be read, but the `LastApplied` record couldn't
  */
 export async function withHandChanges(
   draft: ExecutablePlan,

@@ -16,13 +16,13 @@ import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds"> & { readonly intent: Pick<OperationIntent, "nodes"> };
 
-/** For the approval, the signature and the reasons of failures. */
+/** The space reserved for the approval, the signature and failure reasons. */
 const reserveBytes = 16 * 1024;
 
-/** Stand for a node's probe targets and changed fields, which are much the same on all nodes. */
+/** Placeholders for a node's probe targets and changed fields, which are nearly the same on all nodes. */
 const typicalHashes = Array.from({ length: 16 }, (_, index) => sha256(`ability ${index}`).slice(0, 40));
 
-/** Reports a plan whose journal wouldn't fit at its fullest. */
+/** Reports an error if the plan's journal could exceed the size limit. */
 export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
   const json = JSON.stringify(fullestRecord(plan));
   if (json.length <= maxPlainBytes) return [];
@@ -40,6 +40,7 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
   return [{ code: "journal_too_large", severity: "error", message, evidence, hint }];
 }
 
+/** Builds a synthetic journal that is as large as the real journal can become. */
 function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
   const nodes = intent.nodes.map((planned, index): NodeRecord => {
@@ -47,7 +48,7 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
     const facts = reading?.kind === "read" ? reading.facts : undefined;
     const pods = podsOn(facts?.kubernetesName ?? planned.node.name, prepared.observation.kubernetes);
     const entry = fullestEntry(planned, facts, pods, rounds.length);
-    // One more node may be under way than are done, so only half of them have a baseline at once.
+    // With n nodes done, at most n + 1 are in progress, so only half of the nodes have a baseline at once.
     return index % 2 === 0 ? entry : transition(entry, { kind: "checks-passed" });
   });
   const formerPodHosts = nodes.map(({ name }) => name);
@@ -62,7 +63,7 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
   };
 }
 
-/** Only the nodes of one batch have evicted apps at the same time. */
+/** Estimates the evicted apps for the largest batch. Only one batch has evicted apps at a time. */
 function listEvicted({ prepared: { observation, batches }, intent }: JournalPlan) {
   const largestBatch = Math.max(1, ...(batches?.list ?? []).map(({ nodes }) => nodes.length));
   const drained = intent.nodes.filter(({ disrupts }) => disrupts).slice(-largestBatch);

@@ -6,9 +6,9 @@ import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts"
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
 /**
- * Names what is broken before a rollout starts, so that the approver knows what `status` knows. It blocks nothing.
+ * Warns about problems that exist before the rollout, so that the approver sees what `status` would report.
  *
- * @param named the findings that the plan has already
+ * @param named the plan's existing findings, which aren't repeated
  */
 export async function gateKnownFaults(
   { rollouts = [], nodes, intent }: ExecutablePlan,

@@ -1,4 +1,4 @@
-/** Shows in the plan what the cluster lock and its journal would say to the operation. */
+/** Reports in the plan whether the cluster lock or an unfinished operation would block the new operation. */
 
 import { defragmentHint, isOutOfSpace } from "../../../health/etcd-space.ts";
 import type { GateFinding } from "../../../health/gate.ts";
@@ -15,7 +15,7 @@ import { gateUnfinished } from "./gate-unfinished.ts";
 
 export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string; readonly error?: Error };
 
-/** Reads the lock, unless the observation shows that the call would only wait for its timeout. */
+/** Reads the lock. Skips the call if the observation shows that the Kubernetes API is unreachable. */
 export async function readLock(
   { kubernetes }: ClusterObservation,
   { lock }: ReadAccess,
@@ -31,7 +31,7 @@ export async function readLock(
   }
 }
 
-/** This is a warning, so that a forged journal can't block a repair. */
+/** The finding for a journal that fails verification. It only warns, so that a forged journal can't block a repair. */
 export const invalidJournal = {
   code: "journal_invalid",
   severity: "warning",
@@ -51,12 +51,15 @@ export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly Gate
   return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
 }
 
-/** Checks whether the plan says that it runs although a person has locked the cluster. */
+/** Checks whether the plan may run despite a manual lock. See `gatePerson`. */
 export function passesPersonLock({ prepared }: ExecutablePlan): boolean {
   return prepared.findings.some(({ code, severity }) => code === "lock_held" && severity === "warning");
 }
 
-/** While etcd is out of space, `unlock` can't write. So the one command that repairs that gets past the lock. */
+/**
+ * Reports a manual lock as an error.
+ * The exception is `etcd defrag --without-lock` while etcd is out of space, because `unlock` can't write in that state.
+ */
 function gatePerson({ prepared: { command, observation } }: ExecutablePlan, name: string): GateFinding {
   const finding = { code: "lock_held", message: `${name} has locked the cluster`, evidence: [] } as const;
   if (!isOutOfSpace(observation.nodes))
@@ -90,7 +93,10 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
   return [{ ...finding, severity: "error", message, hint: unavailableHint(plan.intent.traits) }];
 }
 
-/** Nobody can acquire the lock, so an unfinished operation keeps its journal, and doesn't block the repair. */
+/**
+ * Reports that the lock can't be acquired because etcd is out of space.
+ * An unfinished operation keeps its journal in that case, so it doesn't block the repair.
+ */
 function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan): readonly GateFinding[] {
   const finding = { code: "lock_unavailable", evidence: ["etcd has raised the NOSPACE alarm"] } as const;
   if (command.withoutLock) return [{ ...finding, ...runsWithoutLock }];
@@ -99,7 +105,7 @@ function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan):
   return [{ ...finding, severity: "error", message, hint: defragmentHint(observation.nodes) }];
 }
 
-/** Says what to do if the command can't reach the lock. */
+/** Returns the hint for a command that can't reach the lock. */
 export function unavailableHint({ lock }: OperationTraits): string {
   const check = "Check that this machine can reach the Kubernetes API.";
   if (lock !== "optional") return check;

@@ -4,7 +4,7 @@ import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import { isNewerMinor, kubernetesRange } from "../../../talos/releases.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
-/** Names what an upgrade can't check, because it involves a Talos that is newer than our tables. */
+/** Warns about the checks that are skipped because an upgrade involves a Talos version that we have no data for. */
 export function gateNewerTalos({ intent, prepared, rounds = [] }: ExecutablePlan): readonly GateFinding[] {
   const steps = rounds.flatMap((round) => (round.kind === "talos" ? [round.version] : []));
   const changesKubernetes = intent.kubernetesVersion !== undefined || rounds.some(({ kind }) => kind === "kubernetes");

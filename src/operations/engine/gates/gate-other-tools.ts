@@ -14,6 +14,7 @@ export function gateOtherTools(plan: ExecutablePlan): readonly GateFinding[] {
   return [...gateOmni(observation), ...gateUpgraderConflict(observation, changes)];
 }
 
+/** Lists the Kubernetes names of the nodes whose Talos version may change. */
 function listTalosChanges({
   intent: { traits },
   rollouts = [],
@@ -26,7 +27,7 @@ function listTalosChanges({
     const { node, reading } = observed;
     if (reading.kind !== "read") return [];
 
-    // The other boot entry can have any version.
+    // A rollback always counts, because the other boot entry can have any version.
     const changesVersion = ({ target }: NodeIntent) =>
       traits.choosesBootEntry || (target?.version ?? reading.facts.version) !== reading.facts.version;
     const changes = byNode.get(node.name)?.some(changesVersion);

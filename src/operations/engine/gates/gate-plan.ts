@@ -43,7 +43,7 @@ export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): r
 export interface TalosLimits {
   /** Checks a node that changes. */
   readonly gateNode?: (intent: NodeIntent, facts: NodeFacts) => readonly GateFinding[];
-  /** Talos reboots the node by itself, so no power cycle can be requested. */
+  /** Talos triggers the reboot as part of the call, so a power cycle can't be requested. */
   readonly ignoresRebootMode?: boolean;
 }
 

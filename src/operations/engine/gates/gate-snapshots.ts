@@ -4,14 +4,14 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import type { SnapshotProblem, StoredSnapshot } from "../../ports/snapshot-store.ts";
 
-/** Checks whether a snapshot comes before this work: a control plane node goes down, gets another image, or is defragmented. */
+/** Checks whether to take an etcd snapshot first: a control plane node goes down, is upgraded, or is defragmented. */
 export function needsSnapshot({ snapshots }: Cluster, changing: readonly NodeIntent[]): boolean {
   const risksEtcd = ({ node, disrupts, pausesEtcd = false, target }: NodeIntent) =>
     node.role === "controlplane" && (disrupts || pausesEtcd || target !== undefined);
   return snapshots.beforeControlPlanes && changing.some(risksEtcd);
 }
 
-/** Turns the problem into a finding. It is normal that only the approved job gets a secret. */
+/** Converts a snapshot problem to a finding. A missing secret is only a note, because the approved job may have it. */
 export function gateSnapshot(problem: SnapshotProblem | undefined): readonly GateFinding[] {
   if (problem === undefined) return [];
 
@@ -21,7 +21,7 @@ export function gateSnapshot(problem: SnapshotProblem | undefined): readonly Gat
   return [{ ...finding, severity: "info", message: `${message} in this job. The approved job needs it` }];
 }
 
-/** Warns of a snapshot that anyone could have made. Only its name can select such a file. */
+/** Warns about an unsigned snapshot, which anyone could have created. `latest` never selects such a file. */
 export function gateUnsigned({ name, signed }: StoredSnapshot): readonly GateFinding[] {
   if (signed) return [];
 
@@ -30,7 +30,7 @@ export function gateUnsigned({ name, signed }: StoredSnapshot): readonly GateFin
   return [{ code: "snapshot_unsigned", severity: "warning", message, evidence: [], hint }];
 }
 
-/** A nightly backup, and six hours for a schedule that starts late. */
+/** The longest expected time between nightly backups: one day, plus six hours for a delayed schedule. */
 export const maxBackupGapMs = 30 * 3_600_000;
 
 /** Warns if `latest` may not be the last snapshot that was taken. Deleting the newer ones leaves no other trace. */

@@ -1,9 +1,9 @@
 /**
- * Tells a worker that our change may have killed from one that its owner has switched off.
+ * Distinguishes a *suspect*, a worker that our change may have broken, from a worker that was powered off on purpose.
  *
- * For example, w03 is under `mayBeOff`, gets a config without a reboot, and never answers again. It has no cordon, so
- * only the failed operation's journal shows that w03 isn't simply off. A new operation would replace that journal, and
- * the next sync would then skip w03 and give the same config to w04.
+ * For example, w03 is listed in `mayBeOff`, and becomes unreachable after a config is applied without a reboot. It
+ * isn't cordoned, so only the failed operation's journal shows that w03 isn't simply off. A new operation would replace
+ * that journal, and the next sync would then skip w03 and apply the same config to w04.
  */
 import { formatCommand } from "../../../chatops/format-command.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
@@ -14,10 +14,10 @@ import { type AbsenceInputs, canLeaveOut, suspectsOf } from "../planning/plan-ab
 import type { LockReading } from "./gate-lock.ts";
 
 /**
- * Refuses to replace a journal while a worker under `mayBeOff` hasn't answered since its change, unless it is excluded.
+ * Refuses to replace a journal while a changed `mayBeOff` worker is unreachable, unless the worker is excluded.
  *
- * A repair is never blocked, and neither is a command that has no way to exclude it.
- * @param reported the planner's findings, which may refuse the plan for that worker already
+ * Repairs and commands that don't support `--exclude` only get a warning.
+ * @param reported the planner's findings, which may already contain an error for the worker
  */
 export function gateSuspects(
   { intent }: ExecutablePlan,

@@ -1,4 +1,4 @@
-/** Tells the approver what an operation does about the harm that an unfinished one has left. It never blocks. */
+/** Reports how an operation handles the problems that an unfinished operation left behind. Never blocks the plan. */
 
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { describeMissingApps } from "../../../health/apps/describe-missing-apps.ts";
@@ -65,7 +65,7 @@ function describeWait({ nodesToRevert = [] }: ExecutablePlan): string {
   return `The operation waits for these apps before it drains a node, and before it is done. ${missingAppsHint}`;
 }
 
-/** Adds a revert hint to the first error of a plan, if that error is about harm that an unverified change may have done. */
+/** Adds a revert hint to the plan's first error, if an unverified change may have caused that error. */
 export function withRevertHints(
   findings: readonly GateFinding[],
   { nodesToRevert = [] }: ExecutablePlan,
@@ -74,7 +74,7 @@ export function withRevertHints(
   const [first, ...others] = findings;
   if (first?.severity !== "error" || obstacleOf(first) === undefined || nodesToRevert.length > 0) return findings;
 
-  // A sync would be refused too while a node doesn't answer.
+  // Don't suggest running `sync` while a node is unreachable, because the sync would be refused too.
   const hasSilentNode = errorsOf(findings).some(({ code }) => code === "node_unreachable");
   const advice = hasSilentNode ? "If a commit caused this, revert it before the next sync." : undefined;
   return [{ ...first, hint: withRevertHint(first.hint, unfinished, advice) }, ...others];

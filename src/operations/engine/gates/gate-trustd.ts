@@ -44,13 +44,16 @@ export function listOlderTrustds(
 
 const isOlder = (version: string | undefined) => version !== undefined && !hasFeature(version, "trustd-key-usage");
 
-/** Kubernetes remembers the version of a node that doesn't answer. */
+/** Returns a node's Talos version. For an unreachable node, falls back to the version in its Node object. */
 function versionOf(observed: ObservedNode, { kubernetes }: ClusterObservation): string | undefined {
   const { reading } = observed;
   return reading.kind === "read" ? reading.facts.version : findKubernetesNode(observed, kubernetes)?.talosVersion;
 }
 
-/** Checks the order of a plan's tasks. A whole sync passes, because the workers' configs get a round of their own. */
+/**
+ * Checks that no task leaves a worker with the field enabled while a control plane node runs an older trustd.
+ * A sync of all nodes passes, because the workers' configs are applied in a separate round.
+ */
 export async function gateTrustdOrder(
   plan: ExecutablePlan,
   inputs: PlanInputs,
@@ -59,6 +62,7 @@ export async function gateTrustdOrder(
   return [...gateWayUp(plan, inputs), ...(await gateWayBack(plan, inputs, ports))];
 }
 
+/** Refuses to enable the field on a worker before all control plane nodes have been upgraded. */
 function gateWayUp(
   { rollouts = [], intent: { repairs } }: ExecutablePlan,
   { bound, observation }: PlanInputs,
@@ -77,7 +81,10 @@ function gateWayUp(
   return [];
 }
 
-/** The way back may be a repair, so a consent opens it. A worker that doesn't answer may have the field. */
+/**
+ * Requires consent to downgrade a control plane node while a worker has the field enabled, or is unreachable.
+ * The downgrade isn't refused outright, because it may be a repair.
+ */
 async function gateWayBack(
   { rollouts = [], intent, prepared }: ExecutablePlan,
   { bound, observation, revision }: PlanInputs,
@@ -116,7 +123,7 @@ export function gateTrustdOfNew(desired: DesiredState, observation: ClusterObser
   return older.length === 0 ? [] : [refusal(desired.node, older)];
 }
 
-/** Beside an unhealthy worker, the control plane can't go first. */
+/** Builds the error. For a repair, the hint omits upgrading the control plane, which the unhealthy worker blocks. */
 function refusal({ name }: Node, older: readonly string[], { isRepair = false } = {}): GateFinding {
   const otherWay = isRepair ? "" : `, or run \`sync ${older.join(" ")}\` first`;
   return {

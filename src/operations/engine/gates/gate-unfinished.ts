@@ -16,7 +16,7 @@ interface Leftover {
   readonly needsOwner: boolean;
 }
 
-/** Reports the journal that comes with the lock. It never blocks the repair of an unhealthy node. */
+/** Reports an unfinished operation that was found in the Lease. Never blocks the repair of an unhealthy node. */
 export function gateUnfinished(
   { prepared, intent, nodesToRevert }: ExecutablePlan,
   found: OperationRecord | undefined,
@@ -24,7 +24,7 @@ export function gateUnfinished(
   if (found === undefined || found.nodes.length === 0) return [];
 
   const finding = gateLeftovers(found, prepared.observation, intent);
-  // After a revert, nobody wants the rest of the failed operation.
+  // If the plan reverts the failed operation, don't suggest finishing that operation.
   return [nodesToRevert?.length && finding.severity !== "error" ? { ...finding, hint: undefined } : finding];
 }
 

@@ -6,7 +6,10 @@ import { atLeast } from "../../../talos/images/talos-version.ts";
 import { newestTalos } from "../../../talos/releases.ts";
 import { findUnreadableParts } from "../../../talos/validation/find-new-errors.ts";
 
-/** The newest Talos that doesn't report its version in maintenance mode. */
+/**
+ * The newest Talos that doesn't report its version in maintenance mode.
+ * The resource was added in Talos v1.10.0, pkg/machinery/resources/runtime/version.go.
+ */
 const lastWithoutVersion = "v1.9";
 const maxEvidence = 3;
 

@@ -7,9 +7,10 @@ import { revealTextAt } from "../../../talos/tree/config-node.ts";
 import { rootDocument } from "../../../talos/tree/machine-config.ts";
 
 /**
- * Refuses a first config that has the hostname of another node.
+ * Refuses a new machine's config if it has the hostname of another node.
  *
- * A machine that joins removes the etcd member with its hostname, even a healthy one, and takes over that Node.
+ * The machine would take over that Node object. A control plane node would also remove the etcd member with the same
+ * name, even a healthy one. See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 export function gateHostnames(
   joining: readonly DesiredNode[],

@@ -9,9 +9,9 @@ import { type ConfigNode, nodeAt, revealTextAt } from "../../../talos/tree/confi
 import { type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 
 /**
- * Lists the disks that a config selects for the install.
+ * Lists the disks that a config selects for the install. Talos installs on the first match.
  *
- * Talos installs on the first one.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
  * @throws UserError `config_invalid`
  */
 export function matchInstallDisks(config: MachineConfig, disks: readonly MachineDisk[]): readonly MachineDisk[] {
@@ -28,6 +28,10 @@ export function matchInstallDisks(config: MachineConfig, disks: readonly Machine
   });
 }
 
+/**
+ * Evaluates `machine.install.diskSelector` for one disk.
+ * See `DiskMatchExpression` in Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_provider.go.
+ */
 function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
   const { model, serial, modalias, uuid, wwid, bus_path: busPath, transport, rotational } = disk;
   if (transport === "" || disk.readonly || disk.cdrom) return false;

@@ -30,7 +30,7 @@ export interface InstallPlan {
   readonly findings: readonly GateFinding[];
   /** An error for each node that is neither readable nor in maintenance mode. It may be installing right now. */
   readonly missing: readonly GateFinding[];
-  /** For the digest, below `pending/`. */
+  /** The digest parts for the installs, without their `pending/` prefix. */
   readonly pending: Readonly<Record<string, string>>;
 }
 
@@ -137,7 +137,8 @@ async function planInstall(
 /**
  * Throws unless `machine.type` is the node's role.
  *
- * Permissions and gates go by the role. A machine of the type `init` would start its own etcd cluster.
+ * Permissions and gates depend on the role. A machine of the type `init` would start its own etcd cluster.
+ * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 function requireRole({ node, config }: DesiredNode): void {
   if (scalarAt(rootDocument(config)?.root, "machine.type")?.text === node.role) return;
@@ -189,9 +190,10 @@ function gateDisks(
 }
 
 /**
- * Warns if the machine may keep another Talos version than the desired one.
+ * Warns if the machine's installed Talos version may differ from the desired version.
  *
- * A first config installs nothing on a disk that has Talos.
+ * Talos skips the install if it is already installed.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
  */
 function gateKeptVersion(
   { name }: Node,

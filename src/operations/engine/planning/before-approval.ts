@@ -2,15 +2,15 @@ import type { ImageRegistry } from "../../../health/probes.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
-/** The platforms of Talos. A pull request can write nothing of its own in such a path but the schematic's id. */
+/** The platform names in Image Factory paths. With a fixed list, a pull request can only choose the schematic ID. */
 const platforms =
   "akamai|alibabacloud|aws|azure|cloudstack|digital-ocean|equinixmetal|exoscale|gcp|hcloud|metal|nocloud|opennebula|openstack|oracle|scaleway|upcloud|vmware|vultr";
 const factoryPath = new RegExp(`^((${platforms})-)?installer(-secureboot)?/[\\da-f]{64}$`);
 
 /**
- * Keeps a pull request from choosing a host that the runner contacts, or a text that it sends, before an approval.
+ * Wraps the registry so that an unapproved pull request can't choose which host the runner contacts, or what it sends.
  *
- * Only releases from Sidero or from the settings' Image Factory are looked up. The operation plans again before its
+ * Only releases from Sidero or from the configured Image Factory are looked up. The operation plans again before its
  * first write, and looks up the other images then.
  */
 export function beforeApproval(registry: ImageRegistry, { cluster, defaultBranch }: OperationSpec): ImageRegistry {

@@ -12,7 +12,7 @@ export interface BoundPlan {
   readonly safe: SafePlan;
   readonly digest: Plan["digest"];
   readonly redactor: Redactor;
-  /** By node name. Empty if the operation doesn't use the desired config. */
+  /** The diffs by node name. Empty if the operation doesn't use the desired config. */
   readonly diffs: ReadonlyMap<string, NodeDiff>;
   readonly configs: ReadonlyMap<string, NodeConfigs>;
 }
@@ -42,7 +42,7 @@ export async function planFromRepository(
   };
 }
 
-/** Binds an approval to more parts, given by name and text. */
+/** Adds `[name, text]` parts to the plan's digest, so that the approval becomes invalid if any of them changes. */
 export function bindParts<Bound extends Pick<BoundPlan, "safe" | "digest" | "redactor">>(
   bound: Bound,
   parts: readonly (readonly [string, string])[],

@@ -24,7 +24,7 @@ export function chooseRebootMode(command: OperationCommand, node: Node, { nodes,
   return nodes.find(({ name }) => name === node.name)?.rebootMode ?? operations.rebootMode;
 }
 
-/** Stands in for a node that can't be planned. Its finding refuses the operation. */
+/** Creates a placeholder task for a node that can't be planned. The error becomes a finding that blocks the plan. */
 export function blockedNode(node: Node, error: UserError): ChosenTask {
   const fail = async () => {
     throw new UserError(error.message, { code: "gate_refused" });

@@ -5,7 +5,7 @@ import { isSameHash, type OperationRecord } from "../../state/operation-record.t
 import { isStopped } from "../../state/operation-status.ts";
 import type { ApprovedPlan } from "./operation-spec.ts";
 
-/** Names the parts that differ, such as `live/talos-m01`. Returns `digest` if the approval has no parts. */
+/** Lists the digest parts that differ, such as `live/talos-m01`. Returns `["digest"]` if no part can be identified. */
 export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): readonly string[] {
   if (digest === now.value) return [];
   const changed = parts === undefined ? [] : differing(parts, now.parts);
@@ -15,16 +15,16 @@ export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): 
 /** The part of a digest that covers the user's Kubernetes Jobs. */
 export const jobsPart = "jobs";
 
-/** The part that a digest has if the Jobs after run only because an earlier operation owes them. */
+/** The digest part that is added if the `when: after` Jobs only run because an earlier operation didn't run them. */
 export const owedJobsPart = "owed-jobs";
 
-/** The part that a digest has if the plan takes a failed change back, which changes its order and its waits. */
+/** The digest part that is added if the plan reverts a failed change, which affects the node order and the waits. */
 export const revertsPart = "reverts";
 
 /**
- * Takes the Jobs as they are now into the journal of a stopped operation, so that a fixed Job can run again.
+ * Updates the Jobs' digest part in the journal of a failed or aborted operation, so that a corrected Job can run.
  *
- * Such an operation is resumed only with a new approval, whose plan lists the Jobs.
+ * This is safe because resuming such an operation requires a new approval, and the new plan lists the Jobs.
  */
 export function withCurrentJobs(record: OperationRecord, { parts }: PlanDigest): OperationRecord {
   if (!isStopped(record)) return record;
@@ -48,14 +48,14 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const kind = part.slice(0, slash);
     const node = part.slice(slash + 1);
 
-    // A resumed operation takes its repairs, its reverts and the Jobs that it owes from the journal.
+    // A resumed operation reads its repairs, reverts and pending Jobs from the journal.
     if (kind === "repair" || part === revertsPart || part === owedJobsPart) return false;
-    // Objects change as the operation goes on. It writes only those that the approved parts name.
+    // Kubernetes objects change during the operation, which only writes the objects that were approved.
     if (kind === "manifest") return false;
-    // A worker that was left out stays so, even if it is back.
+    // A skipped worker stays skipped, even if it is reachable again.
     if (`absent/${node}` in digestParts) return false;
     if (kind === "pending") return part in now.parts;
-    // Secrets are hashed with the live config, so they can be compared only while that is the same.
+    // Secrets are hashed with the live config, so they can only be compared if the live config is unchanged.
     if (kind === "secrets" && isSameHash(digestParts[`live/${node}`], now.parts[`live/${node}`])) return true;
 
     const isClusterWide = slash === -1;

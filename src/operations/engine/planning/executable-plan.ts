@@ -32,23 +32,23 @@ export interface ExecutablePlan extends Partial<Inheritance> {
   readonly intent: OperationIntent;
   /** All nodes of the cluster. */
   readonly nodes: readonly Node[];
-  /** The runner's node. */
+  /** The name of the node that hosts the runner, if any. */
   readonly runnerNode: string | undefined;
-  /** The Kubernetes Jobs that it runs. */
+  /** The Kubernetes Jobs that the operation runs. */
   readonly jobs?: readonly KubernetesJob[];
-  /** An earlier run has left the Jobs with `when: after` to this one. */
+  /** This run must run the `when: after` Jobs that an earlier run didn't finish. */
   readonly afterJobsDue?: boolean;
   readonly takesSnapshot: boolean;
-  /** What its time is estimated from. */
+  /** The expected batches, for estimating the remaining time. */
   readonly expected?: readonly ExpectedBatch[];
   readonly suggestedChange?: SuggestedChange;
   /** The work of its rollouts. Undefined for an operation with a loop of its own, such as `restore`. */
   readonly rollouts?: readonly PlannedRollout[];
-  /** Only for `upgrade-k8s`. */
+  /** The target version of `upgrade-k8s`. */
   readonly kubernetesVersion?: string;
-  /** Only for `sync`. */
+  /** The rounds of a `sync`. */
   readonly rounds?: readonly Round[];
-  /** Why nothing may be disrupted at this time. */
+  /** Returns a reason to pause if the maintenance window is closed at `now`, in Unix milliseconds. */
   readonly closedWindow?: (now: number) => Reason | undefined;
   changeNodes(execution: Execution): Promise<ExecutionResult>;
 }
@@ -73,7 +73,7 @@ export interface PlanInputs {
   readonly repairable: readonly string[] | undefined;
   /** The journal of the unfinished operation that a new one takes over. */
   readonly found?: OperationRecord;
-  /** What a failed operation has changed, if this one may take that back. */
+  /** The values that a failed operation changed, if the new operation may revert them. */
   readonly failedValues?: ChangedValues;
   readonly bound: BoundPlan;
   readonly observation: ClusterObservation;

@@ -1,8 +1,9 @@
 /**
- * A plan says whether it is a revert, so it could confirm a guess at the value that a failed operation has replaced.
+ * Keeps a pull request from guessing a secret that a failed operation replaced.
  *
- * For example, a commit replaces `ak://talos/SITE` with `lab`, and its sync fails. A pull request that writes `orchard`
- * there would be a revert only if that is the secret. An honest revert writes what the default branch had before.
+ * A plan shows whether it is a revert, which could confirm such a guess. For example, a commit replaces
+ * `ak://talos/SITE` with `lab`, and its sync fails. A pull request that sets the field to `orchard` would count as a
+ * revert only if `orchard` is the secret. A real revert restores the text that the default branch had before.
  */
 
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -71,7 +72,7 @@ function listComparedFields({ desired, live }: NodeConfigs, failed: ChangedValue
   });
 }
 
-/** Describes each value in the fields by its place and its text in Git. Switches and official images aren't secret. */
+/** Serializes each value's location and text in Git. Skips switches and official images, which aren't secret. */
 function listWritten(fields: readonly Field[], files: RepositoryFiles, signal: AbortSignal): Promise<string[]> {
   const describing = fields.flatMap(({ document, path }) => {
     const value = path.reduce(childOf, document.root);
@@ -86,7 +87,10 @@ function listWritten(fields: readonly Field[], files: RepositoryFiles, signal: A
 const childOf = (node: ConfigNode | undefined, key: string) =>
   node?.kind === "map" ? node.entries.get(key) : undefined;
 
-/** Anyone can encrypt a guess for SOPS, and a reference without a version stays the same. */
+/**
+ * Reads the ciphertexts behind a value's unversioned SOPS references.
+ * Comparing the references isn't enough, because anyone can encrypt a guess without changing the reference.
+ */
 function readCiphertexts(node: ScalarNode, files: RepositoryFiles, signal: AbortSignal) {
   const places = piecesOf(node)
     .flatMap(({ reference = "" }) => findReferences({ text: reference, quoted: false }, []))
@@ -101,7 +105,7 @@ async function* listTrusted({ defaultBranch, listEarlier }: OperationSpec): Asyn
   if (listEarlier) yield* listEarlier();
 }
 
-/** Reads no secret. An earlier commit may not render with today's settings. */
+/** Renders a commit's configs without reading secrets. Empty if the commit doesn't render with today's settings. */
 async function renderDocuments(
   spec: OperationSpec,
   { access, factory, concurrency }: PreparePorts,

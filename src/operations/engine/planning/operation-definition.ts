@@ -7,7 +7,7 @@ import type { ComparedNode } from "./bind-plan.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 
-/** What an operation gives to the engine. `operations/table.ts` has one for each command. */
+/** The interface that each operation implements for the engine. `operations/table.ts` lists the definitions. */
 export interface OperationDefinition<Command extends OperationCommand = OperationCommand> {
   readonly traits: OperationTraits;
   /** Plans the work, and runs the operation's own gates. Read-only: only the result's `changeNodes` can write. */
@@ -19,7 +19,7 @@ export interface OperationDefinition<Command extends OperationCommand = Operatio
   ): Promise<ExecutablePlan>;
   /** Checks whether the plan needs the diff between the repository and the nodes. The approval is then bound to it. */
   usesDiff?(command: Command): boolean;
-  /** Checks whether its nodes take the typical times, so that the plan can show an estimate. */
+  /** Checks whether the typical durations apply to this command, so that the plan can show an estimate. */
   isTimed?(command: Command): boolean;
   /** Limits a node's diff to what the operation does. */
   limitDiff?(node: ComparedNode, redactor: Redactor): SafeNodeDiff;

@@ -35,11 +35,12 @@ import type { PlannedStage } from "../../state/planned-stage.ts";
 
 export type { SuggestedChange } from "../../state/operation.ts";
 
+/** A request to run a command on a cluster, at one revision of the repository. */
 export interface OperationSpec<Command extends OperationCommand = OperationCommand> {
   readonly cluster: Cluster;
   /** The desired state, at its pinned revision. */
   readonly files: RepositoryFiles;
-  /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
+  /** The default branch, if `files` is another revision. `bootstrap` only executes code from the default branch. */
   readonly defaultBranch?: RepositoryFiles;
   /** Earlier revisions of `defaultBranch`, newest first. They show whether a pull request is a Git revert. */
   readonly listEarlier?: () => AsyncIterable<RepositoryFiles>;
@@ -49,15 +50,15 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
-  /** A person approves this very plan, or has named its id. Only then may it undo a change by hand. */
+  /** A user approves this exact plan, or has passed its ID. Only such a plan may overwrite a manual change. */
   readonly isReviewed?: boolean;
-  /** For a forecast: a diff of the same nodes that was just made. Its digest approves nothing. */
+  /** A recent diff of the same nodes, to reuse for a forecast. Its digest can't serve as an approval. */
   readonly diff?: PlanResult;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
 }
 
-/** Nothing in here can change the cluster. */
+/** Read-only access to the cluster and to external services. */
 export interface ReadAccess {
   readonly liveNodes: LiveNodes;
   readonly stores: readonly SecretStore[];
@@ -85,13 +86,13 @@ export interface WriteAccess {
 export interface PreparePorts extends Omit<PlanPorts, "openAccess" | "mayBeRendered" | "allowNodes"> {
   readonly access: ReadAccess;
   readonly runner?: RunnerPlace;
-  /** With a clock, the plan of a sync names the next maintenance window, and that of a restore warns of an old snapshot. */
+  /** Lets a sync's plan show the next maintenance window, and a restore's plan warn about an old snapshot. */
   readonly clock?: Pick<Clock, "now">;
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
-  /** A push, a merge or the schedule starts the operation, and no person's command. */
+  /** The operation was started automatically, by a push, a merge or the schedule. */
   readonly isUnattended?: boolean;
-  /** Anyone can read the reports, so they quote no log of a pod. */
+  /** The reports are public, so they must not include pod logs. */
   readonly isPublished?: boolean;
   /** The time limit of the run that executes the operation. */
   readonly timeLimitSeconds?: number;
@@ -99,14 +100,14 @@ export interface PreparePorts extends Omit<PlanPorts, "openAccess" | "mayBeRende
 
 /** What the approver is asked to approve. */
 export interface OperationPlan {
-  /** From `planIdOf`, in the plan for an approver. */
+  /** The ID from `planIdOf`. Only set in a plan that is shown for approval. */
   readonly id?: string;
-  /** Set in the plan of `continue`. */
+  /** The journal of the operation to resume, in a plan for `continue`. */
   readonly resumes?: OperationRecord;
-  /** As `OperationProgress.hasNeighbors`. */
+  /** See `OperationProgress.hasNeighbors`. */
   readonly hasNeighbors?: boolean;
   readonly command: OperationCommand;
-  /** Has diffs only if the operation uses the desired config. */
+  /** The redacted plan. It only contains diffs if the operation uses the desired config. */
   readonly safe: SafePlan;
   readonly digest: PlanDigest;
   /** The configs behind the diffs. They contain secrets. */
@@ -119,28 +120,28 @@ export interface OperationPlan {
   /** Set if several workers change, and the settings have `maxUnavailable` or `topologyKey`. */
   readonly batches?: PlannedBatches;
   readonly estimate?: TimeEstimate;
-  /** How many runs it is expected to need, if that is more than one. */
+  /** The expected number of workflow runs, if more than one. */
   readonly runCount?: number;
-  /** `bootstrap` has these instead of nodes. */
+  /** The stages of `bootstrap`, which are shown instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
   readonly objects?: readonly ObjectChange[];
   readonly kubernetesJobs?: readonly PlannedJob[];
   /** The first node of each role that gets a change that can be reverted. */
   readonly canaries?: readonly Node[];
-  /** It pulls images on its nodes before it changes one. */
+  /** The operation pulls images on its nodes before it changes the first node. */
   readonly pullsFirst?: boolean;
   /** The settings that decide how a node is verified and reverted. */
   readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
-  /** Set if it may start test pods. */
+  /** The test pod's settings, if the operation may start test pods. */
   readonly testPod?: { readonly namespace: string; readonly image: string };
   /** The alerts that are silenced while its nodes are down. */
   readonly silences?: NotificationTarget["silence"];
   /** What is lost, if the command and the observation don't show it. */
   readonly consequences?: readonly string[];
-  /** How far an unfinished operation has got. */
+  /** Which nodes have received the change of an unfinished operation. */
   readonly deliveries?: Deliveries;
-  /** The changes by hand that it undoes. */
+  /** The manual changes that the operation overwrites. */
   readonly handChanges?: readonly Conflict[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
@@ -157,11 +158,11 @@ export interface PreparedNode {
 
 /** Where this process runs. */
 export interface RunnerPlace {
-  /** Also true if it can't be ruled out. */
+  /** The process runs in the cluster, or that can't be ruled out. */
   readonly inCluster: boolean;
   /** Name or address of the node. */
   readonly node?: string;
-  /** Never evicted. */
+  /** The runner's own pod, which is never evicted. */
   readonly pod?: { readonly namespace: string; readonly name: string };
 }
 
@@ -176,30 +177,30 @@ export interface OperatePorts extends PreparePorts {
   readonly onStart?: (start: OperationStart) => Promise<void>;
   /** Called once for each operation that this one has to wait for. */
   readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
-  /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
+  /** Called after waiting for the lock, which can take hours. Throw to stop an operation that is no longer wanted. */
   readonly onDequeued?: () => Promise<void>;
-  /** Called when a new operation has the lock, with the time of the last `abort`. Throw to stop it. */
+  /** Called with the time of the last `abort`, once a new operation has the lock. Throw to stop the operation. */
   readonly onEarlierAbort?: (abortedAt: number) => void | Promise<void>;
   /** Called with the journal of an unfinished operation that this one replaces. It must not throw. */
   readonly onReplace?: (record: OperationRecord) => Promise<void>;
-  /** Adds to the reason of a pause how the operation goes on. It gets the journal that the pause has left. */
+  /** Extends the reason for a pause with how the operation will resume. `record` is the paused journal. */
   readonly explainPause?: (reason: Reason, record: OperationRecord) => Reason;
-  /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
+  /** Called before a sync changes each node. Return a reason to pause the operation. */
   readonly reasonToPause?: () => Promise<Reason | undefined>;
-  /** The result is stored in the journal. Without one, a resumed operation keeps the approval that it has. */
+  /** Returns the approval to store in the journal. If undefined, a resumed operation keeps its previous approval. */
   readonly approvalFor?: (plan: OperationPlan) => JournalApproval | undefined;
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
-  /** Set if this process is ended at a certain time. The operation then pauses before that. */
+  /** The deadline of this process, if any. The operation pauses before the deadline. */
   readonly timeLimit?: TimeLimit;
 }
 
 export interface OperationStart {
   readonly plan: OperationPlan;
   readonly isResumed: boolean;
-  /** The reason code of the pause that it resumes from. */
+  /** The reason code of the pause, if a paused operation is resumed. */
   readonly pausedFor?: string;
-  /** Without the lock, the Kubernetes API may be down. */
+  /** Whether the operation holds the lock. If not, the Kubernetes API may be down. */
   readonly hasLock: boolean;
 }
 
@@ -220,12 +221,12 @@ export interface OperateOptions {
 /** The operation is refused with `plan_changed` if the new plan has a different digest. */
 export interface ApprovedPlan {
   readonly digest: string;
-  /** For naming what changed. */
+  /** The digest's parts, used to report what has changed. */
   readonly parts?: Readonly<Record<string, string>>;
 }
 
 export interface OperationResult {
-  /** Undefined if no rollout has observed the cluster since the plan. It isn't redacted. */
+  /** The latest observation, unredacted. Undefined if no rollout has observed the cluster since planning. */
   readonly lastObservation?: ClusterObservation;
   readonly progress: Safe<OperationProgress>;
   /** The plan as it was when the operation started, or the new one after `plan_changed`. */

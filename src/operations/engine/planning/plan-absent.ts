@@ -1,4 +1,4 @@
-/** Decides which workers a plan leaves out, and binds the approval to that. */
+/** Decides which workers are *absent*: skipped because they are excluded, powered off, or haven't joined yet. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
 import { findCommand } from "../../../chatops/command-table.ts";
@@ -24,7 +24,7 @@ export interface AbsenceInputs {
   readonly nodes: readonly IdentifiedNode[];
   /** The nodes that the command selects. */
   readonly chosen: readonly IdentifiedNode[];
-  /** The command's selectors. A node that it calls by name is never left out by the settings. */
+  /** The command's node selectors. The settings never exclude a node that is selected by name. */
   readonly selectors: readonly string[];
   readonly observation: ClusterObservation;
   /** The journal of an unfinished operation, which may be what took a worker down. */
@@ -32,9 +32,9 @@ export interface AbsenceInputs {
 }
 
 /**
- * Lists the workers that the command does without.
+ * Lists the workers that the command skips.
  *
- * A resumed operation keeps to those that were approved, whatever has gone down or come back since.
+ * A resumed operation skips the same workers as the approved plan, even if their availability has changed.
  * @throws UserError for a control plane node, an unknown node, or if no node is left
  */
 export function findAbsent({ command, cluster, previous }: OperationSpec, known: AbsenceInputs): readonly Absence[] {
@@ -69,7 +69,7 @@ export function findAbsent({ command, cluster, previous }: OperationSpec, known:
   return absent;
 }
 
-/** Checks whether the command has `--exclude`. */
+/** Checks whether the command supports `--exclude`. */
 export function canLeaveOut({ name }: OperationCommand): boolean {
   return findCommand(name)?.flags.some(({ field }) => field === "exclude") === true;
 }
@@ -78,7 +78,10 @@ function isNamed(name: string, { selectors }: AbsenceInputs): boolean {
   return selectors.some((selector) => selector === name || selector.endsWith(`/${name}`));
 }
 
-/** Returns a check for workers that an unfinished operation has changed. Skipping one would pass a bad change on. */
+/**
+ * Returns a function that checks whether an unfinished operation may have changed a worker.
+ * Skipping such a worker could hide a faulty change, and let it spread.
+ */
 export function suspectsOf({ unfinished, observation }: AbsenceInputs): (name: string) => boolean {
   if (unfinished === "unknown") return () => observation.kubernetes.kind === "read";
 
@@ -87,7 +90,10 @@ export function suspectsOf({ unfinished, observation }: AbsenceInputs): (name: s
   return (name) => changed.has(name) || entries.some((entry) => entry.name === name && baselineOf(entry));
 }
 
-/** A pull request can call any node a worker, and no gate checks the role of an absent one. */
+/**
+ * Throws if an absent worker is really a control plane node.
+ * A pull request can declare any node a worker, and no gate checks the role of an absent node.
+ */
 function requireWorkers(absent: readonly Absence[], { nodes, kubernetes }: ClusterObservation): void {
   const names = new Set(absent.map(({ name }) => name));
   const members = etcdSources(nodes).flatMap(({ facts }) => facts.members ?? []);
@@ -119,9 +125,10 @@ function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Ab
 }
 
 /**
- * Takes the absent workers out of the diff and the digest, and binds the approval to their absence instead.
+ * Removes the absent workers from the diff and the digest, and binds the approval to their absence instead.
  *
- * Their desired configs stay in the plan: a merge approves the state of all nodes, whichever of them are on.
+ * Their desired configs stay in the plan, because a merge approves the state of all nodes, including those that are
+ * off.
  */
 export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundPlan {
   if (absent.length === 0) return bound;

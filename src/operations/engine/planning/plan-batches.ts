@@ -21,7 +21,7 @@ import type { PlannedTask } from "../../state/planned-task.ts";
 import { type ExecutablePlan, type PlannedRollout, replaceFindings } from "./executable-plan.ts";
 import type { OperationPlan, OperationSpec } from "./operation-spec.ts";
 
-/** Binds an approval to the settings that decide which workers go together. */
+/** Returns the digest part for the settings that control how workers are batched. */
 export function batchParts(limit: WorkerLimit): readonly (readonly [name: string, text: string])[] {
   if (isOneByOne(limit)) return [];
   return [["batches", JSON.stringify([limit.maxUnavailable ?? 1, limit.topologyKey])]];
@@ -46,7 +46,7 @@ export function withBatches(plan: ExecutablePlan, spec: OperationSpec): Executab
   return replaceFindings(batched, [...prepared.findings, ...gateTopologyKey(prepared.observation, operations)]);
 }
 
-/** Predicts which nodes go together, as if all took the same time, each went well, and no pod moved. */
+/** Predicts the batches and canaries, assuming that all nodes succeed in equal time and that no pod moves. */
 function predictBatches(
   rollouts: readonly PlannedRollout[],
   plan: ExecutablePlan,
@@ -69,7 +69,7 @@ function predictBatches(
 
   for (const rollout of rollouts) {
     const round = (list.at(-1)?.round ?? 0) + 1;
-    // A journal's steps belong to its first round.
+    // The journal's node entries only describe the first remaining round.
     const scope = scopeOf(rollout, plan, cluster.operations, rollout === rollouts[0] ? previous : undefined);
     const { survey, ...limits } = capacityOf(scope);
     for (let pending of groupUnfinished(scope)) {

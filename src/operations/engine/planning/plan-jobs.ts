@@ -11,7 +11,7 @@ import { type ExecutablePlan, hasDisruptiveWork, replaceFindings } from "./execu
 import type { OperationSpec } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
 
-/** The consent with which an operation does without these Jobs. */
+/** The `--allow` value that skips each kind of Job. */
 const consents = { check: "failing-checks", before: "no-hooks", after: "no-hooks" } as const;
 
 const droppedJobs: GateFinding = {
@@ -23,13 +23,11 @@ const droppedJobs: GateFinding = {
   hint: "If you still need those Jobs, run them manually.",
 };
 
-/**
- * Adds the Jobs to a plan. A manifest that can't be used is a finding.
- */
+/** Adds the Jobs to a plan. An invalid manifest is reported as a finding. */
 export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
   const { jobs: settings = [] } = spec.cluster;
   const { traits, consents: given } = plan.intent;
-  // Without the lock, it leaves the journal as it is.
+  // An operation without the lock doesn't replace the journal, so pending Jobs aren't affected.
   if (traits.lock === "none") return plan;
 
   const isOwed = plan.carryover?.afterJobsDue === true;
@@ -39,7 +37,7 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
   const known = [...plan.prepared.findings, ...(isOwed && !runsAfterJobs ? [droppedJobs] : [])];
   if (!runsJobs) return replaceFindings(plan, known);
 
-  // Without the Kubernetes API, nobody can read whether the Jobs after are due.
+  // While the Kubernetes API is down, the journal is unreadable, so assume that the `when: after` Jobs are due.
   const afterJobsDue = runsAfterJobs && (isOwed || repairsApi(plan));
   const takesNodeDown = isDisruptive(plan);
   const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || afterJobsDue };
@@ -53,7 +51,7 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
     ...skipped.map((setting) => requireConsent(consents[setting.when], describeSkipped(setting), given)),
   ];
 
-  // All Jobs count, because those that are due change while an operation goes on.
+  // The digest covers all Jobs, because the set of due Jobs changes as the operation progresses.
   const parts: [string, string][] = [[jobsPart, JSON.stringify(settings)]];
   if (!takesNodeDown && jobs.some(({ when }) => when === "after")) parts.push([owedJobsPart, "after"]);
 
@@ -64,13 +62,13 @@ export function withJobs(plan: ExecutablePlan, spec: OperationSpec): ExecutableP
   return replaceFindings(planned, [...known, ...findings]);
 }
 
-/** Checks run for every rollout with work. A resumed one may still have to check its last node. */
+/** Checks whether the check Jobs run: a rollout has work, or is resumed and may still have to check its last node. */
 function needsChecks({ rollouts, prepared }: ExecutablePlan, { previous }: OperationSpec): boolean {
   const hasWork = previous !== undefined || prepared.nodes.some(({ unchanged }) => !unchanged);
   return rollouts !== undefined && hasWork;
 }
 
-/** Hooks run for a rollout that takes a node down. A Kubernetes upgrade only restarts components. */
+/** Checks whether a rollout takes a node down, which triggers hooks. A Kubernetes upgrade only restarts components. */
 function isDisruptive({ rollouts = [] }: ExecutablePlan): boolean {
   const tasks = rollouts.flatMap((rollout) => (rollout.isKubernetes ? [] : rollout.tasks));
   return tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);

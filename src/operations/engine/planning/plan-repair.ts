@@ -1,4 +1,4 @@
-/** Plans the repair of unhealthy nodes, for the commands that apply the repository's config. */
+/** Plans *repairs*: applying the repository's config to unhealthy nodes first, in case the config fixes them. */
 
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
@@ -29,11 +29,11 @@ interface RepairInputs extends Pick<PlanInputs, "traits" | "observation" | "boun
 }
 
 /**
- * Names the unhealthy nodes that the command may repair. A resumed operation keeps to those that were approved.
+ * Lists the unhealthy nodes that the command may repair. A resumed operation only repairs the approved nodes.
  *
- * A repair ignores the maintenance window, and may reboot a node without a drain. A person can ask for that. But if
- * Renovate merges an update while a kubelet hangs for ten seconds, nobody has. So an unattended sync needs more than
- * the damage: a sign that a change has caused it.
+ * A repair ignores the maintenance window, and may reboot a node without a drain. That is acceptable for a user's
+ * command, but not if Renovate happens to merge an update while a kubelet hangs for ten seconds. An automatic sync
+ * therefore also requires evidence that an earlier change caused the problem.
  */
 export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs) {
   if (!inputs.traits.appliesConfig) return undefined;
@@ -44,8 +44,10 @@ export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs
 }
 
 /**
- * Names the unverified nodes whose Kubernetes goes back. A component that keeps crashing is ready between two crashes,
- * so the node may look healthy. But it would fail each step of a downgrade before the one for that component.
+ * Lists the unverified nodes whose Kubernetes version the plan downgrades.
+ *
+ * A crash-looping component is ready between crashes, so the node may look healthy. But the node would fail
+ * verification at every step of the downgrade until that component is downgraded.
  */
 function findFailedUpgrades({ unfinished, bound }: RepairInputs): readonly string[] {
   if (unfinished === "unknown" || unfinished === undefined) return [];
@@ -58,10 +60,10 @@ function findFailedUpgrades({ unfinished, bound }: RepairInputs): readonly strin
 }
 
 /**
- * Checks whether an unattended sync may be the answer to a change that has harmed the node. One sign is enough:
- * - The journal shows that the node's change wasn't verified, or that the operation that changed it has failed.
- * - The Kubernetes API is down for everyone, so no journal can be read.
- * - The plan is a config without a reboot, so being a repair lets it skip neither a window nor a drain.
+ * Checks whether an automatic sync may be the fix for a change that broke the node. Any of these conditions is enough:
+ * - The journal shows that the node's change wasn't verified, or that the operation that changed the node failed.
+ * - The Kubernetes API is down for everyone, so the journal can't be read.
+ * - The change needs no reboot, so treating it as a repair bypasses neither a maintenance window nor a drain.
  *
  * A plain version update counts only if the journal shows an update of that node. For example, a bad kubelet flag has
  * broken m02. The revert of that flag is a repair, but Renovate's next Talos release isn't.
@@ -78,7 +80,7 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
   return openChangeOf(entry)?.before !== undefined || hasFailedLater || needsNoWindow(bound.diffs.get(name));
 }
 
-/** Such a config gains neither a window nor a skipped drain by being a repair. */
+/** Checks whether a diff only changes the config, without a reboot or an upgrade. */
 function needsNoWindow(diff: NodeDiff | undefined): boolean {
   if (diff?.kind !== "changed") return false;
   return diff.reboot.kind === "none" && (diff.image?.upgrade ?? "none") === "none" && !diff.kubernetes?.length;
@@ -97,7 +99,7 @@ function isPlainUpdate(diff: NodeDiff | undefined): boolean {
   return hasOnlyImages && rises.length > 0 && !rises.includes(false);
 }
 
-/** Adds the unhealthy nodes that change to the intent. */
+/** Sets `intent.repairs` to the repairable nodes that the plan changes. */
 export function withRepairs(
   intent: OperationIntent,
   changing: readonly NodeIntent[],
@@ -106,13 +108,16 @@ export function withRepairs(
   return { ...intent, repairs: repairable?.filter((name) => changing.some(({ node }) => node.name === name)) };
 }
 
-/** Names the unhealthy nodes that the plan leaves as they are, with consent. It doesn't wait for them. */
+/** Lists the unhealthy nodes that the plan neither repairs nor waits for, because of `--allow unhealthy-nodes`. */
 export function findAccepted({ intent, prepared }: ExecutablePlan): readonly string[] {
   if (intent.repairs === undefined || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
   return findUnhealthyNodes(prepared.observation).filter((name) => !intent.repairs?.includes(name));
 }
 
-/** Checks that the plan may start without the lock: no process can hold it, and the plan can bring it back. */
+/**
+ * Checks whether the plan repairs a control plane node while the Kubernetes API is down for everyone.
+ * Such a plan may start without the lock, because no other process can hold the lock.
+ */
 export function repairsApi({ intent, prepared: { observation } }: ExecutablePlan): boolean {
   const repairsServer = intent.nodes.some(
     ({ node }) => node.role === "controlplane" && intent.repairs?.includes(node.name),
@@ -121,9 +126,9 @@ export function repairsApi({ intent, prepared: { observation } }: ExecutablePlan
 }
 
 /**
- * Adapts a plan's findings to the damage in the cluster.
+ * Adjusts a plan's findings for unhealthy nodes.
  *
- * A plan with repairs or reverts starts in spite of it. Any other work still has to pass all gates when it is due.
+ * Repairs and reverts may start despite unhealthy nodes. Any other work must still pass all gates when its turn comes.
  */
 export function gateUnhealthyNodes(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
   const { intent, prepared } = plan;

@@ -1,4 +1,4 @@
-/** Finds the work of a plan that takes back the change of a failed operation. `rules/revert-first.ts` lets it go first. */
+/** Finds the parts of a plan that revert a failed operation's change. `rules/revert-first.ts` runs them first. */
 
 import {
   type ChangedValues,
@@ -25,7 +25,10 @@ import { pendingReboot } from "../../state/pending-reboot.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
-/** Returns what an unfinished operation has changed, unless all was well when it stopped, as at the end of a window. */
+/**
+ * Returns the values that an unfinished operation changed.
+ * Returns undefined if the operation stopped without a problem, such as at the end of a maintenance window.
+ */
 export function failedChangeOf(found: OperationRecord | undefined): OperationRecord["changedValues"] | undefined {
   if (found === undefined) return undefined;
 
@@ -34,13 +37,13 @@ export function failedChangeOf(found: OperationRecord | undefined): OperationRec
   return hasHarm || stateOf(found) === "failed" || isWaiting(found) ? found.changedValues : undefined;
 }
 
-/** Returns the values that a plan may take back. A resumed operation has none, unless it was approved as a revert. */
+/** Returns the values that a plan may revert. A resumed operation has none, unless it was approved as a revert. */
 export function findFailedValues({ previous }: OperationSpec, found: OperationRecord | undefined) {
   if (previous === undefined) return failedChangeOf(found)?.hashes;
   return previous.nodesToRevert.length > 0 ? previous.changedValues.hashes : undefined;
 }
 
-/** Names the nodes that get previous values back. Only a sync can split those from the other changes of a commit. */
+/** Lists the nodes whose previous values are restored. Only a sync can separate a revert from other changes. */
 export function findReverts(
   plan: ExecutablePlan,
   found: OperationRecord,
@@ -52,6 +55,7 @@ export function findReverts(
   return listWork(plan).flatMap((planned) => (onlyReverts(planned, plan, found, failed) ? planned.node.name : []));
 }
 
+/** Checks whether a node's work does nothing but undo the failed change, with a config, a rollback or a reboot. */
 function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: OperationRecord, failed: ChangedValues) {
   const changes = listNodeChanges(planned, plan);
   if (changes.length > 0) return changes.every((change) => isRevert(change, failed));
@@ -65,10 +69,10 @@ function onlyReverts(planned: NodeIntent, plan: ExecutablePlan, found: Operation
   return pendingReboot(unverifiedBaseline(entry), facts) !== undefined;
 }
 
-/** Later nodes add few values of their own, and each costs a comparison. */
+/** The most nodes whose changes are recorded. Further nodes rarely add new values, and each costs a comparison. */
 const maxNodes = 200;
 
-/** Describes the change of a new operation for its journal. It includes that of a failed one that it takes over. */
+/** Returns `changedValues` for a new journal, including the values of a failed operation that is taken over. */
 export function recordChange(plan: ExecutablePlan, startedAt: number) {
   const { hashes = [], since = startedAt } = plan.failedChange ?? {};
   const onNodes = listWork(plan).slice(0, maxNodes);

@@ -159,9 +159,10 @@ function inheritNodes(plan: ExecutablePlan, found: OperationRecord): readonly No
 }
 
 /**
- * Defers a node's probes until the failed change is off all nodes, unless the node's own revert is the only step.
+ * Builds the `inherit` event for a node. The node's probes are deferred until the failed change is reverted on all
+ * nodes, unless the node's own revert is the only step.
  *
- * For example, m02 has lost its pod network, and gets it back only when m01 has its previous MTU too.
+ * For example, m02 has lost its pod network, and only recovers when m01 has its previous MTU too.
  */
 function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): NodeEvent {
   const { nodesToRevert = [], rounds = [] } = plan;
@@ -176,13 +177,13 @@ function toInheritEvent(name: string, before: Baseline, plan: ExecutablePlan): N
 }
 
 /**
- * Says which probes an unverified node still has to pass. For example, a Talos release has left m02 short of memory:
- * - The next push only sets a sysctl, so m02 keeps the release. m02 has to pass all its probes, or the sysctl would
- *   clear the bad release for m03.
- * - The push only reverts the release. m02 no longer owes the probes `apps` and `resources`, because an app that has
- *   broken by itself must not hold up the revert.
- * - The push brings another Kubernetes release, one component after another. m02 owes no old probe, because it would
- *   fail after the first component and never get the one that fixes it.
+ * Returns the probes that an unverified node must still pass. For example, a Talos release left m02 short of memory:
+ * - If the next push only sets a sysctl, m02 keeps the release and must pass all its probes. Otherwise, the bad release
+ *   would count as verified, and be installed on m03.
+ * - If the push only reverts the release, m02 skips the probes `apps` and `resources`, because an unrelated app failure
+ *   must not block the revert.
+ * - If the push replaces a failed Kubernetes release, m02 skips all old probes. Components change one at a time, so m02
+ *   would otherwise fail after the first component, before the fix is applied.
  */
 function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: ExecutablePlan, found: OperationRecord) {
   if (probeTargets === undefined) return {};
@@ -198,7 +199,7 @@ function inheritProbes(entry: NodeRecord, { probeTargets }: Baseline, plan: Exec
   return { probeTargets: { ...kept, keys: owed.map(({ key }) => key) } };
 }
 
-/** Any other work may bring a part of the failed change to more nodes. */
+/** Checks whether all of the plan's work is a revert. Any other work could spread part of the failed change. */
 function onlyReverts({ rollouts = [], rounds, nodesToRevert = [] }: ExecutablePlan): boolean {
   return rollouts.every(({ tasks }, index) =>
     tasks.every(

@@ -25,12 +25,12 @@ export function withTime(plan: ExecutablePlan, spec: OperationSpec, options: Tim
   return { ...plan, expected, prepared: { ...prepared, runCount, estimate: estimateTime(expected) } };
 }
 
-/** Lists the work that is left, for nodes that go one by one. */
+/** Lists the remaining work as batches of one node each. */
 function listWork({ rollouts = [] }: ExecutablePlan, { previous }: OperationSpec): readonly ExpectedBatch[] {
   const done = new Set(previous?.nodes.filter(isDone).map(({ name }) => name));
 
   return rollouts.flatMap(({ tasks, isKubernetes }, index) => {
-    // A journal's states belong to its first round.
+    // The journal's node entries only describe the first remaining round.
     const left = tasks.filter(({ intent, unchanged }) => !unchanged && (index > 0 || !done.has(intent.node.name)));
     return left.map((task) => ({
       nodes: [task.intent.node.name],

@@ -1,4 +1,4 @@
-/** Chooses the partitions to wipe by what the node has. Since Talos 1.14, parts of /var can have their own. */
+/** Chooses which of a node's partitions to wipe. */
 import type { Cluster, Node } from "../../../desired/cluster/cluster.ts";
 import { hasConfigs } from "../../../desired/cluster/require-configs.ts";
 import type { MachineProbe, NodeVolume } from "../../../health/bare-machine.ts";
@@ -11,13 +11,16 @@ export interface PlannedWipe extends Wipe {
   readonly findings: readonly GateFinding[];
 }
 
+/**
+ * The directories in /var that can have their own partition since Talos 1.14.
+ * See Talos v1.14.0-rc.1, hack/release.toml.
+ */
 const partsOfEphemeral = ["ETCD", "CRI", "KUBELET", "LOG"];
 
 /**
- * Reads a node's volumes, and chooses the partitions to wipe.
+ * Reads a node's volumes, and chooses the partitions to wipe. An unreadable node is reported as a finding.
  *
- * A node that can't be read is a finding.
- * @param wanted labels, or the partition that holds etcd's data
+ * @param wanted partition labels, or `"etcd"` for whichever partition holds etcd's data
  */
 export async function planWipe(
   node: Node,
@@ -46,7 +49,8 @@ function hasPartition(volumes: readonly NodeVolume[], label: string): boolean {
 /**
  * Adds the separate partitions that have to be wiped together with EPHEMERAL.
  *
- * Old etcd data keeps a node from joining. Without its config, it also must lose its kubelet's keys and its pods.
+ * ETCD is always added, because old etcd data keeps a node from joining. If the config in STATE is wiped too, the node
+ * must also lose its kubelet's keys and its pods.
  */
 function withParts(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
   if (!labels.includes("EPHEMERAL")) return labels;

@@ -1,4 +1,4 @@
-/** The Image Factory serves only schematics that it has been sent. The plan names a new one, and the operation sends it. */
+/** Submits new schematics to the Image Factory, which only serves images for schematics that it has received. */
 
 import type { DesiredSchematic } from "../../../desired/config/desired-node.ts";
 import { desireStates } from "../../../desired/layouts/desire-nodes.ts";
@@ -19,10 +19,10 @@ interface Submission {
 }
 
 /**
- * Replaces `image_missing` by a warning if the schematic is new, and submits it before the first node changes.
+ * Replaces `image_missing` with a warning if the schematic is new, and makes the operation submit the schematic first.
  * If the factory was unreachable, the schematic may be new, so it is submitted too.
  *
- * Planning doesn't submit it, because the factory keeps it for good, and nobody has approved that yet.
+ * Planning never submits a schematic, because the factory stores it permanently, and the plan isn't approved yet.
  */
 export async function withNewSchematics(
   plan: ExecutablePlan,

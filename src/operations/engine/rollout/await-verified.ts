@@ -9,14 +9,16 @@ import { elsewhereHint } from "../../steps/verify-node.ts";
 import { watchRegressions } from "../../steps/watch-regressions.ts";
 
 /**
- * Makes sure that what the next node's test pod lacks wasn't lost during this operation.
+ * Retests a verified node, to find out whether the test pod failures on the next node began during this operation.
+ * If the verified node fails too, waits for it to recover.
  *
- * For example, a webhook on m01 crashes a minute after m01 was verified, and no API server admits a pod any more.
- * On m02 that looks like an old policy. Only m01, whose test pod has worked, shows that it is new.
- * A full node shows nothing, so the next verified one is asked.
+ * For example, a webhook on m01 crashes a minute after m01 was verified, and no API server admits pods anymore. On m02,
+ * the failure looks like an existing policy. Only m01, whose test pod worked earlier, shows that the failure is new. A
+ * node without room for the test pod is skipped.
  *
+ * @param lacking the probes that the next node doesn't pass before its change
  * @returns whether a verified node had the regression too, and has recovered
- * @throws UserError `waiting` if it doesn't recover
+ * @throws UserError `waiting` if the verified node doesn't recover
  */
 export async function awaitVerified(lacking: readonly ProbeTarget[], execution: Execution): Promise<boolean> {
   const { journal, nodes } = execution;

@@ -1,4 +1,4 @@
-/** Records how a node was before its change. That shows what the change has broken, and what to go back to. */
+/** Records a node's *baseline*: its state before a change, which is used to detect regressions and to revert. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
@@ -25,12 +25,13 @@ import { readCandidates } from "./read-candidates.ts";
 import { readProbeBaseline } from "./read-probe-baseline.ts";
 
 /**
- * Reads how the node is now.
+ * Reads a node's current state as its baseline.
  *
- * The active config is what a revert goes back to, unless an unverified change has left it on a node that doesn't work.
- * For example, a bad config has broken m02, and the next sync brings a fix that fails too. A revert would only bring
- * back the bad config, so this baseline has no `config`.
- * @returns with it, the active config if the work can be reverted. It has secrets, so the baseline has only its hash.
+ * A revert restores the active config, unless that config is from an unverified change and the node is unhealthy. For
+ * example, a bad config has broken m02, and the next sync brings a fix that fails too. A revert would only restore the
+ * bad config, so this baseline has no `config`.
+ * @returns the baseline, and the active config if the task is revertible. The baseline only has the config's hash,
+ * because the config contains secrets.
  */
 export async function readBaseline(
   task: NodeTask,
@@ -54,7 +55,7 @@ export async function readBaseline(
     readEffects(task, view, execution),
   ]);
 
-  // What an interrupted or failed change has left is something to go back to only if it works.
+  // The state left by an interrupted or failed change is only worth restoring if the node is healthy.
   const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
   const isWorking = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
@@ -69,7 +70,7 @@ export async function readBaseline(
     extensions: keepsExtensions ? facts.extensions.map(({ name }) => name) : undefined,
     symptoms,
     passedChecks,
-    // With this consent, a change may close the route to it.
+    // With `--allow control-plane`, the change may cut off the runner from the node's API server.
     servedApi: servesApi && !execution.intent.consents.allow?.includes("control-plane"),
     probeTargets,
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
@@ -81,7 +82,7 @@ export async function readBaseline(
   return { before, config: live?.config };
 }
 
-/** Talos waits up to 90 seconds before it starts a failed controller again. */
+/** How long to wait for a failed controller to restart. Talos backs off for up to 90 seconds. */
 const backOffSeconds = 100;
 
 /** Reads what isn't in effect now: the failing controllers, and the mismatches in the fields that the task changes. */
@@ -102,20 +103,20 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
     return mismatches.some(({ state }) => state.kind === "backing-off") ? undefined : mismatches;
   };
 
-  // Another Talos can word its errors differently. Without a new config, the causes don't matter.
+  // Compare errors by name only if Talos changes, which can reword them, or if no new config is applied.
   const byName = intent.target !== undefined || task.effects === undefined;
   const mismatches = (byName ? undefined : await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
   return toBaseline(effects, mismatches, byName);
 }
 
-/** Lists the endpoints that lead to the node. A change may close any other one without being reverted. */
+/** Lists the endpoints that lead to the node. Only the loss of these endpoints causes a revert. */
 async function readEndpoints(node: Node, hostname: string, execution: Execution): Promise<readonly string[]> {
   const read = () => execution.ports.components.endpointsOf(node, hostname, execution);
   const readings = await readUntilSure(read, ({ hasSilent }) => hasSilent, execution);
   return [...new Set(readings.flatMap(({ own }) => own))];
 }
 
-/** Checks whether the node's own API server answers. The runner may have no direct route to it. */
+/** Checks whether the node's own API server is reachable. The runner may have no direct route to the node. */
 async function isServingApi({ node, observation }: NodeView, execution: Execution) {
   if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
 
@@ -137,7 +138,7 @@ export function readLive(context: Pick<NodeContext, "node" | "ports" | "clock" |
   return retry(read, context, apiSeconds);
 }
 
-/** Reads the `shortBootId` and the boot time of a node that has just been verified. Empty if that answer is lost. */
+/** Reads a node's `shortBootId` and boot time. Returns an empty object if the node is unreachable. */
 export async function readBoot(node: Node, { ports, signal }: Execution) {
   const reading = await ports.probes.nodes.observe(node, { signal });
   return reading.kind === "read" ? { id: shortBootId(reading.facts), time: reading.facts.bootTime } : {};

@@ -1,4 +1,4 @@
-/** The frame around every change of a node: note its baseline, change it, return it to service, and verify it. */
+/** The steps around every node change: record the baseline, run the task, uncordon the node, and verify it. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
@@ -38,11 +38,11 @@ export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
   readonly view: NodeView;
   readonly awaitCordons: DrainOptions["awaitCordons"];
-  /** The nodes whose work has gone back to `decide` after its preparation. Only an abort sends a node back twice. */
+  /** The nodes that were already sent back to `decide` after a slow preparation. Only an abort repeats that. */
   readonly prepared: Set<string>;
 }
 
-/** Ends a node's work before it has disturbed the node. */
+/** Thrown to return a node to `decide` before the node is disrupted. See `rules/stale-decision.ts`. */
 class StaleDecision extends Error {}
 
 const stillUnhealthyHint =
@@ -104,7 +104,7 @@ function watchPreparation({ node: name, prepared }: NodeChange, execution: Execu
   };
 }
 
-/** Notes the change in the journal, which stores it with the node's first write. */
+/** Records the start of the change and the baseline. The journal is stored with the node's first write. */
 async function begin(action: NodeChange, execution: Execution) {
   const { node: name, task, view, status, changeKind } = action;
   const { journal, previousStates } = execution;
@@ -122,7 +122,7 @@ async function begin(action: NodeChange, execution: Execution) {
   previousStates.set(name, { config, before, task });
 }
 
-/** @returns whether the node has been verified */
+/** Runs the task, returns the node to service and verifies it. Returns false if verification was skipped or waived. */
 async function runAndVerify(context: NodeContext, { status }: NodeChange, execution: Execution): Promise<boolean> {
   const { node, task, before, observation } = context;
   const { journal } = execution;
@@ -151,7 +151,10 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
   }
 }
 
-/** A node whose verification is deferred may stay as unhealthy as it was, because the next revert may be what heals it. */
+/**
+ * Checks whether the rollout may continue despite a node's symptoms, either with consent or during a revert.
+ * A node with deferred verification may keep its earlier symptoms, because reverting the next node may fix them.
+ */
 function goesOnDespite(symptoms: readonly Symptom[], name: string, { journal, intent }: Execution): boolean {
   const entry = journal.entry(name);
   const obstacle = obstacleOfSymptoms(symptoms, entry);
@@ -179,7 +182,7 @@ async function returnToService(context: NodeContext, { owned }: Execution): Prom
   if (isCordoned) await uncordonCurrentNode(context);
 }
 
-/** Throws the error again. For an unhealthy node, it adds the log of what failed. */
+/** Rethrows the error. If the node is unhealthy, adds a hint and the log of the failed component. */
 async function explain(error: unknown, context: NodeContext, { journal, isPublished }: Execution): Promise<never> {
   const symptoms = findUnhealthy(error)?.symptoms;
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;

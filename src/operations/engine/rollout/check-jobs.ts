@@ -1,4 +1,4 @@
-/** Runs the Jobs with `when: check` beside the loop of a rollout, and keeps their latest results. */
+/** Runs the Jobs with `when: check` in the background during a rollout, and keeps their latest results. */
 
 import { jobTitle, type KubernetesJob } from "../../../desired/config/parse-job.ts";
 import type { GateFinding } from "../../../health/gate.ts";
@@ -11,12 +11,12 @@ import { deleteJob, formatLog, type JobResult, runJob } from "../../steps/run-jo
 const pauseMs = 30_000;
 
 interface Attempts {
-  /** It stands until the next one is there. */
+  /** The latest result, which stays valid while the next attempt runs. */
   result?: JobResult;
   /** Why the current pod doesn't start. */
   pending?: string;
   running?: Promise<void>;
-  /** Unix milliseconds. */
+  /** The earliest start of the next attempt, in Unix milliseconds. */
   nextAt: number;
 }
 
@@ -24,7 +24,7 @@ export class CheckJobs {
   readonly #execution: Execution;
   #attempts: ReadonlyMap<KubernetesJob, Attempts>;
   #cancel = new AbortController();
-  /** What a Job has thrown in the background. */
+  /** The first error from a background Job, which `failures` rethrows. */
   #error: unknown;
 
   constructor(execution: Execution) {
@@ -45,7 +45,7 @@ export class CheckJobs {
       }));
   }
 
-  /** Starts each Job that isn't running and has had its pause. One that has passed runs again too, to stay current. */
+  /** Starts each idle Job whose pause has elapsed. Jobs that passed also run again, to keep their results current. */
   start(): void {
     const now = this.#execution.clock.now();
     for (const [job, attempts] of this.#attempts) {
@@ -83,7 +83,10 @@ function noAttempts({ jobs }: Execution): ReadonlyMap<KubernetesJob, Attempts> {
   return new Map(jobs.filter(({ when }) => when === "check").map((job) => [job, { nextAt: 0 }]));
 }
 
-/** A new message would start the wait again, so only the evidence says what changes from one attempt to the next. */
+/**
+ * Converts a Job's state to a failed check.
+ * Details that vary between attempts go in the evidence, because a different message would restart the timeout.
+ */
 function toFailure(job: KubernetesJob, { result, pending }: Attempts): Omit<FailedCheck, "seconds"> {
   const { namespace, name, guards } = job;
   const check = { apiVersion: "batch/v1", kind: "Job", namespace, name, expr: "the Job passes", guards };

@@ -1,4 +1,4 @@
-/** Gives a node's work its steps, writes, gates and verification. */
+/** Creates the context through which a task accesses its steps, writes, gates and verification. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -31,9 +31,10 @@ import { noteReadyApps } from "./track-apps.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 /**
- * Returns what the journal records about a node before its first step.
+ * Returns the node's starting state for the journal, or undefined to keep the recorded state.
  *
- * The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work.
+ * The recorded boot time is the only proof that a node has rebooted. It is only replaced if the node has rebooted and
+ * its task is still pending.
  */
 export function startOf({ image }: NodeTask, view: NodeView, status: TaskStatus): Write["first"] {
   const isNewAttempt = view.entry?.attempt?.start === undefined || (status === "pending" && rebootedSince(view));
@@ -43,15 +44,15 @@ export function startOf({ image }: NodeTask, view: NodeView, status: TaskStatus)
   return {
     start: { bootTime: facts.bootTime, system: bootedSystem(facts), lastSave: facts.lastSave },
     image: image || undefined,
-    // A failure has to name a cordon that an earlier attempt left.
+    // Record a cordon from an earlier attempt too, so that a failure report mentions it.
     cordon: hasOurCordon(view, view.observation) ? "set" : "none",
   };
 }
 
 interface ContextOptions extends Pick<DrainOptions, "awaitCordons"> {
-  /** From `startOf`. */
+  /** The node's starting state, from `startOf`. */
   readonly first?: Write["first"];
-  /** The result of `needsWatch`. */
+  /** Whether the node must stay healthy for the stabilization time. See `needsWatch`. */
   readonly isWatched?: boolean;
   /** Throws if the decision to start the node is too old. */
   readonly requireFreshDecision?: () => void;
@@ -108,7 +109,7 @@ function verifyChange(
   execution: Execution,
 ) {
   const { node, limits } = context;
-  // The journal also has what was added after the drain.
+  // Read the baseline from the journal, because `completeProbeBaseline` may have extended it after the drain.
   const before = baselineOf(execution.journal.entry(node.name));
   const findNonLeaders = watchLeaders(node, before, execution);
   const stabilizationSeconds = isWatched ? limits.stabilizationSeconds : 0;

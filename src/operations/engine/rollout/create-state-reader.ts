@@ -1,4 +1,4 @@
-/** Observes everything that `decide` asks about. */
+/** Reads the `ObservedState` that `decide` takes as input. */
 
 import pMap from "p-map";
 import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
@@ -24,11 +24,11 @@ import { readDueApps } from "./track-apps.ts";
 import type { Waiting } from "./waiting.ts";
 
 const concurrency = 8;
-/** While workers overlap, one ends every few seconds. GitHub isn't asked for a newer commit that often. */
+/** How long to reuse the check for a newer commit. Parallel workers finish too often to ask GitHub each time. */
 const holdValidMs = 30_000;
 const observationValidMs = 10_000;
 
-/** What goes on between two observations. */
+/** The rollout's background activity, which continues between observations. */
 export interface Activity {
   readonly actions: RunningActions;
   readonly waiting: Waiting;
@@ -94,7 +94,10 @@ export function createStateReader(plan: Rollout, activity: Activity, execution: 
   return { readAll, recheck };
 }
 
-/** Reads the nodes that are next, as the last observation has shown them. Before the end, it reads every node once. */
+/**
+ * Returns a function that observes the nodes that are next according to the previous observation.
+ * All nodes are observed once before the rollout ends.
+ */
 function createClusterReader(plan: Rollout, actions: RunningActions, { journal, observer }: Execution) {
   const planned = plan.tasks.map(({ intent }) => intent.node);
   let last: ClusterObservation | undefined;
@@ -104,7 +107,7 @@ function createClusterReader(plan: Rollout, actions: RunningActions, { journal, 
     if (last === undefined) return planned.filter(({ name }) => !isFinished(journal.entry(name))).slice(0, 1);
 
     const queue = findNext(toScope(plan, journal.current(), { cluster: last, running }));
-    // A budget also counts the pods that the running nodes still have.
+    // Include the nodes in progress, because their remaining pods count against disruption budgets.
     const nodes = queue.capacity.evictions ? [...queue.next, ...queue.running] : queue.next;
     return nodes.map(({ task }) => task.intent.node);
   };
@@ -142,7 +145,7 @@ async function readStatus(
   }
 }
 
-/** Runs each check once, if it can tell anything now. For a Job, its latest result counts. */
+/** Runs the checks and returns the failures, or undefined if they can't run now. Jobs report their latest result. */
 async function readChecks(
   scope: RolloutScope<ClusterAndActions>,
   checkJobs: CheckJobs,
@@ -154,13 +157,14 @@ async function readChecks(
   if (!hasChecks(cluster) || isAccepted || doesWithoutKubernetes) return [];
   if (!canRunChecks(scope)) return undefined;
 
-  // A shorter wait for a check that reverts would blame a good change.
+  // Don't shorten the timeout of a check with `onFailure: revert`, or a good change could be reverted.
   const limitOf = (check: HealthCheck) =>
     Math.min(timeoutSeconds(check), check.onFailure === "revert" ? Infinity : maxWaitSeconds);
   const failures = await findFailures(cluster.checks, ports.probes.kubernetes, { signal });
   return [...failures.map((failure) => ({ ...failure, seconds: limitOf(failure.check) })), ...checkJobs.failures()];
 }
 
+/** Returns a function that finds a reason not to start new work, such as a closed window or a newer commit. */
 function createHoldReader({ reasonToPause, clock }: Execution) {
   let clearedAt = Number.NEGATIVE_INFINITY;
 

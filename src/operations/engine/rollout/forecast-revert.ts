@@ -10,7 +10,7 @@ import { shortList } from "../../../shared/plain-text.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import type { PendingReboot } from "../../state/pending-reboot.ts";
 
-/** Finds the part of a task's config that takes effect at once, but needs a reboot to come off again. */
+/** Finds the part of a task's config that applies without a reboot, but can only be reverted with a reboot. */
 export function findKeptChange(task: NodeTask, live: LiveNode, boot: string | undefined): PendingReboot | undefined {
   const { config, intent } = task;
   if (config === undefined) return undefined;

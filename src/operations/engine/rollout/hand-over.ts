@@ -1,4 +1,4 @@
-/** The writes to a node whose own task doesn't run here: the runner's node, and a drained one that has to wait. */
+/** Cordons and uncordons nodes outside of their task: the runner's node, and drained nodes that have to wait. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -19,7 +19,10 @@ export async function uncordonNode(view: NodeView, execution: Execution): Promis
   await guardedWrite(execution, { name: view.node.name, step: "uncordon" }, () => retryKubernetes(uncordon, execution));
 }
 
-/** Ends this run before the runner's own node. If a handed over run has landed there again, cordons it for the next one. */
+/**
+ * Ends this run so that a runner elsewhere can change the runner's node.
+ * If an earlier handover landed on the same node again, cordons the node to keep the next runner away.
+ */
 export async function prepareHandover(
   name: string,
   cluster: ClusterObservation,

@@ -1,4 +1,7 @@
-/** A node can fail after it was done. By then other nodes have the change too, so less can be undone. */
+/**
+ * Handles *late reverts*, of nodes that were already verified. Other nodes may have the change by then, so fewer
+ * changes are safe to revert.
+ */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
@@ -19,12 +22,12 @@ import { readLive } from "./baseline.ts";
 import { findPreviousConfig } from "./previous-config.ts";
 import type { Restoration } from "./restore-node.ts";
 
-/** Once such a change is in use, undoing it is as dangerous as making it. */
+/** The consents for changes that, once in use, are as dangerous to revert as to apply. */
 const lastingRisks: readonly ConsentName[] = ["disks", "identity", "keys", "kubernetes-version"];
-/** A node that has booted with such a change may have stored it, such as in the addresses of its pods. */
+/** The consents for changes that can persist after a reboot, such as in the addresses of pods. */
 const risksAfterBoot: readonly ConsentName[] = ["control-plane", "network"];
 
-/** Describes a change that has just been verified, if it will stay safe to take off. */
+/** Returns the data for reverting a newly verified change later, or undefined if a late revert wouldn't be safe. */
 export async function readRevertible(context: WaitContext, execution: Execution): Promise<NodeRecord["revertible"]> {
   const { node, before } = context;
   const entry = execution.journal.entry(node.name);
@@ -46,9 +49,10 @@ export async function readRevertible(context: WaitContext, execution: Execution)
 }
 
 /**
- * Starts the revert of a verified change in the journal, if that is still possible. There is no second chance.
+ * Records the start of a late revert in the journal, and returns whether the revert is possible.
  *
- * It isn't possible if a person has touched the node, maybe to repair it, or if this run has nothing to put back.
+ * A revert is impossible if the node is unreachable or was changed manually, perhaps as a repair, or if this run
+ * doesn't have the previous config. The node then keeps the change, and the revert is never attempted again.
  */
 export async function beginLateRevert(
   node: Node,
@@ -68,7 +72,7 @@ export async function beginLateRevert(
   return isPossible;
 }
 
-/** Checks that the node is still as the change has left it. */
+/** Checks that the node's config and Talos system haven't changed since verification. */
 function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
   const { revertible, sentConfigs = [] } = entry ?? {};
   if (revertible === undefined || live.persistentConfig !== undefined) return false;
@@ -77,7 +81,10 @@ function isUntouched(live: LiveNode, entry: NodeRecord | undefined): boolean {
   return runsSystem(live, parseBootedSystem(revertible.system)) && isOwnConfig(live.config, [], latest);
 }
 
-/** A node that can't be read keeps its change for good, so a lost connection must not decide that. */
+/**
+ * Reads a node's configs, or returns undefined if the node is unreachable.
+ * Retries after a lost connection, because an unreadable node permanently loses its chance of a revert.
+ */
 function readPatiently(node: Node, execution: Execution): Promise<LiveNode | undefined> {
   return withReconnect(() => readLive({ ...execution, node }), execution).catch(ignoreUserError);
 }

@@ -8,11 +8,11 @@ import type { NodeContext } from "../../execution/node-task.ts";
 const maxPods = 20;
 
 /**
- * Names the pods that have started on a node under a config that is now taken off without a reboot.
+ * Adds a note to the report that lists the pods that started under a config that was reverted without a reboot.
  *
- * A pod keeps what it has got at its start. For example, it stays Ready with a wrong `clusterDNS`, and resolves no name.
- * @param context its observation is from the time of the revert
- * @param since when the node got that config, in Unix milliseconds
+ * A pod keeps the settings it started with. For example, a pod with a wrong `clusterDNS` stays Ready but has no DNS.
+ * @param context must have an observation from the time of the revert
+ * @param since when the faulty config was applied, in Unix milliseconds
  */
 export function noteStalePods(context: NodeContext, since: number | undefined, { progress, cluster }: Execution): void {
   const { node, task, kubernetesName = node.name, observation } = context;

@@ -32,7 +32,7 @@ export function findPreviousConfig(
   return Buffer.from(patchImage(Buffer.from(live.config).toString(), field, reference, name));
 }
 
-/** The node can't go back, because this process doesn't have its previous config. */
+/** Thrown when a node can't be reverted because this process doesn't have the previous config. */
 export class LostConfigError extends UserError {
   constructor(name: string, { journal }: Execution) {
     super(

@@ -1,4 +1,4 @@
-/** An instance that took no part in elections before a change can't be asked to win one after it. */
+/** Finds the components to test with a leader election. Only those that used elections before the change qualify. */
 
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { valuesAt } from "../../../diff/dangers/watched-value.ts";
@@ -14,9 +14,10 @@ import { sampleMs } from "../../execution/poll.ts";
 import { findLeaders, freeAfterSeconds, listUnproven } from "../../rules/leader-election.ts";
 
 /**
- * Lists the components that have to lead after the task. Call it before the node changes.
+ * Lists the components that must become leader after the task. Call this before the node changes.
  *
- * Without elections, or with a Lease that no other instance wants, the instance starts to work by itself. So the watch sees it crash.
+ * Omits a component whose elections are disabled, or whose Lease isn't being renewed. Its instance becomes active
+ * without a forced election, so normal verification would detect a crash.
  */
 export async function readCandidates(
   task: NodeTask,
@@ -33,7 +34,7 @@ export async function readCandidates(
   return electing.filter((_, index) => !areStale[index]);
 }
 
-/** Go has several spellings of false, and the last value of a repeated flag wins. */
+/** Checks for `leader-elect=false`. Go accepts several spellings of false, and the last value of a flag wins. */
 function skipsElections(config: MachineConfig, component: ElectedComponent): boolean {
   const values = valuesAt(config, `${componentPlaces[component].section}.extraArgs.leader-elect`).flatMap(({ node }) =>
     scalarsOf(node),
@@ -41,7 +42,10 @@ function skipsElections(config: MachineConfig, component: ElectedComponent): boo
   return /^(false|f|0)$/i.test(values.at(-1)?.text ?? "");
 }
 
-/** Watches for a renewal, because the time in the Lease is from another clock. A Lease that can't be read isn't stale. */
+/**
+ * Checks whether no instance renews the component's Lease. An unreadable Lease isn't stale.
+ * Polls for a renewal instead of comparing timestamps, because the time in the Lease comes from another clock.
+ */
 async function isLeaseStale(component: ElectedComponent, { ports, clock, signal }: Execution): Promise<boolean> {
   const read = () => ports.probes.kubernetes.leaderLease(component, { signal }).catch(ignoreKubernetesError);
   const first = await read();

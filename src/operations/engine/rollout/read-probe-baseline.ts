@@ -1,4 +1,4 @@
-/** Finds out what a node can do before its change. Only that is asked of it afterwards. */
+/** Finds the probes that a node passes before its change. Only those probes must pass afterward. */
 
 import { podStart, searchList } from "../../../health/node-probes/new-pod.ts";
 import { openSource, type ProbeSubject } from "../../../health/node-probes/open-source.ts";
@@ -21,7 +21,7 @@ import { noteLeftOut } from "../../steps/note-untested.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
 import { awaitVerified } from "./await-verified.ts";
 
-/** A pod that has crashed this recently may crash again by itself. */
+/** How long a pod must have run without crashing. A less stable pod may crash again regardless of the change. */
 const steadySeconds = 600;
 /** How long an admission webhook or a DNS pod may take to restart. */
 const hiccupMs = 20_000;
@@ -30,9 +30,9 @@ const downNote =
   "New pods weren't checked on every node, because the kubelet or Kubernetes was down before the change.";
 
 /**
- * Lists the probes that the node passes, and those that it still owes from an earlier change.
+ * Lists the probes that the node passes now, plus those that it must still pass for an earlier, unverified change.
  *
- * @param servesApi the node's own API server answers the runner
+ * @param servesApi the runner can reach the node's own API server
  * @throws UserError `waiting`
  */
 export async function readProbeBaseline(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
@@ -47,13 +47,13 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
   const subject = {
     node,
     facts: factsOf(node, reading),
-    // If the change was taken off this node, its pods may have crashed because of it.
+    // On a retry, ignore earlier crashes, because the first attempt of this change may have caused them.
     steadySince: isSecondTry ? at : at - steadySeconds * 1000,
     server: servesApi ? node : undefined,
     runTestPod: canRunPods ? runTestPod : undefined,
   };
 
-  // A policy stops the pod for good, so an operation waits only on its first node.
+  // Only wait for a transient failure on the first node, because a policy may block test pods permanently.
   const awaitsHiccup = owed.length === 0 && !execution.journal.nodes().some(({ verified }) => verified);
   const test = () => testUntilSure(subject, { owed, observation, awaitsHiccup }, execution);
   const first = await test();
@@ -74,7 +74,10 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
   };
 }
 
-/** The apps that a drain has moved away are no longer the node's. The rollout waits for them. */
+/**
+ * Lists the keys of the probes that the node must still pass for an earlier, unverified change.
+ * After a reboot, `apps` is omitted: the drain has moved the apps away, and the rollout waits for them separately.
+ */
 function listOwed(entry: NodeRecord | undefined): readonly string[] {
   const { keys = [], hasRebooted } = baselineOf(entry)?.probeTargets ?? {};
   if (!hasRebooted && !mayHaveRebooted(entry)) return keys;
@@ -116,11 +119,11 @@ interface BaselineTest {
 }
 
 /**
- * Repeats the probes that the node doesn't pass, because a probe that fails now isn't asked after the change.
+ * Runs the probes and retries the failures, because a probe that fails now is skipped after the change.
  *
- * For example, one lost DNS answer would let a config with a dead nameserver pass. So a failing probe gets two
- * attempts, and one without an answer gets four while Kubernetes answers. With `awaitsHiccup`, a failing test
- * pod is repeated for 20 seconds, in case a webhook or a DNS pod is just restarting.
+ * For example, one lost DNS response would let a config with a dead nameserver pass. A failing probe therefore gets two
+ * attempts, and a probe without a response gets four if Kubernetes is reachable. With `awaitsHiccup`, a failing test
+ * pod is retried for 20 seconds, in case a webhook or a DNS pod is restarting.
  */
 async function testUntilSure(
   subject: ProbeSubject,
@@ -134,7 +137,7 @@ async function testUntilSure(
   const hiccupEndsAt = clock.now() + hiccupMs;
 
   const needsAnother = (one: ProbeResult, attempts: number) => {
-    // Many clusters never resolve outside names.
+    // Don't wait for probes that need an external host, because many clusters never resolve external names.
     const mayBeHiccup = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
     if (mayBeHiccup && awaitsHiccup && clock.now() < hiccupEndsAt) return true;
     return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
@@ -155,18 +158,26 @@ async function testUntilSure(
   }
 }
 
-/** A test pod names its node and has no controller, so a new scheduler or controller manager can't affect it. */
+/**
+ * Checks whether the task can affect a test pod.
+ * A new scheduler or controller manager can't, because a test pod is bound to its node and has no controller.
+ */
 function concernsPods({ restartsKubernetes, restarts = [] }: NodeTask): boolean {
   return !restartsKubernetes || restarts.some((component) => component === "kube-apiserver" || component === "kubelet");
 }
 
-/** If it is known why a probe didn't run, no answer was lost. The node's API server is asked only if it has just answered. */
+/**
+ * Checks whether a probe's result is unknown because a response was lost.
+ *
+ * A probe that was skipped for a known reason doesn't count, unless it needs the node's API server. Such a probe only
+ * runs if that server has just responded.
+ */
 function isUnanswered({ state, probe, text, whyUntested }: ProbeResult): boolean {
   if (whyUntested !== undefined && !probe.needsRoute) return false;
   return state === "unknown" && (probe.podChecks === undefined || (probe === podStart && text === undefined));
 }
 
-/** The sentences name no node, so that the report has each only once. */
+/** Notes which test pod probes are skipped. The text omits the node name, so that the report shows it only once. */
 function noteUnchecked(lacking: readonly ProbeResult[], { progress, cluster }: Execution): void {
   const first = lacking.find(({ probe }) => probe.podChecks);
   if (first !== undefined) progress.note(describeUnchecked(first, cluster.operations.lockNamespace));

@@ -1,4 +1,4 @@
-/** Puts back the config and the Talos that a node had before its change, and verifies that. */
+/** Restores the config and Talos version that a node had before its change, and verifies the result. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
@@ -39,13 +39,14 @@ export interface Restoration {
   readonly failure: string;
 }
 
-/** A node can end a try later than announced. */
+/** Extra time to wait for try mode to expire, because a node can restore its config later than announced. */
 const graceSeconds = 30;
 
 /**
- * Restores the node, or else waits for the end of its try.
+ * Restores the node's previous state. If that fails and the config is in try mode, waits for try mode to expire.
  *
- * Talos ends a try by itself, so that works even if we can't write to the node.
+ * Talos restores the previous config on a timer, which works even if we can't write to the node.
+ * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
  */
 export async function restorePreviousState(revert: Restoration, execution: Execution): Promise<void> {
   const { node } = revert.task.intent;
@@ -63,7 +64,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const facts = factsOf(node, context.reading);
   const live = await readLive(context);
 
-  // While the revert was interrupted, a person may have repaired the node.
+  // A user may have repaired the node manually while the revert was interrupted.
   const entry = execution.journal.entry(node.name);
   const isOwn = isOwnConfig(live.persistentConfig ?? live.config, entry?.sentConfigs, before?.config);
   if (entry?.phase.kind === "reverting" && !isOwn) throw changedSincePlan(node);
@@ -81,13 +82,13 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const hasRolledBack = entry?.attempt?.disruption?.by === "rollback";
   if (found === undefined && !rollsBack && !hasRolledBack) throw new LostConfigError(node.name, execution);
 
-  // A config that was built from the previous image means the same as the original, but may be spelled differently.
+  // Update the hash, because a config rebuilt from the previous image may be formatted differently than the original.
   const target = before && found ? { ...before, config: sha256(found) } : before;
   if (rollsBack) requirePassed(toGateResult(errorsOf(await gateRollback(node, facts, config, target))));
 
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
   execution.journal.note(node.name, { kind: "revert", cause, failure, before: target });
-  // Saved before the drain: from here on, an interruption can't lose the config.
+  // Send the previous config before the drain, so that an interruption can no longer lose the config.
   await context.write({ step: "revert", config: isInPlace ? undefined : config }, async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
     const mode = strategy === "apply" ? "no-reboot" : "staged";
@@ -98,7 +99,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   if (strategy === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
-/** Creates a context whose gates tolerate the unhealthy node. It may reboot the node only if the change has done so. */
+/** Creates the context for a revert. Its gates tolerate the unhealthy node, and it only reboots if the change did. */
 async function openNodeContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
   const { node } = task.intent;
   const observe = async () => {
@@ -112,14 +113,14 @@ async function openNodeContext(task: NodeTask, execution: Execution): Promise<No
   const disrupts = mayHaveRebooted(execution.journal.entry(node.name));
   const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
-  // The change has taken its snapshot. A new one would only hold the damage.
+  // Skip the etcd snapshot. The change already took one, and a new snapshot would capture the broken state.
   return { ...createNodeContext({ ...task, intent }, view, {}, repair), snapshot: async () => undefined };
 }
 
 /**
- * Observes the cluster until Kubernetes answers, the nodes confirm its outage, or the time is up.
+ * Observes the cluster until Kubernetes responds, the nodes confirm an API outage, or the wait times out.
  *
- * Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage.
+ * Without Kubernetes, the revert skips the drain and the uncordon, so a lost response must not count as an outage.
  */
 async function observeWithKubernetes(execution: Execution): Promise<ClusterObservation> {
   const observe = () => execution.observer.all();
@@ -131,11 +132,7 @@ async function observeWithKubernetes(execution: Execution): Promise<ClusterObser
   return (await poll(attempt, execution, apiSeconds)) ?? observe();
 }
 
-/**
- * Waits for Talos to undo a config that was applied in try mode.
- *
- * @returns whether the node has ended a try, and runs its previous config
- */
+/** Waits for try mode to expire. Returns true if the node was in try mode and now runs its previous config. */
 async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
   const { journal, progress, ports, clock, signal } = execution;
   const { revertsAt, before } = openChangeOf(journal.entry(node.name)) ?? {};
@@ -167,7 +164,7 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
     (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
   await verifyNode(reverted, { findRegressions });
 
-  // The Kubernetes API may be back only now, and with it the node's cordon.
+  // Observe again, because the cordon wasn't visible if the Kubernetes API has only just recovered.
   const context = await openNodeContext(task, execution);
   const { node, observation, before } = context;
   if (hasOurCordon(context, observation)) await uncordonCurrentNode(context);
@@ -181,7 +178,7 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
   return { message: `${node.name} was rolled back to ${target}, and is healthy again` };
 }
 
-/** The previous config may not have been in effect either. Only the controllers have to be as they were. */
+/** Limits the verification of effects to the controllers, because the previous config may never have taken effect. */
 function withoutEffects(context: NodeContext): NodeContext {
   const { before } = context;
   return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;

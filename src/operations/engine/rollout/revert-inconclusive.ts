@@ -13,20 +13,20 @@ import { createNodeContext } from "./create-node-context.ts";
 import { restorePreviousState, verifyRevert } from "./restore-node.ts";
 import { needsReboot, notReverted, storedFailure } from "./revert-node.ts";
 
-/** How long the other nodes get to recover. With more time, more problems would end by chance. */
+/** How long to wait for recovery after the revert. In a longer wait, more problems would disappear by coincidence. */
 const healSeconds = 60;
-/** The kubelet waits up to this long before it starts a crashed container again, or says that a pressure is over. */
+/** The longest time that the kubelet takes to restart a crashed container, or to clear a pressure condition. */
 const backOffSeconds = 300;
 
 /**
- * Takes a config in try mode off a node whose problem may have another cause. Returns the error that ends the
- * operation.
+ * Reverts a config in try mode after a failure that may have another cause. Returns the error that ends the operation.
  *
  * For example, an app on m02 stops being ready after a new sysctl. If the app recovers without the sysctl, the change
- * is to blame. If it doesn't, the operation pauses, and the journal notes an inconclusive attempt. `continue` then
- * tries the sysctl again, and a second inconclusive attempt, on any node, blames the change too. Nothing is proven if
+ * is to blame. Otherwise, the operation pauses, and the journal records an inconclusive attempt. `continue` then
+ * retries the sysctl, and a second inconclusive attempt, on any node, blames the change too. Nothing is proven if
  * another node has rebooted meanwhile.
- * @param failure undefined if an earlier run has begun the revert. The problem has had time to end by itself since.
+ * @param failure undefined if an earlier run began the revert. Too much time has then passed for a recovery to be
+ * proof.
  */
 export async function revertInconclusive(
   view: NodeView,
@@ -75,7 +75,7 @@ export async function revertInconclusive(
   return new UserError(`${back}. There is no evidence that the change is the cause`, { code: waitingCode, hint, log });
 }
 
-/** Says what shows that the change is to blame, as a sentence without its full stop. */
+/** Returns the evidence that the change caused the failure, as a sentence without a period, or undefined. */
 async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | undefined, execution: Execution) {
   const before = baselineOf(entry);
   const isHealed = await hasHealed(view, task, before, execution);
@@ -84,7 +84,7 @@ async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | und
 
   if (isHealed) return "The problem disappeared after the rollback";
 
-  // Workers that change together can all meet one outage.
+  // Only count attempts that ended before this change began, because one outage can fail a whole batch of workers.
   const isRepeat = execution.journal.current().carryover.inconclusiveAttempts.some(({ at }) => at <= changedAt);
   return isRepeat ? "An earlier attempt failed in the same way" : undefined;
 }

@@ -1,4 +1,4 @@
-/** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
+/** Reverts a change on the node where it failed, and on the nodes that received the same config earlier. */
 
 import { isMismatch, isRegression, type Symptom } from "../../../health/node-symptoms.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
@@ -58,10 +58,10 @@ export function storedFailure(entry: NodeRecord | undefined): string {
 }
 
 /**
- * Takes a config off a node that was verified with it, because another node has failed with it.
+ * Reverts a config on a verified node, because the same config failed on another node.
  *
- * The node keeps the config if a person has touched the node since, or if this run doesn't have the previous config.
- * @throws UserError if the node doesn't take its previous config, or isn't healthy with it
+ * The node keeps the config if it was changed manually since, or if this run doesn't have the previous config.
+ * @throws UserError if the previous config can't be applied, or the node is unhealthy afterward
  */
 export async function undoChange(
   { node, entry }: NodeView,
@@ -106,7 +106,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   }
 }
 
-/** Creates the error for a node that has its previous config, if that can't take effect without a reboot. */
+/** Returns an error if the restored config needs a reboot to take effect, and otherwise undefined. */
 export async function needsReboot(revert: Revert, execution: Execution): Promise<UserError | undefined> {
   const { node } = revert.task.intent;
   const before = baselineOf(execution.journal.entry(node.name));
@@ -140,7 +140,7 @@ function describeExtent({ task }: Revert, { journal }: Execution): string {
   return `${brokeBoot ? `Talos rejects the previous config too, so don't reboot ${name}. ` : ""}The rollout was stopped`;
 }
 
-/** Tells a revert that didn't help from one that couldn't be made. */
+/** Returns the node's state and a hint, for a revert that either failed or didn't fix the problem. */
 function describeFailedRevert(name: string, error: UserError, { journal }: Execution) {
   if (error instanceof LostConfigError) return { state: error.message, hint: error.hint };
 
@@ -170,7 +170,10 @@ function describeFailedRevert(name: string, error: UserError, { journal }: Execu
   return { state: `The rollback failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
 }
 
-/** Only a reboot is sure to end all that a config has done, and a change can also harm a node from another one. */
+/**
+ * Checks that no effect of the change can remain: the node was rebooted, and no other node has the change.
+ * Only a reboot reliably clears a config's effects, and a change on one node can also break another node.
+ */
 function isChangeGone(name: string, { nodes, changedValues, startedAt }: OperationRecord): boolean {
   const hasTakenOver = changedValues.since < startedAt;
   return !hasTakenOver && nodes.every((entry) => (entry.name === name ? mayHaveRebooted(entry) : !entry.verified));

@@ -1,4 +1,4 @@
-/** The loop of every rollout: observe, ask `decide`, and do what it says. It has no rule of its own. */
+/** The rollout loop: observe the cluster, call `decide`, and execute the decision. The rules are in `rules/`. */
 
 import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
@@ -18,9 +18,9 @@ import { updateApps } from "./track-apps.ts";
 import { Waiting } from "./waiting.ts";
 
 /**
- * Brings each node through its task, from wherever the journal has it. Never rejects. A failure is part of the result.
+ * Runs each node's task, starting from the state in the journal. Never rejects: failures are part of the result.
  *
- * @param options.endsRound false if the same round goes on with other changes
+ * @param options.endsRound false if more changes follow in the same round
  */
 export async function rollOut(
   tasks: readonly NodeTask[],
@@ -106,8 +106,8 @@ async function act(
 }
 
 /**
- * Waits, and reads only what it waits for, until `decide` might want something else.
- * That other decision is dropped, because nothing may start or end on a partial reading.
+ * Polls only the awaited conditions, until `decide` returns something other than `wait` or a full reading is due.
+ * The new decision is discarded, because nothing may start or end based on a partial reading.
  */
 async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, loop: Loop, execution: Execution) {
   const { plan, reader, actions, waiting, checkJobs } = loop;
@@ -125,7 +125,10 @@ async function keepWaiting(firstWaits: readonly Wait[], state: ObservedState, lo
   }
 }
 
-/** Small calls show when a check passes, or an app or a node is back. They don't show the end of etcd's lag. */
+/**
+ * Checks whether a wait requires a full observation on each poll.
+ * Cheaper calls show when a check passes or an app or node recovers, but not when an etcd member has caught up.
+ */
 function needsFullReading(waits: readonly Wait[], { running, cluster }: ObservedState, execution: Execution): boolean {
   if (waits.length === 0 || running.size > 0) return true;
   return (
@@ -142,7 +145,10 @@ function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerN
   return { tasks, runnerNode, intent, settings: cluster.operations, owned, mayBeOff };
 }
 
-/** Checks for a later round, or for a later cluster that learns only from an unfinished journal that a check Job fails. */
+/**
+ * Checks whether a failing check must still block later work: another round, or a cluster that waits for this cluster.
+ * The other cluster can only detect a failing check Job from an unfinished journal.
+ */
 function hasFollowUp({ journal, cluster }: Execution): boolean {
   const { rounds = [] } = journal.current();
   return rounds.length > 1 || (cluster.isAwaited === true && checkJobsOf(cluster).some(guardsAll));

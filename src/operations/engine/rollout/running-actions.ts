@@ -37,7 +37,7 @@ export class RunningActions {
   readonly #ended = new Map<string, () => void>();
   /** See `NodeChange.prepared`. */
   readonly #prepared = new Set<string>();
-  /** Each kind of action on a node reconnects only once, because the action itself may be what cuts the connection. */
+  /** The actions that have reconnected. Each may do so only once, because the action may be cutting the connection. */
   readonly #reconnected = new Set<string>();
 
   constructor(tasks: readonly NodeTask[], execution: Execution) {
@@ -166,7 +166,7 @@ export class RunningActions {
       this.#ended.set(name, await performing);
     } catch (error) {
       this.bug ??= bugOf(error, signal);
-      // A revert keeps the symptoms that it was for.
+      // For a revert, keep the symptoms of the original failure.
       const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
       const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
       this.#ended.set(name, () => this.failures.set(name, { ...reasonToEnd(error, signal), ...cause }));

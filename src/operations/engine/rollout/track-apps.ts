@@ -33,7 +33,7 @@ export async function noteReadyApps(
     observation.kubernetes,
     steadySince(execution),
   );
-  // A missing app gets new time when its stuck pod is evicted, because the eviction may fix it.
+  // Restart the timeout of a missing app when its stuck pod is evicted, because the eviction may fix the app.
   const withNewTime = (app: EvictedApp) =>
     app.stuckOn === kubernetesName ? { ...app, isOverdue: undefined, stuckOn: undefined } : app;
   updateApps(journal, (apps) => withEvicted(apps.map(withNewTime), ready));
@@ -58,7 +58,7 @@ export async function readDueApps(
   return readAppStatuses(listDueApps(scope), source);
 }
 
-/** An operation that takes the whole control plane away leaves nothing that could start a pod, or report on one. */
+/** Checks whether the operation shuts down the whole control plane, so that no pods can be started or observed. */
 function endsKubernetes({ nodes, intent }: Execution): boolean {
   const leaving = intent.nodes.flatMap(({ node, staysAway }) => (staysAway ? node.name : []));
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");

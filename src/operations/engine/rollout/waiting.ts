@@ -1,4 +1,4 @@
-/** Lets time pass between two decisions, and shows what the operation waits for. */
+/** Waits between two decisions of a rollout, and shows the reason for the wait as a progress step. */
 
 import type { Execution } from "../../execution/execution.ts";
 import { backOffMs } from "../../execution/poll.ts";
@@ -7,7 +7,7 @@ import type { Action, Wait } from "../../rules/rollout.ts";
 import { describeWait, subjectOf } from "../../rules/wait-or-pause.ts";
 
 export class Waiting {
-  /** For `ObservedState.waitingSince`. */
+  /** When each current wait began. See `ObservedState.waitingSince`. */
   since: ReadonlyMap<string, number> = new Map();
   readonly #execution: Execution;
   #shown: OpenStep | undefined;
@@ -16,7 +16,7 @@ export class Waiting {
     this.#execution = execution;
   }
 
-  /** Waits for new actions. They are progress, apart from the uncordon that precedes a pause. */
+  /** Waits until an action ends. New actions restart the timeouts, except for the uncordon that precedes a pause. */
   async during(actions: readonly Action[], oneEnds: Promise<void> | undefined): Promise<void> {
     const isProgress = actions.some(({ kind }) => kind !== "uncordon");
     if (isProgress) this.since = new Map();
@@ -24,14 +24,14 @@ export class Waiting {
     await oneEnds;
   }
 
-  /** Waits for work on the whole cluster. It is progress, so each wait starts again afterwards. */
+  /** Runs cluster-wide work. The work counts as progress, so all timeouts restart. */
   async whileDoing(work: () => Promise<void>): Promise<void> {
     this.since = new Map();
     this.end();
     await work();
   }
 
-  /** Waits until another look is worthwhile. The intervals grow with the wait, and are longer if the look reads everything. */
+  /** Sleeps until the next poll is due or an action ends. The interval grows over time, and doubles with `readsAll`. */
   async until(waits: readonly Wait[], oneEnds: Promise<void> | undefined, { readsAll = true }): Promise<void> {
     const { clock, signal } = this.#execution;
     const [first] = waits;
@@ -51,7 +51,7 @@ export class Waiting {
     if (oneEnds !== undefined) this.since = new Map();
   }
 
-  /** Ends the step that shows the wait. @param isInVain what it waits for is still there */
+  /** Ends the progress step for the wait. @param isInVain the problem persists, so the step is shown as failed */
   end(isInVain = false): void {
     if (!isInVain) this.#shown?.detail("the cluster is ready");
     this.#shown?.end(isInVain ? "failed" : "done");

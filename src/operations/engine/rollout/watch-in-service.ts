@@ -7,9 +7,9 @@ import { type FindRegressions, watchRegressions } from "../../steps/watch-regres
 import { uncordonNode } from "./hand-over.ts";
 
 /**
- * As `watchRegressions`, but it first removes a cordon that an earlier run has left, once a new pod can start on the node.
+ * Wraps `watchRegressions` to first remove a cordon left by an earlier run, as soon as new pods work on the node.
  *
- * A cordoned node can't show all that it can do. For example, the only node of a cluster resolves no names until it is
+ * Some probes can't pass on a cordoned node. For example, a single-node cluster can't resolve names until the node is
  * uncordoned, because the DNS pods have nowhere to run.
  */
 export function watchInService(view: NodeView, before: Baseline | undefined, execution: Execution): FindRegressions {

@@ -10,7 +10,7 @@ import type { JournalUpdate } from "./change-node.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 /**
- * Waits until a changed node is stable: again, or for the first time after an interruption.
+ * Verifies a changed node without running its task, after a late problem or an interrupted verification.
  *
  * @param hasTask the rollout still has work for the node
  * @throws UnhealthyNodeError `node_failed`
