@@ -13,7 +13,7 @@ export function describeService(service: Availability, { needsPerson }: { readon
   const { working, total, isAtQuorum } = service;
   const state = `The cluster is ${needsPerson ? "still " : ""}available (${working} of ${plural(total, "node")} ready)`;
   const urgency = needsPerson ? "so this isn't urgent." : "and no action is required.";
-  return `${state}, ${urgency}${isAtQuorum ? " Don't reboot another control plane node, or etcd will lose quorum." : ""}`;
+  return `${state}, ${urgency}${isAtQuorum ? " Don't reboot another control plane node until etcd has recovered." : ""}`;
 }
 
 function describeTrouble(service: Exclude<Availability, { readonly kind: "serves" }>): string {

@@ -52,6 +52,21 @@ describe("the final report", () => {
     expect(reason).toMatchObject({ by: "alice", message: expect.stringContaining("CephCluster") });
   });
 
+  it.each([
+    { command: "sync", codes: [] },
+    { command: "reboot w1", codes: ["operation_unfinished"] },
+  ])("shows $codes after $command has taken over from a killed run", async ({ command, codes }) => {
+    const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+    const process = world.process("killed");
+    process.afterWrite = (what) => Object.assign(process, { dead: what === "cordon w1" });
+    await operate("reboot all", { process });
+
+    expect((await operate(command))?.progress).toMatchObject({
+      state: "succeeded",
+      findings: codes.map((code) => ({ code })),
+    });
+  });
+
   it("omits a staged config that the reboot has activated", async () => {
     const { prepare, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
     await operate("apply w1 --mode staged");

@@ -4,6 +4,7 @@ import { concludeCommand, concludeSync } from "../../operations/on-merge/on-merg
 import { ignoreUserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openMergeHistory, withMergeContext } from "../command/merge-history.ts";
+import { removeMergeNotice } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import type { OperateOutcome } from "./report-outcome.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -24,8 +25,11 @@ export async function concludeMerge(
     const { settingsSha: sha } = await context.target();
     const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
     await withMergeContext(branch, connector, async (opened) => {
-      if (sync) await concludeSync({ origin: sync, resumes: progress.id }, progress, opened);
-      else await concludeCommand(opened).catch(ignoreUserError);
+      if (sync) return void (await concludeSync({ origin: sync, resumes: progress.id }, progress, opened));
+
+      // The push's notice may still ask for the confirmation that this command has made unnecessary.
+      const push = await concludeCommand(opened).catch(ignoreUserError);
+      if (push) await removeMergeNotice(push.pull?.number, cluster, publisher);
     });
   });
 }

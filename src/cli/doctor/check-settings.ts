@@ -94,5 +94,5 @@ export function* checkPeople(named: readonly NamedPeople[]): Findings {
 export function* checkBranchSettings(local: string | undefined, remote: string, branch: string): Findings {
   if (local === undefined || local === remote) return;
   const message = `Your local settings differ from those on the branch ${branch}, which GitHub and these checks use`;
-  yield warning("settings_differ", message, `Merge your changes into ${branch}.`);
+  yield warning("settings_differ", message, `Run git pull, or merge your changes into ${branch} if you made any.`);
 }

@@ -45,7 +45,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   const existing = (await files.read(defaultSettingsPath, call)) ?? localText;
   if (localText !== undefined && localText !== existing) {
     output.say(
-      `note: setup uses ${defaultSettingsPath} from GitHub, and your copy differs. To use your edits, merge them first.`,
+      `note: setup uses ${defaultSettingsPath} from GitHub, and your copy differs. Run git pull to update it, or merge your edits if you made any.`,
     );
   }
 

@@ -355,7 +355,10 @@ const operations = z.strictObject({
   exclude: optional(workers, "Workers that operations skip, unless the command selects them by name."),
   mayBeOff: optional(workers, "Workers that operations skip while they are offline. A later sync updates them."),
   drainTimeout: optional(duration, "How long a drain waits without any pod or volume leaving the node (default: 10m)."),
-  rebootTimeout: optional(duration, "How long to wait for a rebooting node that is making no progress (default: 15m)."),
+  rebootTimeout: optional(
+    duration,
+    "How long to wait for a rebooting node that is making no progress (default: 15m). Upgrades from Talos 1.12 or older also get `installTimeout`, because they install during this wait.",
+  ),
   restartTimeout: optional(
     duration,
     "Like rebootTimeout, but for a node or a rollout after a change without a reboot (default: 5m, or rebootTimeout if that is shorter).",

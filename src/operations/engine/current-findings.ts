@@ -47,10 +47,11 @@ export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionRe
     ? await refreshChecks(withoutResolved(findings, plan.observation, latest), execution)
     : findings;
 
-  const hasSyncedAll = hasSucceeded && syncsAll(plan.command);
-  const hasObsoleteHint = (finding: GateFinding) =>
-    finding.code === "operation_unfinished" ? hasSyncedAll : obstacleOf(finding) !== undefined && !finding.consent;
-  return current.map((finding) => (hasObsoleteHint(finding) ? { ...finding, hint: undefined } : finding));
+  // A full sync also completes the operation that it took over, unless a node is still unhealthy.
+  const isComplete = hasSucceeded && syncsAll(plan.command) && latest && findUnhealthyNodes(latest).length === 0;
+  return current
+    .filter(({ code }) => !(isComplete && code === "operation_unfinished"))
+    .map((finding) => (obstacleOf(finding) && !finding.consent ? { ...finding, hint: undefined } : finding));
 }
 
 const isAboutCheck = ({ code }: GateFinding) => code.startsWith("check_");

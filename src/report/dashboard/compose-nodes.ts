@@ -72,7 +72,9 @@ function describeOperation({ record, state, text }: PendingOperation, context: N
   const { redactor } = context;
   const line = `${codeSpan(redactor.text(record.command))}: ${escapeMarkdown(redactor.text(text))}.`;
   const advice =
-    state === "stuck" ? ` ${advise("Comment `continue` to resume, or `abort` to discard it.", context)}` : "";
+    state === "stuck"
+      ? ` ${advise("When the problem is resolved, comment `continue`. To discard the operation, comment `abort`.", context)}`
+      : "";
   return statusLine(state, `${line}${advice}`);
 }
 
