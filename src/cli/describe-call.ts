@@ -3,13 +3,13 @@ import type { Invocation } from "./program.ts";
 import type { CommandOptions } from "./terminal/command.ts";
 import { commandLine } from "./terminal/read-command.ts";
 
-/** They decide which cluster a command reaches. `--yes` and `--trust-branch` are consents, so no hint repeats them. */
+/** The options that select the cluster. Hints never repeat `--yes` or `--trust-branch`, which give consent. */
 const clusterOptions = ["root", "config", "talosconfig", "context"];
 
-/** They decide which files a command writes. */
+/** The options for the files that a command writes. */
 const fileOptions = ["output", "kubeconfig", "sha256"];
 
-/** Collects the values of a call that the commands in its hints need. */
+/** Collects the current command and its options, so that hints can suggest complete commands. */
 export function describeCall(call: Extract<Invocation, { kind: "run" }>): { reader: Reader; subject: HintSubject } {
   const { command, options } = call;
   return {

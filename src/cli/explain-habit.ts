@@ -1,7 +1,8 @@
 /**
- * Explains what to type in place of a command or an option of talosctl, kubectl or flux.
+ * Hints for users who type a command or option of talosctl, kubectl or flux out of habit.
  *
- * They aren't aliases, because most of ours do more: `apply` renders the config, and `upgrade` checks the cluster.
+ * We don't accept these words as aliases, because most of our commands do more. For example, `apply` also renders the
+ * config, and `upgrade` checks the cluster.
  */
 
 import type { CliCommandSpec } from "./terminal/command.ts";

@@ -1,8 +1,8 @@
-/** Ctrl-C stops at once. During an operation, the first Ctrl-C stops after the current nodes. */
+/** Handles Ctrl-C, which stops immediately. During an operation, the first Ctrl-C waits for the current nodes. */
 import { UnhandledError } from "../shared/errors.ts";
 import type { CommandCall } from "./terminal/command.ts";
 
-/** 128 plus the signal's number, as in shells. */
+/** The exit code for each signal: 128 plus the signal's number, as in shells. */
 const signalCodes = { SIGINT: 130, SIGTERM: 143 } as const;
 
 type SignalName = keyof typeof signalCodes;

@@ -1,4 +1,4 @@
-/** Derives CLI commands from the shared command table. */
+/** Derives CLI commands from the command table that the CLI shares with pull request comments. */
 import {
   type CommandName,
   type CredentialCommand,

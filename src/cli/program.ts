@@ -87,7 +87,7 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
   return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 
-/** Throws for the name of a just recipe, with the whole command that replaces it. */
+/** Throws if the command is a known `just` recipe. The hint shows the equivalent talos-chatops command. */
 function refuseRecipe(argv: readonly string[], nameIndex: number): void {
   const translation = translateRecipe(argv.slice(nameIndex));
   if (translation === undefined) return;
@@ -98,7 +98,7 @@ function refuseRecipe(argv: readonly string[], nameIndex: number): void {
   throw new UserError("This is a just recipe, not a command", { code: "input_invalid", hint });
 }
 
-/** Throws before commander can, because it would suggest any similar command, even a destructive one. */
+/** Throws for an unknown command. commander's own error would suggest any similar command, even a destructive one. */
 function refuseUnknownName(name: string | undefined): void {
   if (name === undefined || findSpec(name)) return;
 
@@ -175,7 +175,7 @@ function buildCommand(spec: CliCommandSpec, onCall: (invocation: Invocation) => 
   return command;
 }
 
-/** `render node-1 -o yaml` would write the config to a file named `yaml`, and print nothing. */
+/** Rejects `-o json` and `-o yaml`, which would write a file with that name and print nothing. */
 function refuseFormatAsFile(output: string | undefined): void {
   if (output !== "json" && output !== "yaml") return;
   throw usageError(

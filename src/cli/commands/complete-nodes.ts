@@ -5,10 +5,10 @@ import { openRepository, settingsPath } from "../terminal/open-repository.ts";
 
 const text = { type: "string" } as const;
 
-/** Names come from the repository, and bash expands what it is offered. */
+/** Matches the names that are safe to offer. Names come from the repository, and bash expands completions. */
 const safeInShell = /^\w[\w./-]*$/;
 
-/** Lists the nodes that an unfinished command line can name. It reads only the repository. */
+/** Lists the node names that can complete an unfinished command line, without contacting the cluster. */
 export async function completeNodes(line: string, call: CommandCall): Promise<readonly string[]> {
   const args = line.split(/\s+/);
   const { values } = parseArgs({ args, strict: false, options: { root: text, config: text, cluster: text } });

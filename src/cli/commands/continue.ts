@@ -48,7 +48,7 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
   });
 }
 
-/** Asks before resuming. A destructive operation is always confirmed with a name. */
+/** Asks for confirmation before resuming. For a destructive operation, the user must type a name. */
 async function confirmRecord(call: CommandCall, record: OperationRecord): Promise<void> {
   const command = recordedCommand(record);
   const question = riskOf(command) === "destroy" ? { name: nameToConfirm(command, record.cluster) } : {};
@@ -81,7 +81,7 @@ async function findRecord({ signal, output }: CommandCall, { ports }: ClusterSes
   throw noJournal(state);
 }
 
-/** Opens the files of a revision: the working tree if it is still there, otherwise from Git. */
+/** Opens a revision's files: the working tree if its revision matches, and otherwise the commit in Git. */
 async function filesAt({ root, files }: Repository, revision: string): Promise<RepositoryFiles> {
   if (files.revision === revision) return files;
 

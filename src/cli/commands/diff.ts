@@ -59,7 +59,7 @@ async function planLive(call: CommandCall, repository: Repository, { allowNodes 
   return (await planChanges({ cluster, files, ...selectionOf(call) }, ports, call)).safe;
 }
 
-/** Compares two revisions: the chosen cluster of the settings, or without settings every cluster that they have. */
+/** Compares two revisions for the selected cluster. Without a settings file, compares every detected cluster. */
 async function planOffline(
   call: CommandCall,
   repository: Repository,
@@ -100,7 +100,7 @@ function exitCode(plan: SafePlan): ExitCode {
   return files > 0 || nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
 }
 
-/** Opens the two sides that `--base` selects, if any. */
+/** Opens the base and head revisions to compare. Returns undefined without `--base`. */
 async function openRevisions(call: CommandCall, { root, files }: Repository): Promise<Revisions | undefined> {
   const given = call.options.text("base");
   if (given === undefined) return undefined;

@@ -67,11 +67,12 @@ export async function examine(
   const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
   const examineTargets = (cluster: Cluster) =>
     tryCheck("settings", () => examineNotifications(call, cluster, repository));
-  // People try a target before they merge it.
+  // Prefer the local settings, because users test a notification target before they merge it.
   const notified = needsNodes ? (local.settings ?? settings) : undefined;
-  // Proposed settings have made no backup yet.
+  // Skip the backup check for a proposed commit, whose settings haven't produced a backup yet.
   const backedUp = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
-  // Renovate reads the default branch, and the working tree lacks the rules that setup has just proposed.
+  // Check Renovate's rules on GitHub, where Renovate reads them. The working tree doesn't have the rules that `setup`
+  // just proposed.
   const published = remote?.files ?? repository.files;
 
   const found = await Promise.all([

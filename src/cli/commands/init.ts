@@ -31,7 +31,7 @@ import { openRepository, type Repository, settingsPath } from "../terminal/open-
 import { readLiveCluster } from "../terminal/read-live-cluster.ts";
 import { formatNote } from "../terminal/show-error.ts";
 
-/** Writes the settings file, or fits it and our Renovate rules to the layout. Then lists what is still missing. */
+/** Creates the settings file, or updates the settings and our Renovate rules. Then lists what is missing. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;
   const repository = await openRepository(call);
@@ -44,10 +44,10 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const clusters = await readProposed(text, files);
 
   const { findings, layout } = await checkClusters(call, clusters, repository, settings);
-  // A draft elsewhere isn't what the nodes follow.
+  // Settings at another path are only a draft, so they must not change Renovate's rules.
   const renovate = layout && path === defaultSettingsPath ? await updateRules(repository, layout, call) : undefined;
 
-  // The settings go last, so that they never name a file that is missing.
+  // Write the settings last, so that they never refer to a missing file.
   const changed = [...newFiles, ...(renovate ? [renovate] : []), ...(text === old ? [] : [{ path, text }])];
   const rules = await checkRules(withNewFiles(files, { newFiles: changed }), call);
   if (!options.flag("dryRun")) {
@@ -85,7 +85,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
 interface SettingsFile {
   readonly path: string;
-  /** Its text before this run. */
+  /** The file's text before this run. Undefined if the file doesn't exist. */
   readonly old: string | undefined;
 }
 
@@ -109,7 +109,11 @@ async function findSettings(
   });
 }
 
-/** Renders the nodes. `layout` is undefined unless all of them render, because one that fails hasn't read all its files. */
+/**
+ * Renders and validates the nodes of all clusters.
+ *
+ * The returned `layout` is undefined unless every node renders, because a failed node may not have read all its files.
+ */
 async function checkClusters(
   call: CommandCall,
   clusters: readonly Cluster[],
@@ -119,7 +123,7 @@ async function checkClusters(
   const used = new Map<string, string | undefined>();
   const files = recordReads(withNewFiles(local.files, { newFiles }), used);
   const withNodes = clusters.filter(({ nodes }) => nodes.length > 0);
-  // Open questions would hide what else is missing.
+  // Ignore the open questions in `config.todo`, which would hide other problems.
   const findings = await pMap(withNodes, (cluster) =>
     checkCluster(call, { ...cluster, config: { ...cluster.config, todo: [] } }, { root: local.root, files }),
   );
@@ -159,7 +163,7 @@ function describeEnd({ complete, renders }: Readonly<Record<"complete" | "render
   return `${renders ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`;
 }
 
-/** Says what works with versions only, and how to add the configs. */
+/** Explains which commands work when only versions are managed, and how to add the configs. */
 function describeStart({ alternative }: FoundSettings): string {
   const works = "With versions only, you can use diff, status, upgrade, upgrade-k8s, sync, reboot and etcd snapshot.";
   const next =

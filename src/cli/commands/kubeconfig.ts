@@ -1,4 +1,4 @@
-/** `kubeconfig`, and the file that the stage of `bootstrap` with that name writes. */
+/** The `kubeconfig` command, and access to the local kubeconfig file, which `bootstrap` also writes. */
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { mergeKubeconfig, readKubeconfigFile } from "../../adapters/workspace/merge-kubeconfig.ts";
@@ -26,8 +26,9 @@ export function run(call: CommandCall): Promise<ExitCode> {
 }
 
 /**
- * Opens the local kubeconfig: `given`, else the first in `$KUBECONFIG`, else `~/.kube/config`. It checks the file at
- * once, before a machine is changed.
+ * Opens the local kubeconfig: `given`, the first path in `$KUBECONFIG`, or `~/.kube/config`, in that order.
+ *
+ * The file is validated immediately, so that a problem is reported before any machine is changed.
  */
 export async function openKubeconfigFile(
   { directory, environment }: CommandCall,

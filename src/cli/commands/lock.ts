@@ -41,7 +41,7 @@ export async function runUnlock(call: CommandCall): Promise<ExitCode> {
   });
 }
 
-/** Asks the running operation to stop, or gives up an unfinished one. */
+/** Asks the running operation to stop, or aborts an unfinished operation. */
 export async function runAbort(call: CommandCall): Promise<ExitCode> {
   const { subject, reader } = call.output;
   return withLock(call, "abort", async (lock, options) => ({

@@ -1,4 +1,4 @@
-/** Converts in memory, proves the result, and only then writes it. */
+/** `migrate`: converts files in memory, and writes them only if the rendered configs stay equivalent. */
 
 import { rm, stat } from "node:fs/promises";
 import { join, relative, resolve, sep } from "node:path";
@@ -32,8 +32,9 @@ import {
 } from "../terminal/open-repository.ts";
 import { formatNote, showNotes } from "../terminal/show-error.ts";
 
+/** The repository to convert: the working tree, or the default branch with `--pull-request`. */
 interface Destination extends Repository {
-  /** Returns the URL of the pull request, if it opens one. */
+  /** Saves the converted files. Returns the pull request's URL, or undefined for the working tree. */
   save(writes: Conversion["writes"], summary: string): Promise<string | undefined>;
 }
 
@@ -118,7 +119,10 @@ async function openDestination(call: CommandCall): Promise<Destination> {
   return { root: local.root, files: openRepositoryFiles(github, branch.sha), save };
 }
 
-/** Converts a talconfig. Without one, or with only `--cluster`, converts a cluster's fields to documents. */
+/**
+ * Converts a talconfig to the topf layout. If there is no talconfig, or if `--cluster` is given without a path,
+ * converts the cluster's old config fields to documents instead.
+ */
 async function convert(call: CommandCall, { root, files }: Repository, remarks: Remarks) {
   const { args, options, environment } = call;
   const fromRoot = (path: string) => relative(root, resolve(call.directory, path)).split(sep).join("/");

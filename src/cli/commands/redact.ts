@@ -17,7 +17,7 @@ export async function run({ args, output, directory, signal }: CommandCall): Pro
   return 0;
 }
 
-/** Such a document must not fall back to patterns: they would miss a password. */
+/** Matches a config's top-level key. Configs must not be redacted by pattern, which would miss passwords. */
 const configLine = /^(machine|cluster|apiVersion|kind|contexts):/m;
 
 /** Parses the text as a config. Returns undefined if it isn't YAML, and throws for a broken config. */

@@ -22,7 +22,7 @@ export async function runOperation(call: CommandCall, name: OperationCommand["na
   return withCluster(call, given, (session) => planAndExecute(call, given, session), definitionOf({ name }).traits);
 }
 
-/** Refuses `--yes` for a destructive command that `--confirm` doesn't confirm. */
+/** Throws if a destructive command has `--yes`, but no matching `--confirm`. */
 function requireName({ options }: CommandCall, given: GivenCommand): void {
   if (given.kind !== "unconfirmed" || !options.flag("yes")) return;
   throw new UserError(`Nothing was changed: ${given.problem.message}`, {

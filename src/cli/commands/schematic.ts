@@ -61,7 +61,7 @@ async function readFromFile(call: CommandCall, file: string): Promise<NamedSchem
 }
 
 async function readFromNode(call: CommandCall, name: string): Promise<NamedSchematic> {
-  // A file needs no settings and no layout, which would slow down the start.
+  // Import lazily, because these modules slow down startup and aren't needed for a schematic file.
   const { renderOneNode, requireBuilt } = await import("../terminal/render-one-node.ts");
   const { layoutOf } = await import("../../desired/layouts/table.ts");
   const { cluster, rendered } = await renderOneNode(call, name);

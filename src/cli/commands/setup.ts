@@ -1,7 +1,7 @@
 /**
- * Asks which runner reaches the nodes, who approves, when the nodes change, and who is told.
+ * `setup`: asks about the runner, reviewers, automatic sync and notifications, and configures the repository.
  *
- * The repository then gets what the answers need, and loses what `setup` has created and they no longer need.
+ * Resources from an earlier `setup` are removed if the new answers no longer require them.
  */
 
 import { logLine } from "../../report/text/terminal.ts";
@@ -33,11 +33,11 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     : await checkSetup(call, state, plan);
 }
 
-/** The findings of `doctor` that a question or a step has covered. */
+/** Matches the codes of `doctor` findings to hide, because a question or step has already covered them. */
 const saidAlready =
   /^(runner_(privileged|missing)|other_upgrader|installer_retired|oidc_unknown|backup_deletable|secret_unset|notification_untested|bot_unknown)$/;
 
-/** Runs `doctor` as if the pull request were merged, and shows what it finds wrong. */
+/** Runs `doctor` as if the pull request were merged, and prints the problems and the next steps. */
 async function checkSetup(
   call: CommandCall,
   { local }: SetupState,
@@ -46,7 +46,7 @@ async function checkSetup(
   const { output } = call;
   const start = access?.start;
   const proposed = proposal?.();
-  // Opened again, because there may now be an App's key.
+  // Reopen the clients, because a step may have saved a new App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
   const isSaid = ({ code }: Finding) => saidAlready.test(code);
@@ -68,7 +68,7 @@ async function checkSetup(
   return problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 
-/** Without a problem, it doesn't say "no errors": only the first run can show that the runner works. */
+/** Formats the findings. Omits the "no errors" headline, because only the first workflow run tests the runner. */
 function formatResult(findings: readonly Finding[], heading: string, { output }: CommandCall): string {
   if (findings.some(({ severity }) => severity !== "ok"))
     return `\n${renderFindings(heading, findings, output.terminal)}\n`;

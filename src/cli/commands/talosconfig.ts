@@ -45,7 +45,11 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   return 0;
 }
 
-/** Writes a file that only its owner can read. Replacing needs `--force`: it could be the only admin talosconfig. */
+/**
+ * Writes the talosconfig so that only its owner can read it.
+ *
+ * An existing file is replaced only with `--force`, because that file could be the only admin talosconfig.
+ */
 async function save(path: string, text: string, replace: boolean): Promise<void> {
   const failed = (reason: string, hint: string) =>
     new UserError(`Cannot write ${path}: ${reason}`, { code: "input_invalid", hint });

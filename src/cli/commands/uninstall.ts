@@ -1,4 +1,4 @@
-/** Shows what talos-chatops has left in GitHub, the clusters and the nodes, asks once, then removes it. */
+/** `uninstall`: removes the resources that talos-chatops created on GitHub, in the clusters and on the nodes. */
 
 import { removeAnswers } from "../setup/answers.ts";
 import { applySteps, confirmSteps, formatSteps } from "../setup/run-steps.ts";

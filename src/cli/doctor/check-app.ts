@@ -9,12 +9,12 @@ interface Account {
 
 const { ok, unknown, warning, error } = findingsOf("app");
 
-/** The bot stores nothing on GitHub, so only a reply shows that it is running. */
+/** The hint for checking that the bot is running. The bot stores nothing on GitHub, so only a reply shows that. */
 export const howToConfirmBot = "Comment `/talos help` on a pull request. A running bot replies within seconds.";
 
 export const botUnknown = unknown("bot_unknown", "Cannot determine whether the bot is running", howToConfirmBot);
 
-/** Checks that the App is the one in the settings, has what it needs, and has no further permission. */
+/** Checks that the App has the ID from the settings, and exactly the permissions that the bot needs. */
 export function* checkApp(app: App, settingsApp: number | undefined, account: Account): Findings {
   if (settingsApp !== undefined && settingsApp !== app.id) {
     const message = `The settings specify App ${settingsApp}, but the key belongs to App ${app.id} (${app.slug}), so the bot ignores this repository`;

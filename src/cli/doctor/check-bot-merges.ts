@@ -15,9 +15,9 @@ interface Subject extends Settings {
   readonly files: RepositoryFiles;
 }
 
-/** Warns if Renovate's merges would sync a cluster, but wait for a review. Its updates then never start by themselves. */
+/** Warns if a cluster syncs automatically, but a required review prevents Renovate from merging its updates. */
 export async function checkBotMerges(rules: Rules, subject: Subject, options: Abortable): Promise<readonly Finding[]> {
-  // A ruleset names an App only by its ID, so any App on the bypass list may be the bot.
+  // A ruleset identifies an App only by its ID, so any App on the bypass list may be Renovate.
   if (rules.kind === "reviewed" && rules.exempt?.some((actor) => /^(App|Integration) /.test(actor))) return [];
 
   const findings: Finding[] = [];

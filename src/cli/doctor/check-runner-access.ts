@@ -1,4 +1,4 @@
-/** Finds access to the cluster that the repository's manifests give to runners of Actions Runner Controller. */
+/** Checks whether the repository's manifests give cluster access to Actions Runner Controller's runners. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
@@ -11,7 +11,7 @@ const runner = /\bgithubConfigUrl:|^kind: *(RunnerDeployment|RunnerSet)\b/m;
 const mountedTalosconfig = /\/var\/run\/secrets\/talos\.dev|talosconfig|\.talos\b/i;
 const clusterAdmin = /^roleRef:(.|\n )*\bname: *["']?cluster-admin\b/m;
 
-/** Warns of each runner with a talosconfig or the role cluster-admin, because any branch can start a job on it. */
+/** Warns about runners that have a talosconfig or the cluster-admin role, because any branch can use a runner. */
 export async function checkRunnerAccess(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Finding[]> {
   const manifests = await readManifests(files, signal);
   const bindings = manifests.filter(([, text]) => clusterAdmin.test(text));
@@ -37,7 +37,11 @@ export async function readManifests(files: RepositoryFiles, signal: AbortSignal)
   );
 }
 
-/** The name of a runner's ServiceAccount is often an alias or a template, so a binding in its folder counts too. */
+/**
+ * Checks whether a role binding applies to a runner's ServiceAccount.
+ *
+ * Any binding in the runner's folder counts too, because the ServiceAccount's name is often an alias or a template.
+ */
 function binds([bindingPath, binding]: Manifest, [path, text]: Manifest): boolean {
   const [, given = ""] = /\bserviceAccountName: *["']?(\*?[\w.-]+)/.exec(text) ?? [];
   const words = text.split(/[\s"',]+/);

@@ -4,7 +4,7 @@ import { type Finding, type Findings, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning, error } = findingsOf("runners");
 
-/** GitHub doesn't register older runners. */
+/** The oldest runner version that GitHub still registers. */
 const minimumVersion = "2.329.0";
 
 /** Checks that each job's labels match a runner that is ephemeral, and that no runner is too old. */
@@ -71,9 +71,9 @@ function isOld({ version = "" }: RegisteredRunner): boolean {
 }
 
 /**
- * Checks that workflows from forks need approval.
+ * Checks that workflows from forks require approval.
  *
- * For public repositories: a fork's pull request can bring its own workflow, and that can name any runner.
+ * In a public repository, a pull request from a fork can add its own workflow, which can use any runner.
  */
 export function checkForkApproval(policy: Lookup<string>): Finding {
   const hint = 'Choose "Require approval for all external contributors" in Settings, Actions, General.';

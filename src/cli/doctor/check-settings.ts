@@ -30,6 +30,7 @@ export function ruleForSync({ permissions }: Cluster): PermissionRule | undefine
   return permissions.find((rule) => ruleMatches(rule, { name: "sync", risk: "change" }, "controlplane"));
 }
 
+/** Checks for the single-user setup: changes need no approval, and destructive commands run only in the CLI. */
 function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {
   return approvals.change === "none" && approvals.destroy === "cli";
 }
@@ -55,7 +56,7 @@ function* checkApprovals({ name, approvals, environment }: Cluster): Findings {
   }
 }
 
-/** Warns of permission rules that seem to keep a writer from syncing, although the writer's push starts a sync. */
+/** Warns if `permissions` restrict `sync`, although any user with write access can start a sync by pushing. */
 function* checkSyncRules(cluster: Cluster): Findings {
   if (!isBranchApproval(cluster)) return;
 

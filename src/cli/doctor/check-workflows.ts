@@ -63,7 +63,7 @@ function missingWorkflow(bot: BotSettings | undefined, branch: string): Finding 
   );
 }
 
-/** `inputs.request-id` or `inputs['request-id']` */
+/** Matches `inputs.request-id` or `inputs['request-id']`. */
 const requestInput = /\binputs(\.request-id\b|\[["']request-id["']\])/g;
 
 function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Workflow): Findings {
@@ -86,7 +86,7 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
   if (!uses.some(isOurs)) yield error("action_missing", `${path} doesn't use talos-chatops`, copy("jobs"));
 }
 
-/** A tag can be moved, and these jobs have the talosconfig. */
+/** Matches a local action, or a pin to a commit or digest. Tags can move, and these jobs have the talosconfig. */
 const pinned = /^\.\/|@(?!0{40})[0-9a-f]{40}$|@sha256:[0-9a-f]{64}$/;
 
 function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: boolean): Findings {
@@ -137,7 +137,7 @@ export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
   else yield ok("defaults_read", "Workflows have read-only access by default");
 }
 
-/** Reports our workflows that GitHub no longer starts. */
+/** Reports the talos-chatops workflows that are disabled on GitHub. */
 export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: readonly Workflow[]): Findings {
   if (disabled.kind !== "found") {
     return yield unknown(
@@ -154,7 +154,7 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
   }
 }
 
-/** Checks that the scheduled sync can start, and that it still fits the maintenance windows, `after` and checks. */
+/** Checks that the scheduled sync can start, and that its times match the settings `windows`, `after` and `checks`. */
 export function* checkSchedules(workflows: readonly Workflow[], clusters: readonly Cluster[]): Findings {
   const fix = `${runSetup} If you maintain that file yourself, compare it with examples/workflows.`;
   for (const message of listBrokenCalls(workflows)) yield error("schedule_outdated", message, fix);

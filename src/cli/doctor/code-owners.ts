@@ -13,10 +13,10 @@ export interface OwnerRule {
   readonly owners: readonly string[];
 }
 
-/** GitHub uses the first of these that exists. */
+/** The possible locations of CODEOWNERS. GitHub uses the first file that exists. */
 const places = [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS"] as const;
 
-/** Reads the CODEOWNERS file that GitHub uses. `paths` has that file, and the files that would take its place. */
+/** Reads the CODEOWNERS file that GitHub uses. `paths` lists that file and the locations that take precedence. */
 export async function readCodeOwners(files: RepositoryFiles, options: Abortable) {
   for (const [index, path] of places.entries()) {
     const text = await files.read(path, options);
@@ -25,7 +25,7 @@ export async function readCodeOwners(files: RepositoryFiles, options: Abortable)
   return { path: places[0], text: "", paths: [] };
 }
 
-/** Parses the rules. GitHub assigns no owner from a line that it has rejected. */
+/** Parses the rules. A line that GitHub has rejected becomes a rule without owners. */
 export function parseOwnerRules(text: string, rejectedLines: readonly number[]): readonly OwnerRule[] {
   return text.split("\n").flatMap((source, index) => {
     const [pattern, ...names] = source.replace(/(^|\s)#.*/, "").match(/(\\ |\S)+/g) ?? [];
@@ -35,10 +35,11 @@ export function parseOwnerRules(text: string, rejectedLines: readonly number[]):
 }
 
 /**
- * Lists the owners of a path, once for each rule that can decide about it. An empty list means no owner.
+ * Returns one list of owners for each rule that can apply to a path. An empty list means that there is no owner.
  *
- * The last matching rule wins. In a folder, that can be any later rule, because a writer can add a file to match it.
- * @param path a file, a folder with a final `/`, or `/` for the whole repository
+ * The last matching rule wins. For a folder, every later rule that can match a file inside is included too, because a
+ * user with write access can add such a file.
+ * @param path a file, a folder with a trailing `/`, or `/` for the whole repository
  */
 export function ownersOf(path: string, rules: readonly OwnerRule[]): readonly (readonly string[])[] {
   const index = rules.findLastIndex(({ pattern }) => covers(pattern, path));
@@ -49,15 +50,16 @@ export function ownersOf(path: string, rules: readonly OwnerRule[]): readonly (r
 /** Checks whether a pattern matches a file, or everything in a folder. */
 export function covers(pattern: string, path: string): boolean {
   const steps = stepsOf(pattern).map((step) => (step === "**" ? "(/[^/]+)*" : `/${toRegExp(step)}`));
-  // Unlike in .gitignore, `docs/*` doesn't match the files in the folders of docs.
+  // Unlike in .gitignore, `docs/*` doesn't match files in subfolders of `docs`.
   const below = pattern.endsWith("/*") ? "" : `(/.+)${pattern.endsWith("/") ? "" : "?"}`;
   const expression = new RegExp(`^${steps.join("")}${below}$`);
 
-  // Only a `*` matches the name \0.
+  // Test a folder with imaginary files named \0, a name that only `*` can match.
   const samples = path.endsWith("/") ? [`${path}\0`, `${path}\0/\0`] : [path];
   return samples.every((sample) => expression.test(`/${sample}`.replace("//", "/")));
 }
 
+/** Checks whether a pattern could match any file inside a folder. */
 function reachesInto(pattern: string, folder: string): boolean {
   const names = folder.split("/").filter(Boolean);
   for (const [index, step] of stepsOf(pattern).slice(0, names.length).entries()) {
@@ -67,7 +69,7 @@ function reachesInto(pattern: string, folder: string): boolean {
   return true;
 }
 
-/** A pattern matches at any depth, unless it has a `/` before its end. */
+/** Splits a pattern into path segments. Without a `/` before its last character, a pattern matches at any depth. */
 function stepsOf(pattern: string): readonly string[] {
   const steps = pattern.split("/").filter(Boolean);
   return pattern.slice(0, -1).includes("/") ? steps : ["**", ...steps];

@@ -12,9 +12,9 @@ export interface ExaminedApp {
 }
 
 /**
- * Checks the App's installation. The other checks of the App run when `findings` is called.
+ * Checks the App's installation. The App's other checks run when `findings` is called.
  *
- * Runs first: without a personal token, the other checks use the installation's.
+ * Call this first, because the other GitHub checks use the installation's token if the user has no token.
  */
 export async function examineApp(
   { app: github, byToken, repository }: GitHubClients,

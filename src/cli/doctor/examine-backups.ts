@@ -1,4 +1,4 @@
-/** Looks at the stored snapshots, because a backup that stopped or was deleted makes no noise. */
+/** Checks the stored etcd snapshots, because backups can stop or be deleted without anyone noticing. */
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -17,13 +17,13 @@ import { type Finding, findingsOf } from "./finding.ts";
 const { ok, unknown, warning } = findingsOf("settings");
 
 const dayMs = 86_400_000;
-/** An older gap is history, and nobody can fill it. */
+/** How far back gaps are reported. Older gaps are ignored, because nobody can fix them. */
 const recentMs = 7 * dayMs;
 
 /**
- * Checks that the cluster has a signed snapshot of every recent day.
+ * Checks that the cluster has a signed snapshot for every recent day.
  *
- * @param cluster from the default branch, because its bucket gets the access key
+ * @param cluster must come from the default branch, because the access key is used with the bucket in its settings
  */
 export async function examineBackups(
   call: CommandCall,

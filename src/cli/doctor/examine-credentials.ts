@@ -32,38 +32,38 @@ interface Subject extends Settings {
 const { ok, unknown, warning, error } = findingsOf("credentials");
 const runSetup = "Run talos-chatops setup.";
 
-/** What `setup` and `doctor` say about a private repository on GitHub Free. */
+/** The warning that `setup` and `doctor` show for a private repository on GitHub Free. */
 export const writersAreAdmins = {
   message:
     "Everyone with write access is a cluster admin: your GitHub plan has no environments or branch rules for private repositories, so any branch can read the secrets",
   hint: "Grant write access only to users and Apps that you trust with the cluster, or upgrade to GitHub Pro or Team, and run setup again.",
 };
 
-/** What `doctor` says about a default branch without a rule, if no command needs a second person. */
+/** Creates the finding for an unprotected default branch when no command requires a second user's approval. */
 function pushersAreAdmins(branch: string): Finding {
   const message = `Anyone who can push to the branch ${branch}, including bots, is a cluster admin`;
   return ok("pushers_are_admins", message);
 }
 
-/** What `doctor` always says. It is no warning, because no setting changes it. */
+/** A reminder that `doctor` always shows. It isn't a warning, because no setting can remove the risk. */
 export const mergersAreAdmins = ok(
   "mergers_are_admins",
   "Anyone who can merge Kubernetes manifests is a cluster admin through Flux or Argo CD, with or without approvals",
 );
 
-/** Says what the rule for a branch stops. */
+/** Describes which pushes and merges the branch rule blocks. */
 export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
   const stops = `The rule blocks direct pushes to the branch ${branch}`;
   if (reviewsAll) return `${stops} and all of Renovate's automerge, because every pull request needs a review`;
   return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests require a review only if they change a file that has a code owner`;
 }
 
-/** Reads the branch rules, the environments and the names of the secrets. */
+/** Checks that the branch rules and environments protect the credentials, and that the required secrets exist. */
 export async function examineCredentials(github: GitHub, subject: Subject, options: Abortable): Promise<Findings> {
   const { clusters, defaultBranch } = subject;
   const rules = await readBranchRules(github, defaultBranch, options);
   if (rules.kind === "unavailable") {
-    // An approval would be a false promise.
+    // This is an error if the settings require approval, because the approval could be bypassed.
     const report = needsApproval(subject) ? error : warning;
     return [
       report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint),
@@ -176,7 +176,7 @@ function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: strin
   yield error("secret_missing", `The environment ${environment} has no secret TALOSCONFIG`, fix);
 }
 
-/** It is no error, because a runner can have another way into a secret store. */
+/** Warns about missing secrets. This isn't an error, because a runner may have other access to a secret store. */
 function* checkUnset(listed: Lookup<readonly string[]>, place: string, { clusters, workflows }: Subject): Findings {
   if (listed.kind !== "found") return;
 
@@ -192,7 +192,7 @@ function* checkUnset(listed: Lookup<readonly string[]>, place: string, { cluster
 }
 
 /**
- * Says which claims an OIDC login must require, for `setup` and `doctor`. Any branch's workflow can get a token.
+ * Reminds the user which claims Akeyless must require for OIDC, because a workflow on any branch can get a token.
  *
  * @param unreviewed the environments of the jobs that need no review. Empty if the GitHub plan has no environments.
  */

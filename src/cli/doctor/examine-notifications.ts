@@ -1,4 +1,4 @@
-/** Sends a test message to each target, because a wrong URL otherwise shows only when an operation fails. */
+/** Tests the notification targets, because a wrong URL would otherwise go unnoticed until an operation fails. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { openCluster, openNotifier } from "../../open-cluster.ts";
@@ -10,7 +10,7 @@ import { type Finding, findingsOf } from "./finding.ts";
 
 const { ok, unknown, error } = findingsOf("settings");
 
-/** With `--notify`, sends the test message. Otherwise it only says how to do that. */
+/** Sends a test message to each target with `--notify`. Without the flag, reports the targets as untested. */
 export async function examineNotifications(
   call: CommandCall,
   cluster: Cluster,
@@ -40,14 +40,18 @@ async function sendTest(
 ): Promise<readonly NoticeDelivery[]> {
   const needsCluster = cluster.notifications?.some(({ address }) => "service" in address);
   const open = async () => openCluster(cluster, repository.files, clusterOptions(call, repository));
-  // The check of the talosconfig says why the cluster can't be opened. The other targets don't need it.
+  // Ignore a connection error: the talosconfig check reports it, and the other targets don't need the cluster.
   const opened = needsCluster ? await open().catch(() => undefined) : undefined;
 
   const notifier = opened?.notifier ?? (await openNotifier(cluster, call));
   return notifier.send(testNotice(cluster)).finally(opened?.close);
 }
 
-/** Sends a test message to the target whose URL is this secret, if there is one. Nobody can read the secret later. */
+/**
+ * Sends a test message to the target, if any, whose URL is in the named secret.
+ *
+ * `setup` calls this while it still has the URL, because a stored secret can't be read back.
+ */
 export async function testUrl(
   call: CommandCall,
   secret: string,

@@ -1,7 +1,8 @@
 /**
- * Checks that the people who may approve changes own the workflows and the files of the clusters.
+ * Checks that the approvers are code owners of the workflows and the clusters' files.
  *
- * A required number of reviews wouldn't do, because a writer can approve the pull request of their second account.
+ * Requiring a number of reviews isn't enough, because a user with write access can approve a pull request from their
+ * own second account.
  */
 
 import { listRejectedOwners } from "../../adapters/github/branch-rules.ts";
@@ -19,29 +20,29 @@ import { trustedPaths } from "./trusted-paths.ts";
 
 export interface OwnersSubject {
   readonly settings: Settings;
-  /** Of a commit on GitHub. */
+  /** The files of a commit that exists on GitHub. */
   readonly files: RepositoryFiles;
   readonly reviews: Reviews;
 }
 
 export type Review = Pick<EnvironmentRules, "reviewers" | "preventsSelfReview">;
 
-/** By the name of the environment. */
+/** The review rules, by environment name. */
 export type Reviews = ReadonlyMap<string, Review>;
 
 export type Ownership = Awaited<ReturnType<typeof readOwnership>>;
 
 const { ok, warning, error } = findingsOf("credentials");
 
-/** Tells whether any command needs an approval, which a writer could avoid by changing the default branch. */
+/** Checks whether any command requires approval, which a user could bypass by changing the default branch. */
 export function needsApproval({ clusters }: Settings): boolean {
   return clusters.some(({ approvals }) => approvals.change !== "none" || approvals.destroy !== "cli");
 }
 
 /**
- * Tells whether a second person approves any command. Only then does the default branch need a rule.
+ * Checks whether any command requires a second user's approval. Only then must the default branch be protected.
  *
- * An environment that couldn't be read counts as a second person.
+ * An environment that couldn't be read is assumed to require a second user.
  */
 export function needsSecondPerson({ clusters }: Settings, reviews: Reviews): boolean {
   const isOwnReview = (review?: Review) => review && !review.preventsSelfReview && isOnePerson(review.reviewers);
@@ -52,7 +53,7 @@ export function needsSecondPerson({ clusters }: Settings, reviews: Reviews): boo
   });
 }
 
-/** Reads who reviews in each cluster's environment. */
+/** Reads the required reviewers of each cluster's environment. */
 export async function readReviews(github: GitHub, { clusters }: Settings, options: Abortable): Promise<Reviews> {
   const reviews = new Map<string, Review>();
   for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
@@ -62,7 +63,13 @@ export async function readReviews(github: GitHub, { clusters }: Settings, option
   return reviews;
 }
 
-/** Reads CODEOWNERS, the paths that it has to cover, and who may approve. */
+/**
+ * Reads CODEOWNERS and compares it with the clusters' approvers. The result includes:
+ * - `needed`: the paths that need a code owner
+ * - `rejected`: the numbers of the lines that GitHub rejects
+ * - `approvers`: one list for each cluster that has named approvers
+ * - `outsiders`: the owners of needed paths who are neither approvers nor admins
+ */
 export async function readOwnership(github: GitHub, { settings, files, reviews }: OwnersSubject, options: Abortable) {
   const { path, text, paths: alsoTrusted } = await readCodeOwners(files, options);
   const needed = await trustedPaths(settings, { files, alsoTrusted }, options);
@@ -78,7 +85,7 @@ export async function readOwnership(github: GitHub, { settings, files, reviews }
   return { path, text, rules, rejected, needed, approvers, owners, outsiders };
 }
 
-/** Lists the people and teams that may approve a cluster's changes. It is empty if only a role is required. */
+/** Lists the users and teams that may approve a cluster's changes. Empty if only a role is required. */
 function approversOf(cluster: Cluster, reviews: Reviews): readonly string[] {
   const rule = ruleForSync(cluster);
   const names = reviews.get(reviewedEnvironment(cluster) ?? "")?.reviewers ?? [
@@ -104,7 +111,7 @@ export function listUnowned({ needed, rules }: Ownership): readonly string[] {
   return needed.filter((path) => ownersOf(path, rules).some(({ length }) => length === 0));
 }
 
-/** Reports the paths that a writer can change without a person who may approve. */
+/** Reports the sensitive paths that can be changed without an approver's review. */
 export function* checkOwners(ownership: Ownership): Findings {
   const { path, rules, rejected, needed, owners, outsiders } = ownership;
   const fix = `Run talos-chatops setup, or list the approvers at the end of ${path}.`;
@@ -122,7 +129,7 @@ export function* checkOwners(ownership: Ownership): Findings {
     yield warning("owners_not_approvers", message, fix);
   }
 
-  // GitHub doesn't document this. It asks for no review if the author is the only owner of the changed files.
+  // GitHub requires no review if the author is the only owner of the changed files. This is undocumented.
   const [alone] = needed.flatMap((each) => ownersOf(each, rules)).find(isOnePerson) ?? [];
   if (alone !== undefined) {
     const message = `${alone} is the only code owner of some files, so anyone with write access can push to a pull request by ${alone} and merge it without a review`;

@@ -1,4 +1,4 @@
-/** The repository on GitHub: its settings, workflows, environments and runners. */
+/** Checks the repository on GitHub: its settings, workflows, environments and runners. */
 
 import {
   listDisabledWorkflows,
@@ -101,7 +101,8 @@ export async function examineRepository(
   });
   if (showsOnlyDiffs(workflows)) return [...workflowFindings, diffsOnly];
 
-  // A job that names only a runner group has no label, and no `nodeRunner` either.
+  // Having no labels doesn't prove that the runner is GitHub-hosted: a job that only specifies a runner group has no
+  // labels either. Such a job also has no `nodeRunner`.
   const labels = requiredLabels(workflows, settings);
   const isHostedOnly =
     labels.length === 0 && workflows.some(({ nodeRunner }) => nodeRunner && !isSelfHosted([nodeRunner]));
@@ -155,7 +156,7 @@ function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] 
   return [findingsOf("settings").warning("snapshot_unencrypted", message, hint)];
 }
 
-/** Lists the labels of our self-hosted jobs. With a bot, only the workflow that it starts counts. */
+/** Lists the runner labels of each self-hosted talos-chatops job. With a bot, only the bot's workflow counts. */
 function requiredLabels(workflows: readonly Workflow[], { bot, clusters }: Settings): readonly (readonly string[])[] {
   const relevant = bot ? workflows.filter(({ path }) => path === workflowPath(bot)) : workflows;
   const ofJobs = relevant.filter(({ uses }) => uses.some(isOurs)).flatMap(({ labels }) => labels);

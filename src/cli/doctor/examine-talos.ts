@@ -10,10 +10,10 @@ import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions, openContext, type Repository } from "../terminal/open-repository.ts";
 import { type Finding, type Findings, findingsOf, tryCheck } from "./finding.ts";
 
-/** Per node, across all endpoints. */
+/** The timeout for reaching a node, including the attempts on all endpoints. */
 const nodeMs = 15_000;
 
-/** Checks a cluster's talosconfig and, unless `--offline` is given, whether its nodes answer. */
+/** Checks a cluster's talosconfig and, unless `--offline` is given, whether the nodes are reachable. */
 export async function examineTalos(call: CommandCall, cluster: Cluster, repository: Repository): Promise<Findings> {
   const context = call.options.text("context");
   const target = context ? { ...cluster, context } : cluster;
@@ -37,7 +37,7 @@ async function examineNodes(call: CommandCall, cluster: Cluster, repository: Rep
   return [...checkReachability(cluster, answers), ...checkEndpoints(talos.nodes.access, answers)];
 }
 
-/** Contacts all nodes at once, and returns a result for each in the same order. A timeout is a result too. */
+/** Contacts all nodes in parallel, and returns the results in the same order. A timeout becomes a `problem`. */
 export async function probeNodes(talos: TalosConnection, nodes: readonly Node[], call: CommandCall) {
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(nodeMs)]);
   const answers = await Promise.all(nodes.map((node) => probe(talos, node, signal)));
@@ -63,7 +63,11 @@ export function checkCredential({ name }: Cluster, context: string, access: Talo
   return [...checkRole(name, context, access.roles), ...checkExpiry(name, access)];
 }
 
-/** Reports what the roles allow. Only os:admin can read a machine config or get a kubeconfig. */
+/**
+ * Reports what the certificate's roles allow. Only os:admin can read a machine config or get a kubeconfig.
+ *
+ * See Talos v1.13.9, internal/app/resources/access.go and internal/app/machined/pkg/system/services/machined.go.
+ */
 function checkRole(cluster: string, context: string, roles: readonly string[]): readonly Finding[] {
   const subject = `The context ${context} of ${cluster}`;
   if (roles.includes("os:admin")) return [ok("role_admin", `${subject} has the role os:admin`)];
@@ -78,6 +82,7 @@ function checkRole(cluster: string, context: string, roles: readonly string[]): 
   return [error("role_insufficient", `${subject} has no usable role (${roles.join(", ") || "none"})`, fix)];
 }
 
+/** A certificate with fewer days left is reported as an error instead of a warning. */
 const dueDays = 7;
 
 function checkExpiry(cluster: string, { daysLeft, shortLived = false }: TalosAccess): readonly Finding[] {
@@ -93,7 +98,7 @@ function checkExpiry(cluster: string, { daysLeft, shortLived = false }: TalosAcc
 
 export interface ProbeResult {
   readonly node: string;
-  /** Undefined if the node answered. */
+  /** The kind of failure, such as `timeout`. Undefined if the node responded. */
   readonly problem: string | undefined;
   readonly observed?: ObservedNode;
 }
@@ -104,7 +109,7 @@ export function checkEndpoints(access: TalosAccess, answers: readonly ProbeResul
   return gateEndpoints(access, nodes).map(({ code, message, hint }) => warning(code, message, hint));
 }
 
-/** Reports unreachable nodes: as an error if none answered, otherwise as a warning. */
+/** Reports unreachable nodes: as an error if all are unreachable, and otherwise as a warning. */
 export function checkReachability({ name }: Cluster, answers: readonly ProbeResult[]): readonly Finding[] {
   const unreachable = answers.filter(({ problem }) => problem !== undefined);
   if (answers.length === 0) return [];

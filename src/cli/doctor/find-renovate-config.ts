@@ -1,7 +1,7 @@
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { Abortable } from "../../health/probes.ts";
 
-/** In the order in which Renovate looks for them: https://docs.renovatebot.com/configuration-options/ */
+/** Renovate's config files, in lookup order. See https://docs.renovatebot.com/configuration-options/ */
 const configPaths = [
   ...["renovate.json", "renovate.jsonc", "renovate.json5"],
   ...[".github/renovate.json", ".github/renovate.jsonc", ".github/renovate.json5"],

@@ -10,13 +10,14 @@ import type { Problem } from "../../shared/errors.ts";
 import { UserError } from "../../shared/errors.ts";
 import { logText, plural } from "../../shared/plain-text.ts";
 
+/** The sections of the `doctor` report, in display order. */
 export const areas = ["settings", "workflow", "environment", "credentials", "runners", "app", "talosconfig"] as const;
 
 export type Area = (typeof areas)[number];
 
 export interface Finding extends Problem {
   readonly area: Area;
-  /** `unknown`: it couldn't be checked from here. */
+  /** `unknown` means that the check isn't possible from this machine or with these credentials. */
   readonly severity: "ok" | "unknown" | "warning" | "error";
   /** Stable reason code, snake_case. */
   readonly code: string;
@@ -35,7 +36,7 @@ export function findingsOf(area: Area) {
   return { ok: create("ok"), unknown: create("unknown"), warning: create("warning"), error: create("error") };
 }
 
-/** Turns a `UserError` into a finding, so that the other checks still run. */
+/** Runs a check, and turns a thrown `UserError` into a finding so that the other checks still run. */
 export async function tryCheck(area: Area, work: () => Promise<Findings>): Promise<readonly Finding[]> {
   try {
     return [...(await work())];

@@ -1,4 +1,4 @@
-/** The GitHub clients that the user's token and the App's key allow. */
+/** Creates GitHub clients from the user's token and the App's private key. */
 
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
@@ -15,12 +15,12 @@ import { pathOutside } from "../../shared/search-path.ts";
 import type { CommandCall } from "../terminal/command.ts";
 
 export interface GitHubClients {
-  /** `owner/name` */
+  /** The repository as `owner/name`, if known. */
   readonly repository: string | undefined;
   readonly apiUrl: string;
-  /** Uses the user's token. */
+  /** The client for the user's token. Undefined if the token or the repository is unknown. */
   readonly github: GitHub | undefined;
-  /** Uses the App's private key. */
+  /** The client for the App's private key. Undefined without a key. */
   readonly app: GitHub | undefined;
   readonly byToken: (token: string) => GitHub;
 }
@@ -111,7 +111,7 @@ async function readToken({ options, environment, directory }: CommandCall): Prom
   });
 }
 
-/** Asks the GitHub CLI for its token. Returns undefined if it is missing, or isn't logged in to the API's host. */
+/** Reads the token from the GitHub CLI. Returns undefined if `gh` is missing or not logged in to the API's host. */
 async function readGhToken({ environment, signal }: CommandCall, root: string, apiUrl: string) {
   const env = { ...environment, PATH: pathOutside(findCheckout(root), environment["PATH"]) };
   const args = ["auth", "token", "--hostname", new URL(apiUrl).hostname.replace(/^api\./, "")];

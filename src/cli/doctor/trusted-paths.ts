@@ -1,7 +1,8 @@
 /**
- * The files that decide what the workflows do. Anyone who can change them alone can get the credentials.
+ * Finds the files that control what the workflows do. Anyone who can change them unreviewed can get the credentials.
  *
- * Apps aren't among them, although `bootstrap` installs some: anyone who can merge any app is a cluster admin through Flux.
+ * App manifests are excluded, although `bootstrap` installs some, because anyone who can merge any app is already a
+ * cluster admin through Flux.
  */
 import { posix } from "node:path";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
@@ -13,9 +14,9 @@ import { planChanges } from "../../plan/plan-changes.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 
 /**
- * Lists the paths that need a code owner, also those that don't exist yet but would be read.
+ * Lists the paths that need a code owner, including missing files that would be read if they existed.
  *
- * @returns files, and folders with a final `/`. None is inside another, and `/` is the whole repository.
+ * @returns files, and folders with a trailing `/`. No path is inside another, and `/` is the whole repository.
  */
 export async function trustedPaths(
   { clusters, path: settingsPath }: Settings,
@@ -47,12 +48,12 @@ export async function trustedPaths(
   return [...new Set(paths.filter((path) => !isInFolder(path)))].sort();
 }
 
-/** Renders the nodes, to find the patches and secrets that only the files name. */
+/** Renders the nodes, so that the caller can record the patches and secrets that the settings don't list. */
 async function readConfigs(cluster: Cluster, files: RepositoryFiles, options: Abortable): Promise<void> {
   await planChanges({ cluster, files, base: files, selectors: ["all"], command: "diff all" }, {}, options);
 }
 
-/** A broken file is used by nothing. It was read, so it gets an owner, who then reviews the fix. */
+/** Ignores an error in a file. The broken file was still read, so it gets a code owner, who reviews the fix. */
 function ignoreBrokenFile(error: unknown): undefined {
   if (!isAboutFiles(error)) throw error;
 }
@@ -70,7 +71,11 @@ function namedBySecretStores({ secrets }: Cluster, tracked: readonly string[]): 
   return secrets.file ? [...existing, secrets.file.directory] : existing;
 }
 
-/** Rendering doesn't open the file of `ref+sops://secrets.yaml#/token`. A path with a variable ends before it. */
+/**
+ * Lists the files in references such as `ref+sops://secrets.yaml#/token`, because rendering doesn't open them.
+ *
+ * For a path that contains a variable, returns the folder before the variable.
+ */
 function namedByReferences(text: string): readonly string[] {
   const paths = text.match(/(?<=ref\+(sops|file):\/\/)[^\s"'#?+]+/g) ?? [];
   return paths.map((path) => (/[{$%]/.test(path) ? posix.dirname(path.replace(/[{$%].*/, "any")) : path));

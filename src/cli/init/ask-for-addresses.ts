@@ -3,7 +3,11 @@ import { discoverNodes } from "../../desired/layouts/discover-nodes.ts";
 import { formatSettings, type Proposal } from "../../desired/layouts/proposal.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 
-/** Asks for the addresses that a list of nodes keeps secret. A node's name stands in, and may reach another machine. */
+/**
+ * Adds a TODO to the proposal if a node list has addresses that can't be read, such as secret ones.
+ *
+ * The node's name is used instead of such an address, and could resolve to another machine.
+ */
 export async function askForAddresses(proposal: Proposal, context: RenderContext): Promise<Proposal> {
   const [cluster] = await readProposed(formatSettings([proposal]), context.files);
   if (cluster === undefined) return proposal;

@@ -1,4 +1,4 @@
-/** Other controllers that upgrade Talos nodes. They don't know the cluster's lock. */
+/** Detects other controllers that upgrade Talos nodes, because they ignore our cluster lock. */
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
 import { withoutComments } from "../../desired/recipes/read-recipes.ts";
@@ -28,14 +28,14 @@ const omniNote = {
 } as const;
 
 export interface UpgraderNote extends Note {
-  /** The name of a controller that you have to stop. */
+  /** The name of the controller that the user has to stop, if any. */
   readonly controller?: string;
 }
 
 /**
- * Warns of the other tools that take part in upgrades: controllers, and a Renovate that finds no new Talos.
+ * Warns about other upgrade controllers, and about a Renovate config that can't find new Talos releases.
  *
- * @param followsTalos our own manager offers the Talos releases, whatever the owner's managers follow
+ * @param followsTalos skips the Renovate warning, because our own Renovate manager already finds the releases
  */
 export async function findUpgraders(
   files: RepositoryFiles,
@@ -47,7 +47,7 @@ export async function findUpgraders(
   return [...noteControllers(texts), ...(followsTalos ? [] : noteRetiredInstaller(texts))];
 }
 
-/** A controller counts if it has an object or a recipe in the repository. */
+/** Warns about each controller that appears in a manifest or recipe of the repository. */
 function noteControllers(texts: Texts): readonly UpgraderNote[] {
   return upgraders.flatMap(([name, pattern]): readonly UpgraderNote[] => {
     const [file] = [...texts].find(([, text]) => pattern.test(withoutComments(text))) ?? [];

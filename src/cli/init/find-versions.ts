@@ -1,4 +1,4 @@
-/** Finds the versions in a repository, and the keys among them that the nodes could follow. */
+/** Finds Talos and Kubernetes versions in a repository, and the keys that could define the nodes' versions. */
 
 import { posix } from "node:path";
 import type { VersionSource } from "../../desired/cluster/cluster.ts";
@@ -17,12 +17,12 @@ import { isWrittenByInit } from "./versions-file.ts";
 
 export interface VersionMention {
   readonly product: Product;
-  /** `v1.13.9` */
+  /** The version with a leading `v`, such as `v1.13.9`. */
   readonly version: string;
   readonly file: string;
-  /** Undefined if `init` must not name it, such as the tag of an image, or the version in tuppr's object. */
+  /** The file and key for the settings. Undefined if unsuitable, as for an image tag or a tuppr object. */
   readonly source?: VersionSource;
-  /** Whose file it is. A `tool` is talhelper or topf, whose keys are known to be for the nodes. */
+  /** The program that the file belongs to. `tool` is talhelper or topf, whose versions are always for the nodes. */
   readonly owner: "init" | "tool" | "other";
 }
 
@@ -41,7 +41,7 @@ export function findVersions(texts: Texts): readonly VersionMention[] {
   const mentions = [...texts].flatMap(([file, text]) => {
     if (!maySetVersion(file) || isForOthers(file)) return [];
 
-    // A file of variables need not say that it is about Talos.
+    // Append the word "talos" to a `.tfvars` file, which may set a version without mentioning Talos.
     const found = findNewVersions(file, "", file.endsWith(".tfvars") ? `${text}\n# talos` : text);
     const values = found.length === 0 || ofTuppr.includes(file) ? [] : readValues(file, text);
     const owner = ownerOf(file, text);
@@ -66,12 +66,12 @@ function ownerOf(file: string, text: string): VersionMention["owner"] {
   return /(^|\/)(talenv|talconfig|topf)\./.test(file) ? "tool" : "other";
 }
 
-/** These count even if their program builds no configs, as for a PXE server. */
+/** Matches Terraform and Ansible files. They count even if they build no configs, as for a PXE server. */
 const provisioningFile =
   /\.(tf|tofu|hcl|tfvars)(\.json)?$|(^|\/)(terraform|ansible|playbooks?|roles|(group|host)_vars|inventor(y|ies)|hosts)[/.]/;
 const playbook = /^(- | {2})hosts:/m;
 
-/** A `.tfvars` file overrides the default of a variable in its folder. */
+/** Checks whether `value` is from a `.tfvars` file that overrides `other`, a default in the same folder. */
 function overrides(value: VersionMention, other: VersionMention): boolean {
   const isAlike = value.product === other.product && posix.dirname(value.file) === posix.dirname(other.file);
   return isAlike && value.file.includes(".tfvars") && /\.(tf|tofu)$/.test(other.file);

@@ -1,4 +1,4 @@
-/** Each of tuppr's objects has its own list of checks, but a cluster's settings have one list. */
+/** Merges the health checks of several tuppr objects into the single list that a cluster's settings have. */
 import { isDeepStrictEqual } from "node:util";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
@@ -11,10 +11,10 @@ interface CheckList {
 }
 
 /**
- * Joins the lists, and says in remarks where the result differs from tuppr.
+ * Merges the lists without duplicates, and returns remarks on how the result differs from tuppr's behavior.
  *
- * If both kinds check the same objects, the TalosUpgrade decides. For example, its check lets nodes reboot while
- * Ceph warns, and the KubernetesUpgrade's `HEALTH_OK` would stop those reboots.
+ * If both kinds check the same objects, the TalosUpgrade's check wins. For example, that check may allow reboots while
+ * Ceph has a warning, and the KubernetesUpgrade's `HEALTH_OK` check would block those reboots.
  */
 export function mergeChecks(lists: readonly CheckList[]) {
   const ofTalos = lists.filter(({ kind }) => kind === "TalosUpgrade").flatMap(({ checks }) => checks);

@@ -1,4 +1,8 @@
-/** Talos 1.14 stopped publishing its installer to ghcr.io: https://github.com/siderolabs/talos/pull/13353 */
+/**
+ * Since Talos 1.14, the image ghcr.io/siderolabs/installer is no longer published.
+ *
+ * See Talos v1.14.0-rc.1, hack/release.toml, and https://github.com/siderolabs/talos/pull/13353.
+ */
 import type { Texts } from "../../desired/recipes/trace.ts";
 import type { Note } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -7,12 +11,12 @@ import { renovateComments } from "./versions-file.ts";
 /** Checks by its path whether a file configures Renovate. */
 export const isRenovateConfig = (path: string) => /(^|\/)\.?renovate(rc|[^.]*\.json[5c]?)$/.test(path);
 
-/** An annotation, or a custom manager. A rule that only groups packages looks nothing up. */
+/** Matches a Renovate annotation or custom manager for Talos. Grouping rules don't look up releases. */
 const lookup =
   /(?:renovate:.{0,200}?[= ]|NameTemplate["']?: *["'])(?:ghcr\.io\/)?siderolabs\/(installer|talos)(?![\w-])/g;
 const taggedImage = /^[^#\n]*ghcr\.io\/siderolabs\/installer:v\d/m;
 
-/** Warns if Renovate looks for Talos releases in that image. Renovate reports no error, and just finds none. */
+/** Warns if Renovate tracks the retired image, in which case Renovate silently finds no new releases. */
 export function noteRetiredInstaller(texts: Texts): readonly Note[] {
   const filesWith = (matches: (text: string) => boolean) =>
     [...texts].flatMap(([file, text]) => (matches(text) ? file : []));

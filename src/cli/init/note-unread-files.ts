@@ -10,7 +10,7 @@ import type { Note } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 
 /**
- * Names the patches and schematics in the clusters' folders that no node uses.
+ * Warns about patches and schematics in the clusters' folders that no node uses.
  *
  * @param used the files that were read to render all nodes
  */
@@ -35,7 +35,7 @@ export async function noteUnreadFiles(
   return unused.length === 0 ? [] : [{ code: "file_unused", severity: "warning", message, hint }];
 }
 
-/** The file of a role may wait for its first node, and an open question has named its file already. */
+/** Checks whether the settings mention a file: in a TODO, or as the file of a role that may have no nodes yet. */
 function isNamed(file: string, cluster: Cluster): boolean {
   const { config } = cluster;
   const isAsked = (config.todo ?? []).some((question) => question.includes(file));

@@ -1,4 +1,4 @@
-/** Carries over what the bootstrap recipe knows and file names don't tell: its variables and its kustomizations. */
+/** Imports the variables and kustomizations of the user's bootstrap recipe, which file names don't reveal. */
 import { posix } from "node:path";
 import type { RenderContext } from "../../desired/config/open-render-context.ts";
 import type { Proposal } from "../../desired/layouts/proposal.ts";
@@ -79,7 +79,7 @@ function findBuilds(paths: readonly string[], { directory }: AppsLayout, recipes
 
 const helmfileOrTemplate = /helmfile.*\.ya?ml$|\.gotmpl$/;
 
-/** Returns a file that uses each variable of the resources and helmfiles, by the variable's name. */
+/** Maps each variable in the resources and helmfiles to one file that uses the variable. */
 async function findUsedVariables(paths: readonly string[], layout: AppsLayout, texts: Texts, context: RenderContext) {
   const inputs = layout.resources.flatMap((file) => findInputs(file, texts)).filter(({ kind }) => kind === "variable");
   const templates = paths.filter((path) => helmfileOrTemplate.test(path));
@@ -103,8 +103,8 @@ function followApplyingRecipes(recipes: readonly Recipe[], texts: Texts): readon
 /**
  * Finds the value that the recipes export for a variable.
  *
- * There is none if one recipe exports `ZONE=a` and another `ZONE=b`. `ZONE=$(pwd)` gives none either, because a path
- * into your checkout wouldn't work on a runner.
+ * Returns undefined if the recipes disagree, as with `ZONE=a` and `ZONE=b`. Also returns undefined for `ZONE=$(pwd)`,
+ * because a path into the user's checkout wouldn't work on a runner.
  */
 function findValue(name: string, traces: readonly Trace[], layout: AppsLayout): string | undefined {
   const values = traces.flatMap((trace) =>

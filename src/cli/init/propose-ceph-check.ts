@@ -2,7 +2,7 @@ import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { withoutComments } from "../../desired/recipes/read-recipes.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
 
-/** Rook's object, or the Helm chart that creates it. */
+/** Matches Rook's CephCluster, or the Helm chart that creates it. */
 const rookCluster = /^kind: *["']?CephCluster\b|^ *cephClusterSpec:|^ *(chart|url): *\S*\brook-ceph-cluster["']? *$/m;
 
 const cephIsHealthy: HealthCheck = {
@@ -14,10 +14,10 @@ const cephIsHealthy: HealthCheck = {
 };
 
 /**
- * Proposes a check for Rook Ceph, if the cluster's files install it and no check looks at it yet.
+ * Proposes a health check if the cluster's files install Rook Ceph and there is no CephCluster check yet.
  *
- * A node is Ready long before Ceph has recovered from its reboot. The owner's own check stays the only one, because
- * it may accept a warning on purpose.
+ * A rebooted node is Ready long before Ceph has recovered. No second check is added to a user's own check, which may
+ * accept warnings on purpose.
  */
 export function proposeCephCheck(texts: Texts, checks: readonly HealthCheck[]) {
   const [file] = [...texts].find(([, text]) => rookCluster.test(withoutComments(text))) ?? [];

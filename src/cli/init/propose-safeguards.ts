@@ -1,4 +1,4 @@
-/** Carries over what protects the nodes today: the reboot mode of the recipes, and tuppr's health checks. Ceph gets a check too. */
+/** Imports existing safeguards (the reboot mode and tuppr's health checks), and adds a check for Ceph. */
 
 import { parseExpression } from "../../desired/cluster/check-expression.ts";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
@@ -21,7 +21,7 @@ interface Upgrade {
   readonly spec: InlineValue;
 }
 
-/** Adds the safeguards in the cluster's files to its proposal. Each one that has no setting becomes a remark. */
+/** Adds the safeguards from the cluster's files to the proposal, with a remark for any that can't be imported. */
 export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   const upgrades = [...texts].flatMap(([file, text]) => readUpgrades(file, text));
   const powercycleFile = findPowercycle(texts, upgrades);
@@ -51,7 +51,7 @@ function readUpgrades(file: string, text: string): readonly Upgrade[] {
   return upgrades.map(({ kind, spec }) => ({ file, kind, spec: spec ?? {} }));
 }
 
-/** Returns no documents for a template or for invalid YAML. */
+/** Parses YAML documents into plain data. Returns an empty list for a template or invalid YAML. */
 function parsePlain(text: string) {
   const { documents } = parseWithMergeKeys(text);
   if (/\{[{%]/.test(withoutComments(text)) || documents.some(({ errors }) => errors.length > 0)) return [];
@@ -59,7 +59,7 @@ function parsePlain(text: string) {
   try {
     return documents.map((document) => document.toJS());
   } catch {
-    // An alias is checked only now.
+    // `toJS` throws for an invalid alias, which parsing doesn't detect.
     return [];
   }
 }
@@ -77,7 +77,11 @@ function findPowercycle(texts: Texts, upgrades: readonly Upgrade[]): string | un
 
 const tupprTimeoutSeconds = 600;
 
-/** Converts checks with tuppr's meaning: https://github.com/home-operations/tuppr/tree/main/internal/healthcheck */
+/**
+ * Converts tuppr's health checks to ours, and preserves their behavior.
+ *
+ * See https://github.com/home-operations/tuppr/tree/main/internal/healthcheck
+ */
 function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
   const checks = dataListAt(spec, "healthChecks").flatMap((entry) => parseCheck(entry) ?? []);
 
@@ -95,15 +99,15 @@ function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
 /** The API groups of backup tools. Other tools, such as Longhorn and CloudNativePG, have `Backup` in the kind. */
 const backupGroups = /^(volsync\.backube|velero\.io|k8up\.io|kopiur\.[\w.-]+)\//;
 
-/** A backup that is running says nothing about a change, but a reboot would interrupt it. */
+/** Recognizes a check for running backups. Such a check only needs to block reboots, which interrupt a backup. */
 function isAboutBackups({ apiVersion, kind, onFailure }: HealthCheck): boolean {
   return onFailure !== "revert" && (backupGroups.test(apiVersion) || kind.includes("Backup"));
 }
 
-/** With this field, tuppr stops running a check once its hooks have run, such as one that sets Ceph's `noout`. */
+/** The field that makes tuppr skip a check after its hooks have run, such as a hook that sets Ceph's `noout`. */
 const skipField = "skipAfterPreHooks";
 
-/** Returns undefined for a check that the settings would refuse, or in which Flux substitutes a variable. */
+/** Parses a tuppr check. Returns undefined if the check is invalid in our settings or has a Flux variable. */
 function parseCheck(entry: InlineValue): HealthCheck | undefined {
   const fields = entriesAt(entry).filter(([field]) => field !== skipField);
   const { data: check } = checkSchema.safeParse(Object.fromEntries(fields));
@@ -115,10 +119,11 @@ function parseCheck(entry: InlineValue): HealthCheck | undefined {
   return isValid && !selectsTwice && !hasVariable ? check : undefined;
 }
 
-/** Fields that are carried over, that only concern tuppr's own jobs, or whose effect talos-chatops always has. */
+/** Matches the tuppr fields that need no remark: imported, only for tuppr's own jobs, or always in effect here. */
 const coveredField =
   /^(talos|kubernetes|talosctl|healthChecks|drain\.enabled|policy\.(rebootMode|debug|placement|priorityClassName|waitForVolumeDetach))$/;
 
+/** Our closest setting for each tuppr field that isn't imported. */
 const counterparts = new Map([
   ["hooks", "jobs"],
   ["maintenance", "windows"],
@@ -128,6 +133,7 @@ const counterparts = new Map([
   ["policy.nodrain", "operations.drain"],
 ]);
 
+/** Describes each part of a tuppr object that isn't imported. */
 function listLosses({ file, spec }: Upgrade): readonly string[] {
   if (spec === undefined) return [`${file}, which isn't a plain tuppr object. Copy its health checks to checks.`];
 

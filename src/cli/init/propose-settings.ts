@@ -1,4 +1,4 @@
-/** A repository in, the text of its settings file out. */
+/** Generates a first settings file from the contents of a repository. */
 
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
@@ -21,26 +21,27 @@ import { withSafeguards } from "./propose-safeguards.ts";
 import { type KnownCluster, type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
 import { isWrittenByInit } from "./versions-file.ts";
 
-/** One way to describe the repository's clusters. */
+/** The text of a proposed settings file, with the files to add. */
 export interface ProposedSettings {
   readonly text: string;
-  /** The files that the settings need, and that the repository lacks. */
+  /** The files that the settings refer to, but that don't exist yet. */
   readonly newFiles: readonly NonNullable<VersionsProposal["newFile"]>[];
 }
 
+/** The settings for a repository that has none yet. */
 export interface Start extends ProposedSettings {
   readonly hasConfigs: boolean;
-  /** Next to versions only: a draft with configs that can't be built yet. */
+  /** If `text` only manages versions: draft settings for the detected configs, which can't be built yet. */
   readonly alternative?: ProposedSettings;
 }
 
 interface Surroundings {
-  /** It also has the files that Git doesn't track. A new file must not replace one of them. */
+  /** The working tree, including untracked files, which a new file must not overwrite. */
   readonly workTree?: RepositoryFiles;
   readonly repositoryName?: string;
 }
 
-/** What `init` knows of a repository. All but `workTree` has only the files that Git tracks. */
+/** The repository contents that `init` works with. Only `workTree` includes untracked files. */
 export interface Survey {
   readonly context: RenderContext;
   readonly paths: readonly string[];
@@ -60,9 +61,9 @@ export async function surveyRepository(
 }
 
 /**
- * Proposes the settings that work now: with configs if a node's config can be built, else with versions only.
+ * Proposes settings that manage configs if any node's config can be built, and otherwise only versions.
  *
- * @param readLive asks the cluster. It is called only if the settings will have no configs.
+ * @param readLive reads the live cluster. Called only if the settings won't manage configs.
  */
 export async function proposeSettings(
   context: RenderContext,
@@ -78,12 +79,12 @@ export async function proposeSettings(
   const hasConfigs = tried.some(({ isBuilt }) => isBuilt);
   if (hasConfigs && withConfigs) return { ...withConfigs, hasConfigs };
 
-  // One talosconfig can't tell which of several clusters it is for.
+  // With several clusters, we can't tell which cluster the talosconfig is for.
   const live = drafts.length > 1 ? undefined : await readLive();
 
   const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [], isBuilt: false }];
   const proposals = await pMap(clusters, (cluster) => proposeVersionsFor({ ...cluster, live }, clusters, survey));
-  // Without a draft, the nodes are those of the talosconfig, whose context is named after their cluster.
+  // Without a draft, the nodes come from the talosconfig, whose context is named after the cluster.
   const otherNames = [drafts.length === 0 ? live?.context : undefined, repositoryName];
   const versionsOnly = {
     text: formatSettings(
@@ -98,7 +99,7 @@ export async function proposeSettings(
   return { ...versionsOnly, hasConfigs, alternative: withConfigs };
 }
 
-/** Proposes versions only for one of the clusters, from the files that belong to it. */
+/** Proposes versions-only settings for one cluster, based on the files that belong to that cluster. */
 export async function proposeVersionsFor(
   cluster: Omit<KnownCluster, "mentions" | "newFile">,
   clusters: readonly Place[],
@@ -118,9 +119,9 @@ export async function proposeVersionsFor(
 }
 
 /**
- * Gives a cluster that has no name, or is called `main`, the first usable one of the other names.
+ * Renames a cluster that has the default name `main` to the first valid, unused name in `others`.
  *
- * Messages name both the cluster and the branch, and "changes to main" could mean either.
+ * Messages mention both clusters and branches, so "changes to main" would be ambiguous.
  */
 function renameMain(proposals: readonly Proposal[], others: readonly (string | undefined)[]): readonly Proposal[] {
   const taken = proposals.map(({ name }) => name);
@@ -128,7 +129,7 @@ function renameMain(proposals: readonly Proposal[], others: readonly (string | u
   return proposals.map((proposal) => (proposal.name === "main" && name ? { ...proposal, name } : proposal));
 }
 
-/** Returns a view of the files that also has the new ones. */
+/** Returns a view of the files in which `read` also finds the new files. `list` is unchanged. */
 export function withNewFiles(
   files: RepositoryFiles,
   { newFiles }: Pick<ProposedSettings, "newFiles">,
@@ -138,7 +139,7 @@ export function withNewFiles(
   return { ...files, read };
 }
 
-/** Finds a path without a file, or with one that an earlier `init` wrote and from which no version was read. */
+/** Finds a path that is safe to write: no file exists, or `init` wrote the file and no version was found in it. */
 async function findFreePath(paths: readonly string[], mentions: readonly VersionMention[], workTree: RepositoryFiles) {
   for (const path of paths) {
     const text = await workTree.read(path);
@@ -158,7 +159,7 @@ async function proposeDrafts(texts: Texts, context: RenderContext): Promise<read
   });
 }
 
-/** Builds a draft's configs without the values that it asks for, and lists its nodes if all have an IP address. */
+/** Tries to build a draft's configs, ignoring its TODOs. Returns the nodes only if all have an IP address. */
 async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderContext) {
   const settings = formatSettings([{ ...draft, name, folder, config: { ...draft.config, todo: [] } }]);
   const [cluster] = (await readProposed(settings, context.files).catch(ignoreUserError)) ?? [];
@@ -174,13 +175,13 @@ async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderCon
 
 type Place = Pick<Proposal, "name" | "folder">;
 
-/** Selects the files that belong to a cluster: no other cluster is nearer to them. A tie counts for both. */
+/** Selects the files that are nearest to this cluster. In a tie, a file belongs to both clusters. */
 function textsOf(proposal: Place, all: readonly Place[], texts: Texts): Texts {
   const isOwn = (file: string) => all.every((other) => nearness(other, file) <= nearness(proposal, file));
   return new Map([...texts].filter(([file]) => isOwn(file)));
 }
 
-/** Counts the folders that a file shares with a cluster's config. A folder with the cluster's name outweighs them. */
+/** Counts the leading folders that a file shares with a cluster. Infinity if a folder has the cluster's name. */
 function nearness(proposal: Place, file: string): number {
   const folders = file.split("/");
   if (folders.includes(proposal.name)) return Infinity;

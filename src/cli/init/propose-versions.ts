@@ -1,4 +1,4 @@
-/** Proposes a cluster that has only versions in Git. That works for any repository. */
+/** Proposes settings that manage only a cluster's versions, which works for any repository layout. */
 
 import type { Node, VersionSource } from "../../desired/cluster/cluster.ts";
 import type { Proposal } from "../../desired/layouts/proposal.ts";
@@ -11,28 +11,28 @@ export interface LiveCluster {
   /** The talosconfig's context. */
   readonly context: string;
   readonly nodes: readonly Node[];
-  /** As the first control plane node runs them. */
+  /** The versions that the first control plane node runs. */
   readonly versions: Readonly<Record<Product, string | undefined>>;
 }
 
 export interface KnownCluster extends Pick<Proposal, "name" | "folder"> {
-  /** From the repository. Empty unless it has the role and address of each. */
+  /** The nodes found in the repository. Empty unless every node's role and address is known. */
   readonly nodes: readonly Node[];
   readonly mentions: readonly VersionMention[];
   readonly live: LiveCluster | undefined;
-  /** A path that the repository doesn't have yet. */
+  /** The path for a new versions file, in case one is needed. */
   readonly newFile: string;
-  /** What existing settings have chosen. `unset` leaves that version alone. */
+  /** The version sources to keep from existing settings. `unset` means that the version stays unmanaged. */
   readonly kept?: Partial<Record<"talos" | "kubernetes", VersionSource | "unset">>;
 }
 
 export interface VersionsProposal {
   readonly proposal: Proposal;
-  /** The file to add, if Git has no key to follow. */
+  /** The versions file to add if the repository has no suitable key. */
   readonly newFile?: { readonly path: string; readonly text: string };
 }
 
-/** Takes each version from its only key in Git, or else puts it into a new file. */
+/** Proposes a source for each version: the only suitable key in the repository, or else a new file. */
 export function proposeVersions(given: KnownCluster): VersionsProposal {
   const known = isOtherCluster(given) ? { ...given, live: undefined } : given;
   const { name, folder, live, newFile: path } = known;
@@ -55,7 +55,7 @@ export function proposeVersions(given: KnownCluster): VersionsProposal {
   };
 }
 
-/** The talosconfig's current context can be any cluster of its owner. */
+/** Checks whether the live cluster has none of the known nodes. The current context may be for another cluster. */
 function isOtherCluster({ nodes, live }: KnownCluster): boolean {
   const isLive = (node: Node) => live?.nodes.some(({ address }) => address === node.address);
   return nodes.length > 0 && !nodes.some(isLive);
@@ -64,15 +64,20 @@ function isOtherCluster({ nodes, live }: KnownCluster): boolean {
 const askForNodes =
   "Run init again with your talosconfig, or list each node under nodes, such as talos-m01: { role: controlplane, address: 192.0.2.11 }.";
 
+/** Where the desired version of one product is read from. */
 interface Choice {
   readonly source?: VersionSource;
-  /** For the new file. */
+  /** The lines to add to the new versions file. */
   readonly lines?: string;
   readonly remark?: string;
   readonly todo?: string;
 }
 
-/** A new file gets only a version that was read from a node, because one from Git may be for anything else. */
+/**
+ * Chooses the file and key that define a product's desired version.
+ *
+ * A new file contains the running version or a TODO, because a version found in Git may be for something else.
+ */
 function chooseSource(product: Product, { mentions: all, live, newFile, kept }: KnownCluster): Choice {
   const chosen = product === "Talos" ? kept?.talos : kept?.kubernetes;
   if (chosen !== undefined) return chosen === "unset" ? {} : { source: chosen };
@@ -80,7 +85,7 @@ function chooseSource(product: Product, { mentions: all, live, newFile, kept }: 
   const mentions = all.filter((mention) => mention.product === product);
   const running = live?.versions[product];
 
-  // Existing settings have passed over the other keys.
+  // When updating settings, don't switch to another key, because the existing settings didn't choose that key.
   const only = kept === undefined ? findOnlyKey(mentions) : undefined;
   if (only?.source !== undefined) return { source: only.source, todo: doubtSource(only, mentions, running) };
 
@@ -95,7 +100,11 @@ function chooseSource(product: Product, { mentions: all, live, newFile, kept }: 
   };
 }
 
-/** Returns nothing for two keys, even with the same value: one of them can be for a test cluster. */
+/**
+ * Finds the only suitable key, preferring files of `init`, and then files of talhelper or topf.
+ *
+ * Two candidates return undefined even if they have the same value, because one may be for a test cluster.
+ */
 function findOnlyKey(mentions: readonly VersionMention[]): VersionMention | undefined {
   const keys = mentions.filter(({ source }) => source !== undefined);
   const { init, tool, other = [] } = Object.groupBy(keys, ({ owner }) => owner);
@@ -103,7 +112,11 @@ function findOnlyKey(mentions: readonly VersionMention[]): VersionMention | unde
   return candidates.length === 1 ? candidates[0] : undefined;
 }
 
-/** Asks about a version that the nodes don't run, or that has rivals. Many were only used to create the machines. */
+/**
+ * Returns a TODO if the chosen version differs from the running version, or else from other versions in Git.
+ *
+ * Many versions in a repository were only used to create the machines.
+ */
 function doubtSource(chosen: VersionMention, mentions: readonly VersionMention[], running: string | undefined) {
   if (chosen.version === running) return undefined;
 

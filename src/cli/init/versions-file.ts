@@ -1,8 +1,12 @@
-/** The file of versions that `init` writes. */
+/** The format of the versions file that `init` writes. */
 
 import type { Product } from "../../shared/errors.ts";
 
-/** Talos needs the kubelet's image, which is published later than the Kubernetes release. */
+/**
+ * Where Renovate looks for releases. Talos needs the kubelet image, which is published after the Kubernetes release.
+ *
+ * For the image name, see Talos v1.13.9, pkg/machinery/constants/constants.go.
+ */
 export const renovateSources = {
   Talos: { datasource: "github-releases", name: "siderolabs/talos" },
   Kubernetes: { datasource: "docker", name: "ghcr.io/siderolabs/kubelet" },
@@ -15,7 +19,7 @@ function commentFor(product: Product): string {
   return `# renovate: datasource=${datasource} depName=${name}`;
 }
 
-/** Checks whether a file has nothing but what `proposeVersions` writes into a new one. */
+/** Checks whether a file contains only the lines that `proposeVersions` generates. */
 export function isWrittenByInit(text: string): boolean {
   const isOurs = (line: string) =>
     Object.values(renovateComments).includes(line) || /^(talos|kubernetes)Version: \S+$/.test(line);

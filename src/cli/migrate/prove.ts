@@ -1,4 +1,4 @@
-/** Renders the converted files like any other command does, and compares each node with its config before. */
+/** Verifies a conversion by rendering the converted files and comparing each node's config with the original. */
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
@@ -15,17 +15,17 @@ import { documentId, formatDocumentId, type MachineConfig } from "../../talos/tr
 import { validateConfig } from "../../talos/validation/validate-config.ts";
 
 export interface Conversion {
-  /** The new text of each file. */
+  /** The new text of each file, by path. */
   readonly writes: ReadonlyMap<string, string>;
   readonly cluster: Cluster;
-  /** By node name. */
+  /** The config that each node must still render to, by node name. */
   readonly expected: ReadonlyMap<string, Expectation>;
   readonly nextSteps: readonly string[];
 }
 
 export interface Expectation {
   readonly config: MachineConfig;
-  /** How this differs from the config before, and why that has no effect. */
+  /** Descriptions of the intended differences, which don't affect the node. */
   readonly explained: readonly string[];
 }
 
@@ -53,7 +53,7 @@ export async function renderAll(cluster: Cluster, files: RepositoryFiles, signal
   return desireNodes(cluster, await identifyNodes(cluster, context), context, { concurrency: 4 });
 }
 
-/** Checks that Talos does the same with each converted node as with its expected config. Differences and errors go to `remarks`. */
+/** Checks that each converted config is equivalent to the expected config. Reports problems to `remarks`. */
 export async function prove(
   { writes, cluster, expected }: Conversion,
   files: RepositoryFiles,
@@ -115,9 +115,9 @@ function describeDifferences(after: MachineConfig, before: MachineConfig): reado
 }
 
 /**
- * Removes the file names from SOPS references.
+ * Removes the file names from SOPS references, so that a copied SOPS file compares as equal.
  *
- * A reference has a hash of its encrypted value. So a copy of a SOPS file counts as the same secrets.
+ * Each reference still contains a hash of the encrypted value.
  */
 function byCiphertext({ documents }: MachineConfig): MachineConfig {
   const file = /(?<=ref\+sops:\/\/)[^?+]*(?=\?version=)/g;

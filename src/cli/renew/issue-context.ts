@@ -1,4 +1,4 @@
-/** Signs a cluster's new certificate for the workflows, and tries it on a node. */
+/** Signs a new client certificate for the workflows, and tests the certificate against the nodes. */
 import { connectTalos } from "../../adapters/talos/connect-talos.ts";
 import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
@@ -10,17 +10,17 @@ import type { FoundAuthority } from "./find-authority.ts";
 import type { OwnContext } from "./own-context.ts";
 
 export interface IssuedContext {
-  /** As a talosconfig writes it. Contains the private key. */
+  /** The context in talosconfig format, including the private key. */
   readonly entry: { readonly endpoints: readonly string[] } & Readonly<Record<"ca" | "crt" | "key", string>>;
   readonly expires: Date;
-  /** The name of a node that accepted it. */
+  /** The name of a node that accepted the certificate. */
   readonly acceptedBy: string;
 }
 
 /**
- * Creates a context with a new certificate. Like `setup`, it copies the endpoints from the user's own context.
- * Without one, the endpoints are the control plane nodes.
+ * Creates a talosconfig context with a new certificate.
  *
+ * The endpoints are copied from the user's own context, as in `setup`, and default to the control plane nodes.
  * @throws UserError `unreachable` unless a node accepts the certificate
  */
 export async function issueContext(
@@ -37,7 +37,7 @@ export async function issueContext(
     key: btoa(key),
   };
 
-  // The proxy is for this machine, so the workflows don't get it.
+  // Use the proxy only for this test, because the proxy is specific to this machine.
   const answers = await tryContext(call, { ...entry, "proxy-url": own?.context.proxyUrl }, controlPlane);
   const accepted = answers.find(({ problem }) => problem === undefined);
   if (accepted !== undefined) return { entry, expires, acceptedBy: accepted.node };

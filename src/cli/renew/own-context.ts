@@ -1,4 +1,4 @@
-/** The context that the user's own talosconfig has for a cluster. It may have expired too. */
+/** Finds and renews a cluster's context in the user's own talosconfig, whose certificate may have expired too. */
 import { readFile, realpath } from "node:fs/promises";
 import { parseDocument } from "yaml";
 import { findTalosconfig } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
@@ -19,9 +19,9 @@ export interface OwnContext {
 }
 
 /**
- * Finds the user's context for the cluster. If there is none, it says why, and returns undefined.
+ * Finds the user's context for the cluster. If there is none, prints the reason and returns undefined.
  *
- * A context that trusts another CA belongs to another cluster, whatever its name is.
+ * A context that trusts another CA belongs to another cluster, regardless of its name.
  */
 export async function findOwnContext(
   call: CommandCall,
@@ -55,7 +55,7 @@ export async function replaceOwnCertificate({ path, context }: OwnContext, clien
     document.setIn(["contexts", context.name, "crt"], btoa(client.certificate));
     document.setIn(["contexts", context.name, "key"], btoa(client.key));
 
-    // Renaming would replace a symbolic link.
+    // Resolve the path first, because the atomic write would replace a symbolic link.
     const target = await realpath(path);
     await writeFileAtomically(target, document.toString({ lineWidth: 0 }), { replace: true, mode: 0o600 });
   } catch (error) {

@@ -32,9 +32,10 @@ const secretName = "TALOSCONFIG";
 const runAgain = "Run talos-chatops renew again.";
 
 /**
- * Signs a certificate for each cluster, and plans the steps that store them. It changes nothing.
+ * Signs a certificate for each cluster, and returns the steps that store the certificates. Changes nothing yet.
  *
- * One secret holds all clusters. So the settings come from GitHub, because an old checkout could lack a cluster.
+ * The settings are read from GitHub, because one secret holds all clusters and an old checkout could be missing a
+ * cluster.
  * @throws UserError unless a node of every cluster accepts its new certificate
  */
 export async function planRenewal(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
@@ -54,7 +55,11 @@ export async function planRenewal(call: CommandCall, state: SetupState): Promise
   return [...(await planSecret(call, state, settings, renewals)), ...renewals.flatMap(planOwnContext)];
 }
 
-/** Only replaces, and only in a guarded place. `setup` creates the secret, because it first guards the place. */
+/**
+ * Plans to replace the TALOSCONFIG secret wherever it exists and is protected (see `whyUnguarded`).
+ *
+ * Missing secrets are left to `setup`, which protects the environment before it creates a secret.
+ */
 async function planSecret(call: CommandCall, state: SetupState, settings: Settings, renewals: readonly Renewal[]) {
   const places = await listPlaces(call, state, settings);
   const lacking = places.filter(({ existing }) => existing?.includes(secretName) === false);
@@ -83,7 +88,7 @@ async function planSecret(call: CommandCall, state: SetupState, settings: Settin
   return steps;
 }
 
-/** Finds the unguarded places, by the name of their environment. */
+/** Returns why each unprotected place is unsafe, by environment name. The key `undefined` is the repository. */
 async function findExposures(
   call: CommandCall,
   { remote, files }: SetupState,
@@ -106,7 +111,7 @@ function describeIssued({ cluster, issued: { entry, expires, acceptedBy } }: Ren
   return `${cluster.name}: ${certificate}, accepted by ${acceptedBy}. Endpoints: ${entry.endpoints.join(", ")}.`;
 }
 
-/** The user's context gets a key of its own, and keeps its roles. */
+/** Plans to renew the user's own certificate if it is due, with a separate key and the same roles. */
 function planOwnContext({ authority, own }: Renewal): readonly SetupStep[] {
   if (own === undefined || !isDueForRenewal(own.certificate)) return [];
 

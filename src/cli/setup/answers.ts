@@ -1,7 +1,7 @@
 /**
- * Your answers, while only the pull request of `setup` has them. After the merge, the repository has them.
+ * Saves the user's answers until the pull request of `setup` is merged and the repository reflects them.
  *
- * They are kept on this machine, because any writer can change that pull request.
+ * The answers are stored locally, because anyone with write access can change the pull request.
  */
 
 import { readFile, rm } from "node:fs/promises";
@@ -13,21 +13,22 @@ import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { blobId } from "../../shared/blob-id.ts";
 
-/** The answers that you have given, by question (`reviewers main`), and the flags that you have passed (`--window`). */
+/** The user's answers, keyed by question (`reviewers main`). Flags that were passed also have a key (`--window`). */
 export type Answers = Map<string, string>;
 
 const savedAnswers = z.object({ url: z.string(), settingsId: z.string(), answers: z.record(z.string(), z.string()) });
 
-/** Your clone, and the files of the default branch. */
+/** The user's clone, and the files of the default branch. */
 interface Origin {
   readonly local: { readonly root: string };
   readonly files: RepositoryFiles;
 }
 
 /**
- * Reads the answers behind this open pull request.
+ * Reads the answers that produced an open pull request.
  *
- * @returns undefined if this clone hasn't written it, or if the settings have changed since, because the newer decision stands
+ * @returns undefined if another clone created the pull request, or if the settings have changed since then, because the
+ * newer settings take precedence
  */
 export async function readAnswers(
   { url }: OpenProposal,
@@ -42,7 +43,7 @@ export async function readAnswers(
     : undefined;
 }
 
-/** Saves the answers behind a pull request, in place of earlier ones. */
+/** Saves the answers that produced a pull request, replacing any earlier answers. */
 export async function saveAnswers(
   answers: Answers,
   { url }: Proposal,
@@ -61,7 +62,11 @@ async function identifySettings(files: RepositoryFiles): Promise<string> {
   return blobId((await files.read(defaultSettingsPath)) ?? "");
 }
 
-/** The file is in Git's own folder, which no branch can write to. In a worktree, `.git` is a file that names that folder. */
+/**
+ * Returns the path of the answers file. The file is in Git's own folder, which a branch can't write to.
+ *
+ * In a worktree, `.git` is a file that points to that folder.
+ */
 async function answersFile(root: string): Promise<string> {
   const link = await readFile(join(root, ".git"), "utf8").catch(() => "");
   return resolve(root, /^gitdir: (.+)/.exec(link)?.[1] ?? ".git", "talos-chatops-answers.json");

@@ -1,18 +1,19 @@
 import type { SetupState } from "./setup-state.ts";
 
-/** What GitHub Free stores for all private repositories of an account. Public repositories have no limit. */
+/** GitHub Free's artifact storage for all private repositories of an account. Public repositories have no limit. */
 const artifactQuotaMB = 500;
 
-/** A database of 300 MB, compressed, with a margin. docs/status.md has the measurement. */
+/** The assumed snapshot size: a compressed 300 MB database, plus a margin. See docs/status.md. */
 const snapshotMB = 100;
 
-/** `keep` never leaves fewer days. */
+/** The smallest number of days for which `snapshots.keep` retains snapshots. */
 export const minLast = 2;
 
 /**
- * Returns the `keep.last` with which the artifacts of this many clusters fit into the quota, or undefined if none does.
+ * Returns the largest `keep.last` at which all clusters' artifacts fit the quota, or undefined if they never fit.
  *
- * Each cluster stores one snapshot per day, plus its newest one. A new snapshot is stored before an old one is deleted.
+ * Each cluster keeps one snapshot per day, plus its newest snapshot. One more must fit, because a new snapshot is
+ * stored before an old snapshot is deleted.
  */
 export function lastWithinQuota(clusters: number): number | undefined {
   const besideNew = artifactQuotaMB / snapshotMB - 1;
@@ -20,7 +21,7 @@ export function lastWithinQuota(clusters: number): number | undefined {
   return days < minLast ? undefined : days;
 }
 
-/** Names the quota in brackets, to follow the word "artifacts". Empty for a public repository. */
+/** Describes the quota in parentheses, for use after the word "artifacts". Empty for a public repository. */
 export function describeQuota({ remote }: SetupState): string {
   return remote?.branch.isPublic ? "" : ` (quota: ${artifactQuotaMB} MB on GitHub Free)`;
 }

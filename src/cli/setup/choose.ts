@@ -1,4 +1,4 @@
-/** The questions of `setup`. Each answer comes from its flag, else from a question, else from an earlier run or the repository. */
+/** The questions of `setup`. A flag skips its question, and defaults come from an earlier run or the repository. */
 
 import { defaultRunner } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -20,19 +20,19 @@ export type Approvers =
   | { readonly kind: "comment" }
   | { readonly kind: "reviewers"; readonly names: readonly string[] };
 
-/** Tells whether a workflow reaches the nodes already. Otherwise there is no workflow, or only the one for diffs. */
+/** Checks whether an existing workflow connects to the nodes. The offline diff workflow doesn't count. */
 export function hasRunner({ workflows }: SetupState): boolean {
   return workflows.some(({ isOffline }) => !isOffline);
 }
 
-/** Returns the last label of the first runner that the workflows reach the nodes from, or the default label. */
+/** Returns the label of the runner that currently connects to the nodes (the last of several), or the default. */
 export function currentLabel({ workflows }: SetupState): string {
   return workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean) ?? defaultRunner;
 }
 
 interface KnownRunners {
   readonly scaleSets: readonly string[];
-  /** Of the runner that an earlier run has prepared for Docker Compose. */
+  /** The label of the runner that an earlier `setup` prepared for Docker Compose. */
   readonly composeLabel: string | undefined;
 }
 
@@ -65,14 +65,14 @@ function presetRunner(dialog: Dialog, { scaleSets, composeLabel }: KnownRunners)
   if (hasRunner(state)) return currentLabel(state);
   if (call.options.flag("compose")) return composeLabel ?? defaultRunner;
 
-  // An update of a repository that only shows diffs must not put credentials there.
+  // If the repository only shows diffs, don't add credentials by default, unless a flag requires a runner.
   const needsRunner = ["reviewers", "on-merge", "window", "renovate", "phone", "backups", "bot"].some((flag) =>
     hasFlag(flag, dialog),
   );
   return state.workflows.length > 0 && !needsRunner ? "none" : (composeLabel ?? scaleSets[0] ?? defaultRunner);
 }
 
-/** Stands for you in a list of reviewers. */
+/** The placeholder for the current user in a list of reviewers. */
 export const you = "me";
 
 /** Chooses who approves a cluster's changes. */
@@ -104,7 +104,7 @@ function parseApprovers(text: string): Approvers | undefined {
 
 const mergeAnswers = { sync: "yes", ask: "ask", plan: "no" } as const;
 
-/** Chooses whether the nodes follow the default branch. It takes the answers of the menu, and the values of `onMerge`. */
+/** Chooses the automatic sync mode. Accepts both the menu's answers and the values of `onMerge`. */
 export function chooseOnMerge(dialog: Dialog, branch: string, preset: Cluster["onMerge"]) {
   return choose(dialog, {
     flag: "on-merge",
@@ -177,7 +177,7 @@ export function chooseRenovate(dialog: Dialog, preset: RenovateAnswer): Promise<
   });
 }
 
-/** Chooses one more service for notifications, or `none`. */
+/** Chooses a notification service in addition to GitHub, or `none`. */
 export function choosePhone(dialog: Dialog): Promise<string> {
   return choose(dialog, {
     flag: "phone",
@@ -212,7 +212,7 @@ export function chooseBackups(dialog: Dialog, preset: "artifact" | "none"): Prom
   });
 }
 
-/** Chooses the bot's App ID, `new` for an App that `setup` registers, or undefined for no bot. It asks no question. */
+/** Reads `--bot` without prompting. Returns an App ID, `new` to register an App, or undefined for no bot. */
 export async function chooseBot(dialog: Dialog, preset: number | undefined) {
   const answer = await choose(dialog, {
     flag: "bot",
@@ -224,11 +224,12 @@ export async function chooseBot(dialog: Dialog, preset: number | undefined) {
   return answer === "new" ? answer : Number(answer);
 }
 
+/** One question. `preset` is the default answer, and `parse` returns undefined for an invalid answer. */
 interface Choice<Value> {
   readonly flag: string;
-  /** Set if each cluster has its own answer. */
+  /** The cluster's name, if each cluster has its own answer. */
   readonly cluster?: string;
-  /** Without it, only the flag chooses. */
+  /** The question to ask. If omitted, the default can only be changed with the flag. */
   readonly question?: string;
   readonly menu?: readonly (readonly [answer: string, meaning: string])[];
   readonly label?: string;
@@ -237,7 +238,11 @@ interface Choice<Value> {
   parse(text: string): Value | undefined;
 }
 
-/** Takes the flag's value, or asks until the answer is valid. Takes the preset with `--yes` or without a terminal. */
+/**
+ * Returns the flag's value, or prompts until the answer is valid. Records explicit choices in `state.answers`.
+ *
+ * Uses the default with `--yes` or without a terminal.
+ */
 async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choice<Value>): Promise<Value> {
   const { flag, cluster = "", question, label, hint, parse } = choice;
   const { options, output } = call;
@@ -266,7 +271,7 @@ async function choose<Value>({ call, state: { answers } }: Dialog, choice: Choic
   }
 }
 
-/** Tells whether you have passed a flag, now or for the open pull request. A flag applies to every cluster. */
+/** Checks whether a flag was passed in this run or for the open pull request. A flag applies to every cluster. */
 export function hasFlag(flag: string, { call, state }: Dialog): boolean {
   return readFlag(flag, call) !== undefined || state.answers.has(`--${flag}`);
 }

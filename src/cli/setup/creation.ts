@@ -1,7 +1,11 @@
-/** Something that `setup` has added to a repository, such as `label talos-chatops`. Later versions read these, so don't rename them. */
+/**
+ * A resource that `setup` has created, such as `label talos-chatops`.
+ *
+ * Don't change the format: these strings are stored in the receipt (see receipt.ts), and later versions read them.
+ */
 export type Creation = `${"environment" | "file" | "label" | "ruleset" | "secret"} ${string}` | "fork approval";
 
-/** Names a secret of an environment, or else of the repository. */
+/** Returns the receipt line for an environment secret, or for a repository secret if `environment` is undefined. */
 export function secretCreation(name: string, environment: string | undefined): Creation {
   return environment === undefined ? `secret ${name}` : `secret ${name} in ${environment}`;
 }

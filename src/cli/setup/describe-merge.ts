@@ -8,16 +8,16 @@ import type { Note } from "../../shared/errors.ts";
 import type { RenovateAnswer } from "./choose.ts";
 
 interface Merge {
-  /** Those that the workflows can reach. With diffs only, there are none. */
+  /** The clusters that the workflows can reach. Empty if the workflows only show diffs. */
   readonly clusters: readonly Cluster[];
   readonly branch: string;
   readonly checksRunner: boolean;
   readonly renovate: RenovateAnswer | undefined;
-  /** What the owner should settle first, such as a tuppr that still upgrades the nodes. */
+  /** Problems to resolve before merging, such as tuppr still upgrading the nodes. */
   readonly warnings: readonly Note[];
 }
 
-/** Says in Markdown what merging the pull request of `setup` turns on. */
+/** Describes in Markdown what merging the pull request of `setup` enables. */
 export function describeMerge({ clusters, branch, checksRunner, renovate = "none", warnings }: Merge): string {
   const alerts = warnings.map(({ message, hint = "" }) => alertBlock("WARNING", escapeMarkdown(`${message}. ${hint}`)));
   const features = [

@@ -1,4 +1,4 @@
-/** What the repository will be like after `setup`, and who can then change the cluster. */
+/** Summarizes the configuration that `setup` will create, and who can then change the cluster. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/follows-branch.ts";
@@ -64,13 +64,13 @@ function describeReviewers({ approvals, environment = "" }: Cluster, { reviews }
   return "none (changes don't require approval)";
 }
 
-/** A bucket or a folder needs no remark, and `doctor` warns of a cluster without backups. */
+/** Returns a row only for backups in artifacts. Other storage needs no caveat, and `doctor` reports missing backups. */
 function describeBackups(clusters: readonly Cluster[], state: SetupState): readonly Row[] {
   if (!clusters.some(({ snapshots }) => snapshots.artifact)) return [];
   return [["Backups", `workflow artifacts${describeQuota(state)}, which anyone with write access can delete`]];
 }
 
-/** Says who can take over the cluster. What you can do about a risk is in the last list instead. */
+/** Describes who can take over the cluster. Risks that the user can fix are listed under "Next steps" instead. */
 function listRisks(state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess): readonly Row[] {
   const isOpen = !needsSecondPerson(settings, reviews) || settings.clusters.some(isBranchApproval);
   const access = isOpen ? `push or merge to ${state.defaultBranch}` : "merge Kubernetes manifests";

@@ -1,4 +1,4 @@
-/** Asks what you want, and writes it into the settings. Comments and other keys stay. */
+/** Asks the setup questions and writes the answers into the settings, preserving comments and other keys. */
 
 import { type Document, isSeq, parseDocument } from "yaml";
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
@@ -31,7 +31,7 @@ export interface EditedSettings {
   readonly text: string;
   /** The chosen reviewers, by the name of the cluster. */
   readonly reviewers: ReadonlyMap<string, readonly string[]>;
-  /** Set if the settings name a new recipient. */
+  /** The backup encryption key, if a recipient was added to the settings. */
   readonly snapshotKey?: SnapshotKey;
   readonly bot?: BotPlan;
 }
@@ -41,7 +41,7 @@ interface Editing extends Dialog {
   readonly document: Document;
 }
 
-/** Returns the settings for your answers. If nothing changes, the text keeps its formatting. */
+/** Asks the questions and returns the edited settings. If nothing changes, the text keeps its formatting. */
 export async function editSettings(
   call: CommandCall,
   state: SetupState,
@@ -69,7 +69,7 @@ export async function editSettings(
   return { text: format() === before ? text : format(), reviewers, snapshotKey, bot };
 }
 
-/** Returns who approves today, as an answer to the question. Until you have chosen, that is nobody. */
+/** Returns a cluster's current approvers as the default answer: `none`, `comment`, `me` or a list of reviewers. */
 async function findApprovers({ name, approvals, environment }: Cluster, { call, state, document }: Editing) {
   if (approvals.change !== "environment") return approvals.change;
 
@@ -81,17 +81,17 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
   if (isChosen) return you;
 
-  // If this clone has saved the answers, a cluster without one has kept the default.
+  // Only explicit answers are saved. If any cluster has a saved answer, the other clusters kept the default.
   if ([...state.answers.keys()].some((key) => key.startsWith("reviewers "))) return "none";
 
-  // The settings don't say `comment` yet either. Without reviewers, only that answer creates the ruleset.
+  // Before the merge, infer `comment` from the ruleset: no other answer creates a ruleset without reviewers.
   const receipt = (state.remote && (await readReceipt(call, state.remote))) ?? [];
   return receipt.includes(`ruleset ${rulesetName}`) ? "comment" : "none";
 }
 
 function editApprovals({ name, approvals, environment }: Cluster, { kind }: Approvers, document: Document): void {
   const change = kind === "reviewers" ? "environment" : kind;
-  // `cli` is the owner's own choice only where there was an approval.
+  // Keep `destroy: cli` only if changes required approval, because only then was `cli` the user's own choice.
   const isCliOnly = change === "none" || (approvals.destroy === "cli" && approvals.change !== "none");
 
   if (change !== approvals.change)
@@ -102,7 +102,11 @@ function editApprovals({ name, approvals, environment }: Cluster, { kind }: Appr
 
 const environmentFor = (cluster: string) => `talos-${cluster}`;
 
-/** Several clusters share the secret TALOSCONFIG, so each needs a context. Workflows that exist may do without. */
+/**
+ * Sets each cluster's talosconfig context if there are several clusters, because they share the TALOSCONFIG secret.
+ *
+ * Skipped if the workflows already reach the nodes, because they may work without contexts.
+ */
 async function editContexts({ call, state, clusters, document }: Editing): Promise<void> {
   if (clusters.length <= 1 || hasRunner(state)) return;
 
@@ -112,7 +116,7 @@ async function editContexts({ call, state, clusters, document }: Editing): Promi
   }
 }
 
-/** Sets what a merge does. Clusters that differ keep their values, unless the flag is given. */
+/** Sets `onMerge` for all clusters. If the clusters have different values, only `--on-merge` changes them. */
 async function editOnMerge({ call, state, clusters, document }: Editing): Promise<void> {
   const [current = "plan", other] = new Set(clusters.map(({ onMerge }) => onMerge));
   if (other !== undefined && !hasFlag("on-merge", { call, state })) return;
@@ -121,7 +125,7 @@ async function editOnMerge({ call, state, clusters, document }: Editing): Promis
   for (const { name, onMerge } of clusters) if (onMerge !== chosen) setKey(document, [name, "onMerge"], chosen);
 }
 
-/** Lists the clusters for a question. With its flag, these are all. Otherwise, those whose settings leave it open. */
+/** Lists the clusters that a question applies to: all if its flag was passed, and otherwise the undecided ones. */
 function clustersFor(flag: string, editing: Editing, isOpen: (cluster: Cluster) => boolean) {
   return hasFlag(flag, editing) ? editing.clusters : editing.clusters.filter(isOpen);
 }
@@ -154,7 +158,7 @@ async function editDowntime(editing: Editing, nodes: SetupLayout["nodes"]): Prom
   }
 }
 
-/** Adds a target. Those that a cluster has already stay. */
+/** Adds the chosen notification target, and keeps the existing targets. */
 async function editNotifications(editing: Editing): Promise<void> {
   const { document } = editing;
   const asked = clustersFor("phone", editing, ({ notifications = [] }) => notifications.length === 0);
@@ -171,7 +175,7 @@ async function editNotifications(editing: Editing): Promise<void> {
   }
 }
 
-/** Offers backups to clusters without any. Returns a key if snapshots need a recipient. */
+/** Configures backups for the clusters that have none. Returns the encryption key if a recipient was added. */
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const lacking = clusters.filter((cluster) => !hasBackups(cluster));
   const hasQuota = !state.remote?.branch.isPublic;
@@ -197,7 +201,7 @@ async function editSnapshots({ call, state, clusters, document }: Editing): Prom
   return key;
 }
 
-/** AWS refuses requests that are signed for another region than the one in its host name. */
+/** Returns the `s3` setting for a URL. AWS rejects requests unless they are signed for the region in the host name. */
 function bucketAt(url: string) {
   return { url, region: /\bs3\.([a-z0-9-]+)\.amazonaws\.com/.exec(url)?.[1] };
 }

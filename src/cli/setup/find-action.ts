@@ -1,4 +1,4 @@
-/** The copy of talos-chatops that the workflows use. */
+/** Chooses the repository and commit of the talos-chatops action that the workflows are pinned to. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import packageJson from "../../../package.json" with { type: "json" };
@@ -19,16 +19,17 @@ export interface ActionSource {
   readonly follows: string;
 }
 
+/** An unresolved `owner/talos-chatops@ref`, where `ref` is a commit, tag or branch. */
 export interface NamedSource {
   readonly owner: string;
   readonly ref: string;
-  /** The comment after a pin. */
+  /** The tag or branch in the comment after a pinned commit. */
   readonly follows?: string;
 }
 
 const releaseTag = `v${packageJson.version}`;
 
-/** The clone or npm package that this program runs from. */
+/** The root folder of the clone or npm package that this program runs from. */
 export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? import.meta.dirname;
 
 /** Finds the copy of talos-chatops to pin the workflows to: `--action`, else the default source. */
@@ -41,7 +42,11 @@ export async function findAction(call: CommandCall, state: SetupState): Promise<
   return lookUp(source, state.remote?.github, call);
 }
 
-/** Chooses the copy that is running, unless the workflows use another owner's copy, or Renovate has moved them ahead. */
+/**
+ * Chooses the running CLI's version, unless the workflows use another owner's fork or a newer commit.
+ *
+ * @param used the workflows' current pin, which Renovate may have updated
+ */
 export async function chooseAction(
   running: NamedSource | undefined,
   used: NamedSource | undefined,
@@ -58,6 +63,7 @@ export async function chooseAction(
   return isBehind ? lookUp(used, github, options) : own;
 }
 
+/** Resolves a ref to a full commit ID, and chooses the tag or branch to track for updates. */
 async function lookUp(source: NamedSource, github: GitHub | undefined, options: GitHubCallOptions) {
   const { owner, ref, follows } = source;
   const name = `${owner}/talos-chatops@${ref}`;
@@ -69,7 +75,7 @@ async function lookUp(source: NamedSource, github: GitHub | undefined, options: 
     );
   }
 
-  // GitHub runs a private action only in those of its owner's repositories that were given access.
+  // Require a public commit, because a private action only runs in its owner's repositories that were given access.
   const found = await findPublicCommit(repositoryOf(source, github), ref, options);
   if (found === undefined) throw unusable(`${name} doesn't exist or isn't public`);
   if (!found.sha.startsWith(ref)) return { owner, commit: found.sha, follows: ref };

@@ -5,9 +5,9 @@ import type { CommandCall } from "../terminal/command.ts";
 import { talosconfigSearch } from "../terminal/open-repository.ts";
 
 /**
- * Finds the context of your talosconfig for one of several clusters: the one with the cluster's name, or with its folder's.
+ * Finds a context in the user's talosconfig that is named after the cluster, or after a folder of only that cluster.
  *
- * For `talos/main/talconfig.yaml` beside `talos/lab/talconfig.yaml`, that folder is `main`.
+ * For `talos/main/talconfig.yaml` next to `talos/lab/talconfig.yaml`, that folder is `main`.
  */
 export async function findContext(
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** One of the repository's GitHub Apps: its registration, its webhook and its installation. */
+/** Plans the registration, webhook and installation of the bot's or the runner's GitHub App. */
 import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { type AppCredentials, readAppCredentials } from "../../adapters/github/app-credentials.ts";
@@ -15,19 +15,19 @@ import type { SetupStep } from "./setup-step.ts";
 
 export interface DesiredApp {
   readonly kind: AppKind;
-  /** Default: an App that exists keeps its URL, and a new one gets no webhook. */
+  /** The URL for GitHub's events. If omitted, an existing App keeps its URL, and a new App has no webhook. */
   readonly webhookUrl?: string;
-  /** What a new App's environment file gets besides the credentials. */
+  /** Variables to write to a new App's environment file, in addition to the credentials. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** What you should know before you confirm a new App. */
+  /** Notes to show before the user confirms the registration. */
   readonly details: readonly string[];
 }
 
 export interface AppPlan {
   readonly steps: readonly SetupStep[];
-  /** Of the environment file. */
+  /** The path of the environment file that holds the App's credentials. */
   readonly path: string;
-  /** Returns undefined until the steps have registered a new App. */
+  /** Returns the App's ID. For a new App, returns undefined until the steps have run. */
   readonly appId: () => number | undefined;
 }
 
@@ -42,7 +42,7 @@ const checkEveryMs = 1_000;
 const manual = "See docs/getting-started/quick-start.md.";
 
 /**
- * Plans a new App, or what is left to do for the one that an earlier run registered.
+ * Plans to register a new App, or to finish configuring the App that an earlier run registered.
  *
  * @throws UserError without a token, or if GitHub rejects the saved key
  */
@@ -66,7 +66,7 @@ function planNewApp(setup: AppSetup): AppPlan {
   let app: RegisteredApp | undefined;
 
   const apply = async () => {
-    // If the folder isn't writable, this fails before there is a key to lose.
+    // Create the folder first, so that a permission error can't cause the new key to be lost.
     await createAppFolder(path);
     app = await registerApp(
       { apiUrl, home, kind, name: chooseName(setup), webhookUrl },
@@ -79,7 +79,7 @@ function planNewApp(setup: AppSetup): AppPlan {
   return { steps: [{ title, details: setup.details, manual, apply }], path, appId: () => app?.appId };
 }
 
-/** An App's name must be unique on all of GitHub, and has at most 34 characters. */
+/** Generates an App name with a random suffix. Names must be unique on GitHub and have at most 34 characters. */
 function chooseName({ kind, home }: AppSetup): string {
   return `${`${kind.name}-${home.owner}`.slice(0, 29)}-${randomBytes(2).toString("hex")}`;
 }
@@ -143,7 +143,7 @@ async function waitForInstallation(setup: AppSetup, credentials: AppCredentials,
   while (!(await isInstalled())) await setTimeout(checkEveryMs, undefined, { signal: call.signal });
 }
 
-/** Signs in as the App. The token lasts ten minutes, so sign in again after waiting for a person. */
+/** Signs in as the App. The token lasts ten minutes, so sign in again after waiting for the user. */
 function signIn({ call, apiUrl, home }: AppSetup, credentials: AppCredentials) {
   const log = { warn: (message: string) => call.output.say(`note: ${message}`) };
   return connectApp(credentials, { apiUrl, repository: home.repository, log, paced: false });

@@ -6,18 +6,18 @@ import { type AppPlan, planApp } from "./plan-app.ts";
 import { readSavedApp, type SetupState } from "./setup-state.ts";
 
 export interface BotPlan {
-  /** For the settings. Undefined for no bot. */
+  /** The App ID for the settings, or a placeholder for a new App. Undefined if there is no bot. */
   readonly appId: number | undefined;
-  /** Set if this machine has the App's key, or is about to get it. */
+  /** The plan for the App, if this machine has the App's key or is about to receive it. */
   readonly app?: AppPlan;
-  /** Puts a new App's ID into the text of the settings. Call it after the App's steps. */
+  /** Replaces the placeholder in the settings text with the new App's ID. Call this after the App's steps. */
   readonly complete?: (text: string) => string;
 }
 
-/** Stands in the settings until GitHub has given the new App its ID. */
+/** The placeholder for the App ID in the settings, until GitHub has assigned the real ID. */
 const pendingAppId = 999_999_999;
 
-/** Plans what the bot's App lacks. `--bot new` reuses an App that an earlier run registered. */
+/** Plans the remaining setup of the bot's App. `--bot new` reuses an App that an earlier run registered. */
 export async function planBot(call: CommandCall, state: SetupState, preset: number | undefined): Promise<BotPlan> {
   const chosen = await chooseBot({ call, state }, preset);
   const webhookUrl = readWebhookUrl(call);

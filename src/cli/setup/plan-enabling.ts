@@ -8,9 +8,9 @@ import type { SetupStep } from "./setup-step.ts";
 const manual = "Open Actions, select the workflow, and choose Enable workflow.";
 
 /**
- * Plans to turn on those of our workflows that are off, as they are after `uninstall`.
+ * Plans to enable our workflows that are disabled, as they are after `uninstall`.
  *
- * GitHub may not list a deleted workflow until its file is back, so that one has to wait for the merge.
+ * GitHub may not list a deleted workflow until its file exists again, so that case needs a second run after the merge.
  */
 export async function planEnabling(call: CommandCall, { remote, files }: SetupState, paths: readonly string[]) {
   if (remote === undefined) return [];

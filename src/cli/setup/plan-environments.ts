@@ -1,4 +1,4 @@
-/** The environments that hold the secrets. Only the default branch can use them. */
+/** Plans the GitHub environments that hold the secrets, and restricts them to the default branch. */
 
 import { allowBranch, protectEnvironment } from "../../adapters/github/configure-repository.ts";
 import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
@@ -19,15 +19,15 @@ type Rules = Review & Pick<EnvironmentRules, "branches">;
 
 const unprotected: Rules = { reviewers: [], preventsSelfReview: false, branches: "all" };
 
-/** Lists the environments that jobs use. Those with reviewers come first, because GitHub may refuse them. */
+/** Lists the environments that jobs use. Those with reviewers come first, because GitHub may reject them. */
 export function environmentsOf({ clusters }: Pick<Settings, "clusters">): readonly string[] {
   return [...new Set([...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []), secretsEnvironment])];
 }
 
 /**
- * Plans each environment and its branch rule. Also returns the review and the branches that each will have.
+ * Plans each environment and its branch rule. Also returns the resulting reviewers and allowed branches.
  *
- * @param chosen the reviewers, by the name of the cluster
+ * @param chosen the reviewers, by cluster name
  */
 export async function planEnvironments(
   call: CommandCall,
@@ -78,13 +78,17 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
     steps.push({ ...create, creates, apply: () => protectEnvironment(remote.github, protection, call) });
   }
 
-  // `setup` doesn't replace rules that a person has made.
+  // Don't replace branch rules that a user has configured.
   const addsLimit = isOpen ? rules.reviewers.length === 0 : rules.branches.length === 0;
   if (addsLimit) steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
   return { steps, review, branches: addsLimit ? [defaultBranch] : rules.branches };
 }
 
-/** Returns `current` itself if it has the chosen reviewers, or if it has some and none were chosen. */
+/**
+ * Returns the review rule that an environment should have.
+ *
+ * Returns the `current` object itself if no change is needed, because the caller compares by identity.
+ */
 function chooseReview(current: Review, chosen: readonly string[] | undefined, login: string): Review {
   const desired = reviewBy(chosen ?? [you], login);
   const keyOf = ({ reviewers }: Review) =>
@@ -96,7 +100,7 @@ function chooseReview(current: Review, chosen: readonly string[] | undefined, lo
   return stays ? current : desired;
 }
 
-/** You can approve your own commands only if you are the only reviewer. */
+/** Builds the review rule for a list of names. Self-review is allowed only if the user is the only reviewer. */
 function reviewBy(names: readonly string[], login = you): Review {
   const reviewers = [...new Set(names.map((name) => (name === you ? login : name)))];
   return { reviewers, preventsSelfReview: reviewers.join().toLowerCase() !== login.toLowerCase() };

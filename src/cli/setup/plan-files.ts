@@ -17,7 +17,7 @@ import type { SetupStep } from "./setup-step.ts";
 
 export interface FilesPlan {
   readonly steps: readonly SetupStep[];
-  /** Returns undefined until the steps have written a pull request. */
+  /** Returns the pull request, or undefined until the steps have created or updated it. */
   readonly proposal?: () => Proposal | undefined;
 }
 
@@ -40,11 +40,12 @@ const answersAreLost =
   "Choices that exist only in that pull request, such as a maintenance window, will be lost. To keep them, merge it first.";
 
 /**
- * Puts the files that differ into a pull request, or without a token into the working tree.
+ * Plans to write the changed files to a pull request, or to the working tree if there is no token.
  *
- * An open pull request of the command is replaced or closed, because any writer may have pushed to it.
- * @param complete fills in what only the earlier steps can know, before a text goes into the pull request
- * @param effects says in the pull request what merging it turns on
+ * The command's open pull request is overwritten or closed, because anyone with write access may have pushed to it.
+ * @param desired the text of each file, by path. Undefined deletes the file.
+ * @param complete fills in values from earlier steps, such as a new App ID, before a file is committed
+ * @param effects Markdown for the pull request that describes what merging enables
  */
 export async function planFiles(
   call: CommandCall,

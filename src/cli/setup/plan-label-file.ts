@@ -4,13 +4,13 @@ import type { CommandCall } from "../terminal/command.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
-/** Where the actions that sync labels, and the Settings app, usually have their list. */
+/** Matches the usual paths of label lists, as used by label sync actions and the Settings app. */
 const usualPath = /^(\.github\/(?!workflows\/).*label.*|\.?labels|\.github\/settings)\.(ya?ml|json|toml)$/i;
 
-/** Each of these tools gives a label a color. A file that only assigns labels to pull requests has none. */
+/** Matches a label's color, which distinguishes a label list from a file that only assigns labels. */
 const colorKey = /\bcolor["']? *[:=]/;
 
-/** Tells you to add our labels to the repository's own list, because a sync from that list can delete all others. */
+/** Plans a manual step to add our labels to the label list, because a label sync can delete unlisted labels. */
 export async function planLabelFile(
   { signal }: CommandCall,
   { files }: SetupState,

@@ -1,4 +1,4 @@
-/** The ruleset and the code owners. Together they require a review of the cluster's files, and of nothing else. */
+/** Plans the ruleset and CODEOWNERS entries, which together require reviews only for the cluster's files. */
 import { findRuleset, protectDefaultBranch, readBranchRules, rulesetName } from "../../adapters/github/branch-rules.ts";
 import { covers, ownersOf } from "../doctor/code-owners.ts";
 import { describeStops } from "../doctor/examine-credentials.ts";
@@ -21,11 +21,11 @@ export interface ProtectionPlan {
 }
 
 const heading = "# talos-chatops runs or applies these files. Keep these lines last, because the last match wins.";
-/** These show `uninstall` which lines `setup` has added, and which it has turned into comments. */
+/** Markers that tell `uninstall` which CODEOWNERS lines `setup` has added or commented out. */
 const addedMark = " # added by talos-chatops";
 const disabledMark = "# turned off by talos-chatops: ";
 
-/** Plans the protection of the default branch. Only a second person needs it: a lone owner has nobody to ask. */
+/** Plans the protection of the default branch. Skipped unless a second user approves, as nobody could review. */
 export async function planProtection(
   call: CommandCall,
   state: SetupState,
@@ -72,7 +72,7 @@ export function restoreOwners(text: string): string | undefined {
   return restored === "" && text !== "" ? undefined : restored;
 }
 
-/** Our own ruleset doesn't count while its code owners are waiting for their merge. */
+/** Checks whether the branch has no protection. Ignores our own ruleset until our CODEOWNERS lines are merged. */
 async function hadNoRule(call: CommandCall, remote: RemoteState, { text }: Ownership): Promise<boolean> {
   const { github, branch, proposal } = remote;
   const ours = proposal && !text.includes(heading) ? await findRuleset(github, call) : undefined;
@@ -80,7 +80,11 @@ async function hadNoRule(call: CommandCall, remote: RemoteState, { text }: Owner
   return rules.kind === "open" && rules.classic === undefined && !rules.hasRuleset;
 }
 
-/** Without a rule, a line such as `* @ann` only requests reviews. With the new rule, it would block every pull request. */
+/**
+ * Comments out catch-all lines such as `* @ann`.
+ *
+ * On an unprotected branch, such a line only requests reviews. With the new ruleset, it would block every pull request.
+ */
 function withoutCatchAll(ownership: Ownership): Ownership {
   const lines = ownership.rules.filter(({ pattern }) => covers(pattern, "/")).map(({ line }) => line);
   const text = ownership.text
@@ -90,9 +94,10 @@ function withoutCatchAll(ownership: Ownership): Ownership {
 }
 
 /**
- * Chooses those who may approve the changes of every cluster, because the workflows reach all clusters.
+ * Chooses the code owners: the approvers that all clusters have in common, because the workflows reach all clusters.
  *
- * You are an owner too: as an admin you gain nothing by it, and a single owner's pull requests would need no review.
+ * The current user is added too. As an admin, that user gains no access, and a sole owner's pull requests would need no
+ * review.
  */
 async function chooseOwners(call: CommandCall, { github, login }: RemoteState, { approvers }: Ownership) {
   const owners = new Set<string>();
@@ -103,7 +108,7 @@ async function chooseOwners(call: CommandCall, { github, login }: RemoteState, {
   return [...owners.add(login.toLowerCase())];
 }
 
-/** Returns the file's text with a last line for each path that has no owner, or one who may not approve. */
+/** Returns the CODEOWNERS text. Appends all needed paths if any has no owner, or an owner who may not approve. */
 function withOwners({ text, rules, needed, outsiders }: Ownership, owners: readonly string[]): string {
   const isWeak = (names: readonly string[]) => names.length === 0 || names.some((name) => outsiders.includes(name));
   if (!needed.some((path) => ownersOf(path, rules).some(isWeak))) return text;
@@ -113,7 +118,7 @@ function withOwners({ text, rules, needed, outsiders }: Ownership, owners: reado
   return `${kept.join("\n").trimEnd()}\n\n${heading}\n${added.join("\n")}\n`.trimStart();
 }
 
-/** CODEOWNERS can't escape every character, so `?` stands for the unusual ones. */
+/** Converts a path to a CODEOWNERS pattern. Unusual characters become `?`, because not all can be escaped. */
 function toPattern(path: string): string {
   return path === "/" ? "*" : `/${path.replace(/[^\w./@+-]/g, "?")}`;
 }

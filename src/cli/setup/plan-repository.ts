@@ -1,4 +1,4 @@
-/** The repository settings that commands need. What the token can't read becomes a step for the user. */
+/** Plans the GitHub repository settings. A setting that the token can't read becomes a manual step. */
 
 import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
 import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
@@ -21,18 +21,18 @@ type Steps = Promise<readonly SetupStep[]>;
 
 export interface DesiredRepository {
   readonly settings: Settings;
-  /** By the name of the cluster. */
+  /** The chosen reviewers, by cluster name. */
   readonly reviewers: ReadonlyMap<string, readonly string[]>;
   readonly runner: Runner;
 }
 
 export interface RepositoryPlan extends ProtectionPlan {
   readonly reviews: Reviews;
-  /** Set if the GitHub plan has no guarded place for the secrets. */
+  /** Why secrets can't be stored safely, if the GitHub plan has no environments to protect them. */
   readonly exposure: Exposure | undefined;
 }
 
-/** Plans fork approval, environments, labels and the runner, and for a second person the ruleset with its code owners. */
+/** Plans fork approval, environments, labels, the runner and, if a second user approves, branch protection. */
 export async function planRepository(
   call: CommandCall,
   state: SetupState,

@@ -5,7 +5,7 @@ import { installStep, renderingJobs } from "../../shared/install-step.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
-/** Lists the programs and variables that only you can give to the jobs, unless a workflow already names them. */
+/** Plans manual steps for the programs and variables that the jobs need, unless a workflow already mentions them. */
 export function planRunnerNeeds(clusters: readonly Cluster[], { workflows }: SetupState): readonly SetupStep[] {
   const named = new Set(workflows.flatMap(({ text }) => withoutComments(text).split(/[^\w/-]+/)));
   const lacking = (names: readonly string[]) => [...new Set(names)].filter((name) => !named.has(name));

@@ -1,4 +1,4 @@
-/** The secrets that the workflows need, in each environment. `setup` never replaces an existing secret. */
+/** Plans the secrets that the workflows need in each environment. `setup` never replaces an existing secret. */
 
 import { parse } from "yaml";
 import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adapters/github/configure-repository.ts";
@@ -24,19 +24,19 @@ import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import type { Exposure } from "./why-unguarded.ts";
 
-/** An environment, or the repository if the GitHub plan has none. */
+/** A place for secrets: an environment, or the repository if the GitHub plan has no environments. */
 interface Place {
   readonly environment: string | undefined;
-  /** Undefined if the token can't tell. */
+  /** The names of the existing secrets. Undefined if the token can't list them. */
   readonly existing: readonly string[] | undefined;
 }
 
 /** How to store a secret in some places. */
 interface SecretTarget {
-  /** The names of the places. */
+  /** The names of the places, joined for use in a message. */
   readonly where: string;
   readonly page: string;
-  /** Undefined if only you can store it. */
+  /** Stores the secret in every place. Undefined if the user has to store the secret manually. */
   readonly store: ((value: string) => Promise<void>) | undefined;
 }
 
@@ -45,7 +45,11 @@ interface MissingSecret extends SecretTarget {
   readonly creates: readonly Creation[];
 }
 
-/** The certificate of the workflows. No lesser role can read a machine config. */
+/**
+ * The role and lifetime of the workflows' certificate. Only os:admin can read a machine config.
+ *
+ * See Talos v1.13.9, internal/app/resources/access.go and pkg/machinery/resources/config/machine_config.go.
+ */
 export const workflowAccess = { roles: ["os:admin"], hours: 365 * 24 } as const;
 
 /** Lists the names of the secrets that the settings and the runner need. */
@@ -78,12 +82,12 @@ export async function planSecrets(
   return steps;
 }
 
-/** Akeyless' access ID and key can only be tried together. */
+/** Returns the key that groups secrets into credentials. The Akeyless access ID and key must be tested together. */
 function credentialOf({ name }: MissingSecret): string {
   return name.startsWith("AKEYLESS_") ? "AKEYLESS" : name;
 }
 
-/** Returns the step that is left to you, in place of one that would store a secret where a writer can read it. */
+/** Returns a manual step to protect the secrets, which replaces a step that would store a secret unsafely. */
 export function planGuarding({ reason, hint }: Exposure): SetupStep {
   return { title: `Protect the secrets first, because ${reason}`, manual: hint };
 }
@@ -146,7 +150,7 @@ async function planCredential(
   return parts.map((part) => planSecret(part, credential, context));
 }
 
-/** A credential that has failed isn't stored, because `setup` couldn't replace it. */
+/** Plans to store one secret. A credential that failed its test isn't stored, as `setup` would never replace it. */
 function planSecret(
   secret: MissingSecret,
   { values, sources, result }: Credential,
@@ -210,7 +214,7 @@ async function planTalosconfig(
   }
 }
 
-/** Says what to do if the clusters can't share one talosconfig. Returns undefined if they can. */
+/** Returns a hint if the clusters can't share one talosconfig, and otherwise undefined. */
 export function whyNoContexts(call: CommandCall, clusters: readonly Cluster[], command: string): string | undefined {
   if (clusters.length <= 1) return undefined;
   if (clusters.some(({ context }) => context === undefined)) {
@@ -221,9 +225,9 @@ export function whyNoContexts(call: CommandCall, clusters: readonly Cluster[], c
 }
 
 /**
- * Writes the value of the secret TALOSCONFIG, with each cluster's context under the name that the settings use.
+ * Formats the value of the TALOSCONFIG secret, with each cluster's context under the name from the settings.
  *
- * It is one line, because the runner masks each line of a secret in all logs, also `endpoints:`.
+ * The value is a single line, because the runner masks each line of a secret in all logs, even `endpoints:`.
  */
 export function formatContexts(entries: readonly (readonly [Cluster, object])[]): string {
   const contexts = entries.map(([cluster, entry]) => [cluster.context ?? cluster.name, entry] as const);

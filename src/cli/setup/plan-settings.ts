@@ -27,6 +27,7 @@ import { showNotes } from "../terminal/show-error.ts";
 import { noteNewerTuppr } from "./note-newer-tuppr.ts";
 import type { SetupState } from "./setup-state.ts";
 
+/** The settings that `setup` starts from, with the results of rendering their nodes. */
 export interface SetupLayout extends ProposedSettings {
   readonly clusters: readonly Cluster[];
   /** Patterns for a workflow's `paths`. They cover every file that rendering looks for. */
@@ -34,11 +35,15 @@ export interface SetupLayout extends ProposedSettings {
   readonly usesSops: boolean;
   /** The nodes that render, by the name of their cluster. */
   readonly nodes: ReadonlyMap<string, readonly DesiredState[]>;
-  /** The files that rendering looks for, with their texts. */
+  /** The text of each file that rendering looks for, by path. Undefined for a missing file. */
   readonly used: ReadonlyMap<string, string | undefined>;
 }
 
-/** Uses the settings on GitHub, else the local ones, else new ones. Shows the nodes only if one has a problem. */
+/**
+ * Finds the settings and renders their nodes. Prints the validation results only if a node has an error.
+ *
+ * Prefers the settings on GitHub, then the local settings, and otherwise detects new settings.
+ */
 export async function findSetupLayout(call: CommandCall, { files, local }: SetupState): Promise<SetupLayout> {
   const { output } = call;
   const localText = await local.files.read(defaultSettingsPath, call);
@@ -75,11 +80,11 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     for (const name of ["all", "control-plane", "worker", "class", "node"]) used.set(`${name}/*`, "");
   }
 
-  // A version can share its file with encrypted values, which are never decrypted.
+  // A versions-only cluster needs no SOPS key: encrypted values in a version's file are never decrypted.
   const usesSops =
     clusters.some(hasConfigs) && [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
 
-  // A pull request that raises a version elsewhere needs a plan too, which says that the nodes don't follow it.
+  // Also watch other files with versions, so that a pull request's plan can say that they don't affect the nodes.
   const others = clusters.every(hasConfigs)
     ? []
     : await listVersionFiles(await onlyTracked(local.root, local.files), call);
@@ -115,7 +120,7 @@ async function explainVersionsOnly(call: CommandCall, draft: ProposedSettings, l
   );
 }
 
-/** Returns the error that ends `setup`. It points to the repository's own files, unless the settings need a value. */
+/** Creates the error for invalid nodes. The error points to the faulty files, unless the settings are incomplete. */
 function explainFailure({ nodes }: ValidationFinding): UserError {
   const errors = nodes.flatMap<Pick<Note, "code" | "location">>((node) =>
     node.kind === "failed" ? node.error : notesOf(node).filter(({ severity }) => severity === "error"),

@@ -1,4 +1,4 @@
-/** Your answers in, the steps out, in an order that is safe to interrupt. */
+/** Turns the user's answers into the steps of `setup`, in an order that is safe to interrupt. */
 
 import { secretsEnvironment } from "../../adapters/github/read-workflow.ts";
 import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
@@ -31,13 +31,13 @@ import { choosePath, planWorkflows } from "./workflows/plan-workflows.ts";
 
 export interface SetupPlan extends FilesPlan {
   readonly action: ActionSource;
-  /** As they will be. */
+  /** The settings after `setup`. */
   readonly settings: Settings;
-  /** Undefined for diffs only. */
+  /** How the workflows reach the nodes. Undefined if they only show diffs. */
   readonly access: NodeAccess | undefined;
-  /** The merge starts a run that says on the pull request whether the runner is ready. */
+  /** Merging starts a workflow run that comments on whether the runner is ready. */
   readonly checksRunner: boolean;
-  /** What is left to you once the pull request is merged. */
+  /** The manual steps that remain after the pull request is merged. */
   readonly afterMerge: readonly SetupStep[];
 }
 
@@ -46,31 +46,32 @@ export interface NodeAccess {
   readonly runner: Runner;
   readonly reviews: Reviews;
   readonly start: StartPlan["start"];
-  /** What to settle before the merge. Both the terminal and the pull request show them. */
+  /** Problems to resolve before merging, which both the terminal and the pull request show. */
   readonly warnings: readonly Note[];
 }
 
-/** What the workflows need. Undefined for diffs only. */
+/** The configuration that determines which resources the workflows need. Undefined if they only show diffs. */
 export type Needs = { readonly settings: Settings; readonly reviews: Reviews } | undefined;
 
 /** The needs of the default branch, before and after the merge of the pull request. */
 export interface Transition {
   readonly current: Needs;
   readonly desired: Needs;
-  /** They name the environments, also if no workflow needs them. */
+  /** The settings, which provide the environment names even if `current` and `desired` are undefined. */
   readonly settings: Settings;
-  /** The lines of the receipt for what the earlier steps create. */
+  /** The receipt lines for the resources that the earlier steps create. See receipt.ts. */
   readonly created: readonly string[];
 }
 
+/** The removal of resources that an earlier `setup` created and that are no longer needed. */
 export interface TakeBackPlan extends ProtectionPlan {
-  /** The lines of the receipt whose things are gone after the steps. */
+  /** The receipt lines of the resources that no longer exist after the steps. */
   readonly removed: readonly string[];
-  /** The lines whose things can go only after the merge. */
+  /** The receipt lines of the resources that can only be removed after the merge. */
   readonly waiting: readonly string[];
 }
 
-/** Plans to remove what the receipt lists, and is no longer needed. `uninstall` has the rules for that. */
+/** Plans to remove the unneeded resources in the receipt. Implemented in `uninstall/`, which has the removal rules. */
 type PlanTakeBack = (
   call: CommandCall,
   state: SetupState,
@@ -116,7 +117,7 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   const proposed = await planFiles(call, state, files, { complete: edited?.bot?.complete, effects });
   const steps = [
     ...(access?.steps ?? []),
-    // No workflow may exist before its protection, and no protection may go before the pull request exists.
+    // The order matters: add protections before proposing workflows, and remove protections only afterward.
     ...proposed.steps,
     ...(await planEnabling(call, state, kept)),
     ...unneeded.steps,
@@ -134,7 +135,7 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   };
 }
 
-/** An environment gets its new reviewers at once, without a merge. */
+/** Reads what the default branch needs before the merge. Uses the new reviewers, which take effect immediately. */
 async function readNeeds(state: SetupState, { text }: SetupLayout, desired: Needs): Promise<Needs> {
   if (!hasRunner(state)) return undefined;
   return {
@@ -186,7 +187,7 @@ async function planAccess(
   };
 }
 
-/** A warning is said once, as a step that is left to you. */
+/** Turns a warning into a manual step, so that the warning is shown only once. */
 function planRemedy({ message, hint = "", controller }: Problem & Pick<UpgraderNote, "controller">): SetupStep {
   if (controller === undefined) return { title: message, manual: hint };
 

@@ -1,4 +1,4 @@
-/** What you start after `setup`: the bot alone, or with `--compose` the services of deploy/compose. */
+/** Plans what the user starts after `setup`: the bot, or the services in deploy/compose with `--compose`. */
 import { dirname, join } from "node:path";
 import { readAppFile } from "../../adapters/workspace/app-file.ts";
 import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
@@ -11,13 +11,13 @@ import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
 export interface StartPlan {
-  /** They prepare the Apps. */
+  /** The steps that prepare the GitHub Apps. */
   readonly steps: readonly SetupStep[];
-  /** Undefined if there is nothing to start on this machine. */
+  /** The command for the user to run. Undefined if there is nothing to start on this machine. */
   readonly start?: { readonly title: string; readonly command: string };
 }
 
-/** Plans the runner's App if you use Compose, and returns the one command that starts everything. */
+/** Plans the runner's App if Compose is used, and returns a single command that starts all services. */
 export async function planStart(
   call: CommandCall,
   state: SetupState,
@@ -50,13 +50,13 @@ export async function planStart(
   return { steps, start: { title, command } };
 }
 
-/** Returns `docker compose` with the file and the keys for the runner whose key is at this path. Add `up` or `down`. */
+/** Builds the `docker compose` command for the runner whose key is at `keyPath`. The caller appends `up` or `down`. */
 export function composeCommand(keyPath: string, { hasBot }: { readonly hasBot: boolean }): string {
   const file = join(packageRoot, "deploy/compose", hasBot ? "compose.yaml" : "runner.yaml");
   return `TALOS_CHATOPS_KEYS=${quoteIfNeeded(dirname(keyPath))} docker compose -f ${quoteIfNeeded(file)}`;
 }
 
-/** `setup` never rewrites a file that holds a key, so a new label is left to you. */
+/** Plans a manual step to change the runner's label, because `setup` never rewrites a file that holds a key. */
 async function planLabel(path: string, label: string): Promise<readonly SetupStep[]> {
   const saved = await readAppFile(path);
   if (saved === undefined || saved["LABEL"] === label) return [];

@@ -1,7 +1,8 @@
 /**
- * The receipt lists what `setup` has created, so that `uninstall` can tell it from the owner's things of the same name.
+ * The receipt lists the resources that `setup` has created, so that `uninstall` can distinguish them from the user's
+ * own resources with the same names.
  *
- * GitHub has no place for a mark on a secret or an environment. So the receipt is a repository variable, with one line for each.
+ * GitHub can't label a secret or an environment, so the receipt is a repository variable with one line per resource.
  */
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import { readVariable, writeVariable } from "../../adapters/github/variables.ts";
@@ -23,21 +24,22 @@ export function receiptLines(found: Lookup<string> | undefined): readonly string
   return found?.kind === "found" ? found.value.split(/\r?\n/).filter(Boolean) : [];
 }
 
-/** Replaces the receipt. Without lines, it deletes the variable. */
+/** Replaces the receipt. An empty list deletes the variable. */
 export function writeReceipt(call: CommandCall, { github }: RemoteState, lines: readonly string[]): Promise<void> {
   return writeVariable(github, { name: receiptVariable, value: lines.join("\n") }, call);
 }
 
-/** Lists what the steps create without your help. */
+/** Lists the receipt lines for the resources that the automatic steps create. */
 export function listCreated(steps: readonly SetupStep[]): readonly string[] {
   return steps.flatMap(({ creates = [], apply }) => (apply ? creates : []));
 }
 
 /**
- * Puts the receipt's steps around the others: it notes what they create, and forgets what they remove.
+ * Adds the steps that update the receipt.
  *
- * The one comes first and the other last, so that an interruption loses no line.
- * @param known undefined if the token can't read the receipt
+ * New lines are written before all other steps, and lines in `removed` are deleted last, so that an interruption never
+ * leaves a resource unlisted.
+ * @param known the receipt's current lines, or undefined if the token can't read them
  */
 export function withReceipt(
   call: CommandCall,

@@ -25,14 +25,14 @@ export interface NewApp {
 export interface RegisteredApp extends AppCredentials {
   readonly slug: string;
   readonly url: string;
-  /** Undefined for an App without a webhook. */
+  /** The secret that signs webhook deliveries. Undefined for an App without a webhook. */
   readonly webhookSecret: string | undefined;
 }
 
 export interface RegisterOptions {
-  /** Called as soon as the App exists, because GitHub returns the private key only once. */
+  /** Saves the credentials. Called as soon as the App exists, because GitHub returns the private key only once. */
   readonly save: (app: RegisteredApp) => Promise<void>;
-  /** The first line is `Open <url> in a browser on this machine.` */
+  /** Prints a line for the user. The first line is `Open <url> in a browser.` */
   readonly say: (line: string) => void;
   readonly signal: AbortSignal;
 }
@@ -109,7 +109,7 @@ interface Page {
   readonly html: string;
 }
 
-/** Returns a page, or the code from GitHub's redirect. */
+/** Validates a request. Returns the page to send, or the code if the request is GitHub's redirect. */
 function answerRequest(
   request: IncomingMessage,
   serving: Serving,

@@ -1,4 +1,4 @@
-/** Shows and applies the steps of `setup` and `uninstall`. */
+/** Shows and applies the steps of `setup`, `renew` and `uninstall`. */
 
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
@@ -8,9 +8,9 @@ import { formatDiff } from "../terminal/format-diff.ts";
 import type { SetupStep } from "./setup-step.ts";
 
 /**
- * Asks for confirmation, unless `--yes` is given. You can ask for the diff first, which `--dry-run` always prints.
+ * Asks for confirmation unless `--yes` is given, and offers to show the diff. `--dry-run` only prints the diff.
  *
- * @returns whether there are steps to apply
+ * @returns whether to apply the steps
  */
 export async function confirmSteps(call: CommandCall, steps: readonly SetupStep[]): Promise<boolean> {
   const files = steps.flatMap(({ files = [] }) => files);
@@ -25,7 +25,7 @@ export async function confirmSteps(call: CommandCall, steps: readonly SetupStep[
   return steps.length > 0;
 }
 
-/** Formats a numbered list under a heading, or nothing without steps. A step that is left to you says how to do it. */
+/** Formats steps as a numbered list, with instructions for the manual steps. Empty if there are no steps. */
 export function formatSteps(
   { output: { terminal } }: CommandCall,
   heading: string,
@@ -46,6 +46,7 @@ export function formatSteps(
   return `${paint(heading, "bold", terminal)}\n${blocks.join("\n")}\n`;
 }
 
+/** Combines the automatic steps that have the same `brief` lead into one item, for display only. */
 function joinAlike(steps: readonly SetupStep[]): readonly SetupStep[] {
   const groups = Map.groupBy(steps, (step) => (step.apply && step.brief?.[0]) ?? step);
   return [...groups].flatMap(([lead, group]) => {
@@ -58,7 +59,7 @@ function joinAlike(steps: readonly SetupStep[]): readonly SetupStep[] {
   });
 }
 
-/** Applies the steps in order. If one fails, it lists those that are left, and throws. */
+/** Applies the steps in order. If a step fails, prints the remaining steps and rethrows the error. */
 export async function applySteps(call: CommandCall, command: string, steps: readonly SetupStep[]): Promise<void> {
   for (const [index, { apply }] of steps.entries()) {
     try {

@@ -1,4 +1,4 @@
-/** The runner that reaches the nodes. */
+/** Chooses the GitHub Actions runner that connects to the nodes. */
 import { isSelfHosted } from "../../adapters/github/read-workflow.ts";
 import { readContext } from "../../adapters/talos/connect-talos.ts";
 import { parseEndpoint } from "../../adapters/talos/talosconfig/parse-talosconfig.ts";
@@ -14,20 +14,20 @@ import { readSavedApp, type SetupState } from "./setup-state.ts";
 
 export interface Runner {
   /**
-   * - `own`: you start it.
-   * - `scale-set`: the repository's manifests start it.
-   * - `tailscale`: GitHub's runner, which joins your Tailscale network.
-   * - `hosted`: GitHub's runner, with a tunnel that you add to the workflows.
+   * - `own`: a self-hosted runner that the user starts.
+   * - `scale-set`: a runner scale set in the repository's manifests.
+   * - `tailscale`: a GitHub-hosted runner that joins the user's Tailscale network.
+   * - `hosted`: a GitHub-hosted runner with a tunnel that the user adds to the workflows.
    */
   readonly kind: "own" | "scale-set" | "tailscale" | "hosted";
   readonly label: string;
-  /** Docker Compose starts it: you have passed `--compose` for this label, now or in an earlier run. */
+  /** Docker Compose starts the runner, because `--compose` was passed for this label in this or an earlier run. */
   readonly usesCompose?: boolean;
-  /** For Tailscale: a job waits until the router for this address answers. */
+  /** With Tailscale, a node address to ping. A job waits until the router for this address responds. */
   readonly pingAddress?: string;
 }
 
-/** The OAuth client that Tailscale's action logs in with. */
+/** The secret names for the OAuth client that Tailscale's action logs in with. */
 export const tailscaleSecrets = ["TS_OAUTH_CLIENT_ID", "TS_OAUTH_SECRET"];
 
 /**
@@ -70,7 +70,7 @@ async function throughTailscale(call: CommandCall, state: SetupState, layout: Se
   };
 }
 
-/** Warns if GitHub's runner has to look up a name to reach Talos, because only the DNS server at home may know it. */
+/** Warns if a GitHub-hosted runner must resolve a host name to reach Talos, as only local DNS may know the name. */
 export async function noteHostNames(
   { kind }: Runner,
   clusters: readonly Cluster[],
@@ -88,7 +88,7 @@ export async function noteHostNames(
   return [{ code: "unreachable", severity: "warning", message, hint }];
 }
 
-/** Empty without a talosconfig. The step that creates the secret reports that. */
+/** Reads the hosts of a cluster's Talos endpoints. Empty without a talosconfig, which the secret's step reports. */
 async function readEndpointHosts(
   cluster: Cluster,
   call: CommandCall,

@@ -1,4 +1,4 @@
-/** What a repository already has: on GitHub if there is a token, otherwise in the working tree. */
+/** Reads a repository's current setup: from GitHub if there is a token, and otherwise from the working tree. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -26,13 +26,13 @@ export interface SetupState {
   readonly clients: GitHubClients;
   readonly remote: RemoteState | undefined;
   readonly defaultBranch: string;
-  /** Of the default branch, or without a token of the working tree. */
+  /** The files of the default branch, or of the working tree if there is no token. */
   readonly files: RepositoryFiles;
   /** The workflows that use talos-chatops. */
   readonly workflows: readonly Workflow[];
   /** The paths of the other workflows. */
   readonly otherWorkflows: readonly string[];
-  /** Those behind the open pull request. Each question updates its own. */
+  /** The answers that produced the open pull request. Each question updates its own entry. */
   readonly answers: Answers;
   /** There is an open pull request whose answers are unknown, or out of date. */
   readonly losesAnswers: boolean;
@@ -44,7 +44,7 @@ export interface RemoteState {
   readonly login: string;
   readonly branch: DefaultBranch;
   readonly rules: BranchRules;
-  /** The pull request of an earlier run of the command. It is only ever replaced or closed. */
+  /** The open pull request from an earlier run of the command, which is only ever overwritten or closed. */
   readonly proposal: OpenProposal | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface RemoteState {
 export async function readSetupState(call: CommandCall, name: SetupState["command"] | "renew"): Promise<SetupState> {
   const local = await openRepository(call);
   requireUsualPlaces(call, name, local);
-  // `renew` changes no file.
+  // `renew` changes no files, so it has no pull request of its own.
   const command = name === "renew" ? "setup" : name;
 
   const clients = await openGitHub(call, local.root, noteRefusals(call));
@@ -79,7 +79,7 @@ export async function readSetupState(call: CommandCall, name: SetupState["comman
   };
 }
 
-/** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */
+/** Checks whether the repository's GitHub plan supports environments. Returns true without a token. */
 export function hasEnvironments({ remote }: SetupState): boolean {
   return remote?.rules.kind !== "unavailable";
 }

@@ -1,31 +1,31 @@
 import type { Finding } from "../doctor/finding.ts";
 import type { Creation } from "./creation.ts";
 
-/** Something that is out of date. */
+/** One step of `setup`, `renew` or `uninstall`. A step is automatic if it has `apply`, and otherwise manual. */
 export interface SetupStep {
   /** An instruction, such as "Create the label talos-chatops". */
   readonly title: string;
-  /** Before the confirmation, steps with the same lead share one line: `Create labels: talos/diff, talos/sync`. */
+  /** A short title. Steps with the same lead are listed on one line: `Create labels: talos/diff, talos/sync`. */
   readonly brief?: readonly [lead: string, item: string];
-  /** What you should know before you confirm. */
+  /** Notes to show before the user confirms. */
   readonly details?: readonly string[];
   readonly files?: readonly FileChange[];
-  /** How to do it by hand. */
+  /** Instructions for performing the step manually. */
   readonly manual: string;
-  /** For you to copy. It is never wrapped. */
+  /** A command for the user to copy, which is printed without line wrapping. */
   readonly command?: string;
-  /** What it adds to the repository, for the receipt. */
+  /** The resources that the step creates, which are recorded for `uninstall`. See receipt.ts. */
   readonly creates?: readonly Creation[];
-  /** Undefined if only you can do it. */
+  /** Performs the step. Undefined for a manual step. */
   readonly apply?: () => Promise<unknown>;
-  /** Checks the result, where `doctor` can't. It runs after all steps. */
+  /** Checks a result that `doctor` can't check. Runs after all steps. */
   readonly verify?: () => Promise<readonly Finding[]>;
 }
 
 export interface FileChange {
   readonly path: string;
-  /** Undefined for a new file. */
+  /** The text before the change. Undefined for a new file. */
   readonly old: string | undefined;
-  /** Undefined for a file that is deleted. */
+  /** The text after the change. Undefined for a deleted file. */
   readonly text: string | undefined;
 }

@@ -10,14 +10,14 @@ import type { SetupStep } from "./setup-step.ts";
 /** An age key pair for etcd snapshots. */
 export interface SnapshotKey {
   readonly recipient: string;
-  /** Saves the private key. It must run before the settings name the recipient. */
+  /** The steps that save the private key. They must run before the recipient is added to the settings. */
   readonly steps: readonly SetupStep[];
 }
 
 /**
- * Creates a key in memory. Its file is named after it, so it never replaces the key of older snapshots.
+ * Generates a key in memory. The file name includes part of the public key, so older keys are never overwritten.
  *
- * A run that replaces an open pull request takes the last saved key, which you may have copied already.
+ * A run that overwrites an open pull request reuses the last saved key, which the user may already have copied.
  */
 export async function prepareSnapshotKey(call: CommandCall, { local, remote }: SetupState): Promise<SnapshotKey> {
   const folder = join(call.environment["HOME"] || homedir(), ".talos");

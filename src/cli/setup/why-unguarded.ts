@@ -1,4 +1,4 @@
-/** The one rule for where a secret may be. Every command asks it before it stores a secret or removes a protection. */
+/** Decides where secrets are safe. Every command checks here before it stores a secret or removes a protection. */
 import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
 import { listUnowned, needsSecondPerson, readOwnership, readReviews } from "../doctor/examine-owners.ts";
@@ -10,25 +10,25 @@ export type SecretPlace =
   | { readonly kind: "environment"; readonly name: string; readonly branches: EnvironmentRules["branches"] }
   | { readonly kind: "repository" };
 
-/** What stands between a writer and the default branch. */
+/** How the default branch is protected from writers, meaning users with write access. */
 export interface BranchGuard {
   readonly name: string;
   /** A rule requires a code owner's review, and the workflows and the clusters' files have owners. */
   readonly isReviewed: boolean;
-  /** The owner has chosen that no second person approves, so every writer may be a cluster admin. */
+  /** The settings don't require a second user's approval, so every writer is trusted as a cluster admin. */
   readonly trustsWriters: boolean;
 }
 
 export interface Exposure {
-  /** Starts in lower case. */
+  /** How the secrets are exposed. Starts in lowercase, for use inside a sentence. */
   readonly reason: string;
   readonly hint: string;
 }
 
 /**
- * Says how a writer could read the secrets of a place. Returns undefined if the place is guarded.
+ * Explains how an untrusted writer could read the secrets in a place. Returns undefined if the place is protected.
  *
- * Pass the place and the branch as they will be after your steps. The names of the secrets don't matter.
+ * Pass the place and the branch as they will be after the planned steps. The same rule applies to every secret.
  */
 export function whyUnguarded(place: SecretPlace, branch: BranchGuard): Exposure | undefined {
   if (place.kind === "repository") {
@@ -54,7 +54,7 @@ export function whyUnguarded(place: SecretPlace, branch: BranchGuard): Exposure 
   };
 }
 
-/** Reads an environment as it is now, or else takes the repository. Rules that can't be read count as none. */
+/** Reads an environment's branch rules, or returns the repository without `name`. Unreadable rules count as open. */
 export async function readPlace(call: CommandCall, { github }: RemoteState, name?: string): Promise<SecretPlace> {
   if (name === undefined) return { kind: "repository" };
 
@@ -62,7 +62,7 @@ export async function readPlace(call: CommandCall, { github }: RemoteState, name
   return { kind: "environment", name, branches: found.kind === "found" ? found.value.branches : "all" };
 }
 
-/** Reads the default branch as it is now. Without settings, nobody has chosen to trust the writers. */
+/** Reads the default branch's current protection. Without settings, writers aren't trusted. */
 export async function readBranchGuard(
   call: CommandCall,
   { github, branch, rules }: RemoteState,

@@ -47,9 +47,9 @@ export async function checkCluster(
 }
 
 /**
- * Adds the notes about secret stores and boot dangers.
+ * Adds warnings about secret stores and about configs that may not boot.
  *
- * Not part of rendering, because the offline diff works without stores, and warns only of new dangers.
+ * Rendering doesn't add these, because the offline diff works without stores and only warns about new boot risks.
  */
 function withMoreNotes(node: DesiredResult, { secrets }: Cluster): DesiredResult {
   if (node.kind === "failed") return node;

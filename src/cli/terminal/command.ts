@@ -4,6 +4,7 @@ import type { Output } from "./output.ts";
 /** 0: success. 1: an error. 2: something differs or is unhealthy. */
 export type ExitCode = 0 | 1 | 2;
 
+/** Everything that a command receives: its arguments, its options and access to the terminal. */
 export interface CommandCall {
   readonly args: readonly string[];
   /** Command and global options, by their long names in camelCase. */
@@ -46,22 +47,22 @@ export function commandOptions(values: Readonly<Record<string, unknown>>): Comma
 }
 
 export interface OptionSpec {
-  /** `-p, --patch <patch>` */
+  /** The flags in commander's syntax, such as `-p, --patch <patch>`. */
   readonly flags: string;
   readonly description: string;
   readonly repeatable?: boolean;
-  /** For shell completion. */
+  /** The values that shell completion offers. */
   readonly choices?: readonly string[];
 }
 
 export interface CliCommandSpec {
   readonly name: string;
   readonly aliases?: readonly string[];
-  /** Set it for a command that only the CLI has and that deletes something, so that no typo leads to it. */
+  /** Marks a destructive CLI-only command, so that it is never suggested as the correction of a typo. */
   readonly risk?: "destroy";
   readonly summary: string;
   readonly description: string;
-  /** `<node>`, `[nodes...]` */
+  /** The positional arguments, with names such as `<node>` or `[nodes...]`. */
   readonly args?: readonly {
     readonly name: string;
     readonly description: string;

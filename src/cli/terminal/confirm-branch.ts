@@ -1,4 +1,7 @@
-/** A checked-out branch may be a stranger's. Its settings can name programs and hosts, and its files can steer a program. */
+/**
+ * Protects the user from an untrusted checked-out branch, whose settings can run programs or send credentials to other
+ * hosts, and whose files can influence a program.
+ */
 import { posix } from "node:path";
 import { equalsCommit, openDefaultBranches } from "../../adapters/workspace/git.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -12,10 +15,10 @@ import { confirm } from "./confirm.ts";
 import { type Repository, settingsPath } from "./open-repository.ts";
 
 /**
- * Asks before the CLI uses such a setting that the default branch lacks, or runs a program that needs the whole branch.
- * `--yes` doesn't answer this question.
+ * Asks for confirmation if the branch has sensitive settings that the default branch doesn't have, or if a program
+ * would read the branch's changed files. `--trust-branch` skips the question, but `--yes` doesn't.
  *
- * @returns the repository to open the cluster with. Unless the branch is trusted, programs won't see its files.
+ * @returns the repository to open the cluster with. For an untrusted branch, programs can only see `trustedFiles`.
  * @throws UserError `confirmation_missing`
  */
 export async function confirmBranch(
@@ -58,7 +61,7 @@ async function askToTrust(call: CommandCall, risks: readonly string[]): Promise<
   await confirm(call, { hint: "If you trust all files of this branch, add --trust-branch." });
 }
 
-/** Lists the programs that would read the branch's files wherever they run. */
+/** Lists the programs that can't be limited to `trustedFiles`, because they read the checkout from any folder. */
 function listUnconfined({ secrets }: Cluster, root: string, runsHelmfile: boolean): readonly string[] {
   const lines = Object.entries(secrets.commands)
     .filter(([, command]) => command.some((argument) => argument.includes(root)))
@@ -115,9 +118,10 @@ async function findScripts({ secrets }: Cluster, files: RepositoryFiles): Promis
 }
 
 /**
- * Describes a file by its hash, or returns undefined if it is missing.
+ * Describes a file by its hash, or returns undefined if the file is missing.
  *
- * A shell also runs a file that is too large or isn't text. Such a file never equals that of another revision.
+ * A shell can also run a file that we can't read because it is binary or too large. Such a file's description includes
+ * the revision, so that it never matches a trusted file.
  */
 async function identifyFile(path: string, files: RepositoryFiles): Promise<string | undefined> {
   try {

@@ -6,9 +6,9 @@ import type { CommandCall } from "./command.ts";
 export interface Question {
   /** The name to type. Default: "yes" or "y". */
   readonly name?: string;
-  /** How to answer without a terminal. Default: with `--yes`. */
+  /** The hint to show if there is no terminal. The default hint suggests `--yes`. */
   readonly hint?: string;
-  /** Prints the changes to the files. With it, the question also takes the answer "diff", and then asks again. */
+  /** Prints the file changes. If set, the prompt also accepts the answer "diff", and then asks again. */
   readonly showDiff?: () => void;
 }
 
@@ -36,7 +36,7 @@ export async function confirm(call: CommandCall, { name, hint, showDiff }: Quest
   if (!isYes) throw notConfirmed();
 }
 
-/** Tells whether there is a terminal on which a person can answer. */
+/** Checks whether there is an interactive terminal for prompts. */
 export function canAsk({ stdin, output }: CommandCall): boolean {
   return stdin.isTTY && output.isLive;
 }
@@ -65,7 +65,7 @@ function readLine(
   { isHidden }: { isHidden: boolean },
 ): Promise<string> {
   return new Promise((resolve, reject) => {
-    // With `terminal`, readline turns off the echo, and Ctrl-C closes it.
+    // With `terminal`, readline disables the echo, and Ctrl-C closes the interface.
     const lines = createInterface({ input: stdin, terminal: isHidden });
     const end = (settle: () => void) => {
       // Settle first: close() emits "close" synchronously.

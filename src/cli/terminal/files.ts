@@ -5,7 +5,7 @@ import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 
-/** Larger than any config or template. Stops endless files such as /dev/zero. */
+/** The input size limit, which exceeds any config or template but stops endless files such as /dev/zero. */
 const maxBytes = 32 * 1024 * 1024;
 
 /** Reads a file, or stdin for `-`. The file can be outside the repository. */

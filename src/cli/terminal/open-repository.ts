@@ -12,10 +12,10 @@ import { type ClusterOptions, openFactory } from "../../open-cluster.ts";
 import type { CommandCall } from "./command.ts";
 
 export interface Repository {
-  /** Absolute. */
+  /** The absolute path of the repository root. */
   readonly root: string;
   readonly files: RepositoryFiles;
-  /** Set by `confirmBranch` if programs may see only these files. */
+  /** If set, the only repository files that external programs may see. See `confirmBranch`. */
   readonly trustedFiles?: readonly string[];
 }
 
@@ -78,7 +78,7 @@ export function clusterOptions(call: CommandCall, { root, trustedFiles }: Reposi
   };
 }
 
-/** Says where to look for the user's talosconfig. */
+/** Returns the option and environment variables that determine the location of the user's talosconfig. */
 export function talosconfigSearch({ options, environment }: CommandCall) {
   const { TALOSCONFIG, TALOS_HOME, HOME } = environment;
   return { path: options.text("talosconfig"), TALOSCONFIG, TALOS_HOME, home: HOME };

@@ -17,7 +17,7 @@ export interface OutputSettings {
   readonly color: boolean;
   readonly json: boolean;
   readonly verbose: boolean;
-  /** Unknown until the command line is parsed. */
+  /** See `Output.reader`. Undefined until the command line is parsed. */
   readonly reader?: Reader;
   readonly subject?: HintSubject;
 }
@@ -27,7 +27,7 @@ export interface Output {
   readonly json: boolean;
   readonly verbose: boolean;
   readonly color: { readonly stdout: boolean; readonly stderr: boolean };
-  /** What this call adds to the commands in hints. */
+  /** The options of this call, which are added to the commands that hints suggest. */
   readonly reader: Reader;
   readonly subject: HintSubject;
   /** How to render text for stdout. */
@@ -44,7 +44,7 @@ export interface Output {
   readonly size: { readonly columns: number; readonly rows: number };
   /** Replaces the lines drawn before. Lines must not be wider than the terminal. */
   draw(lines: readonly string[]): void;
-  /** Keeps the drawn lines, because the user typed after them. */
+  /** Prevents the drawn lines from being erased. Call this after the user has answered a prompt. */
   release(): void;
   clearProgress(): void;
 }

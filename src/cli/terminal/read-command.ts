@@ -1,4 +1,4 @@
-/** Turns CLI arguments into a command, with the same parser that reads comments. */
+/** Turns CLI arguments into a command, using the parser for pull request comments. */
 import type { Command } from "../../chatops/command.ts";
 import type { FlagSpec } from "../../chatops/command-spec.ts";
 import { clusterFlag, findCommand } from "../../chatops/command-table.ts";
@@ -22,7 +22,7 @@ export function readCommand(call: CommandCall, name: Command["name"]): GivenComm
   return { ...parsed, line };
 }
 
-/** Writes the call as a comment would have it, without the options that only the CLI has. */
+/** Formats the call in the syntax of a pull request comment, without the CLI-only options. */
 export function commandLine(name: string, { args, options }: Pick<CommandCall, "args" | "options">): string {
   const flags = [...(findCommand(name)?.flags ?? []), clusterFlag].flatMap((flag) => flagWords(flag, options));
   const words = args.map((word) => (word.startsWith("@plan-") ? word : quoteWord(word)));

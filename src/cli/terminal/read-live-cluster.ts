@@ -1,4 +1,4 @@
-/** Asks the cluster of the user's talosconfig for its nodes and versions. Read-only. */
+/** Discovers a cluster's nodes and versions through the user's talosconfig, without changing anything. */
 
 import { readContext } from "../../adapters/talos/connect-talos.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
@@ -15,7 +15,7 @@ import { formatNote } from "./show-error.ts";
 
 const timeoutMs = 15_000;
 
-/** Without a talosconfig, or if its cluster doesn't answer, it says why and returns undefined. */
+/** Reads the live cluster. Warns and returns undefined if the talosconfig is missing or the cluster is unreachable. */
 export async function readLiveCluster(call: CommandCall, repository: Repository): Promise<LiveCluster | undefined> {
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(timeoutMs)]);
   try {
@@ -48,7 +48,7 @@ async function askKubernetes(call: CommandCall, repository: Repository): Promise
   return { context, versions, nodes: found.filter(({ talosVersion }) => talosVersion).map(toNode) };
 }
 
-/** A talosconfig's endpoints are control plane nodes, or lead to one. */
+/** Builds temporary settings that treat each endpoint as a control plane node, since endpoints lead to such nodes. */
 async function withEndpoints(endpoints: readonly string[], files: RepositoryFiles) {
   const nodes = endpoints.map((endpoint, index) => {
     const address = endpoint.replace(/^\w+:\/\//, "").replace(/^\[(.*)\](:\d+)?$|^([^:]*):\d+$/, "$1$3");

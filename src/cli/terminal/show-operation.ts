@@ -36,9 +36,10 @@ type Progress = Safe<OperationProgress>;
 type Execute = (ports: OperatePorts, signals: OperateOptions) => Promise<OperationResult>;
 
 /**
- * Executes an operation, and shows its progress and outcome, and sends its notices.
+ * Executes an operation, shows its progress and outcome, and sends its notifications.
+ *
  * The first Ctrl-C stops after the current node or stage.
- * Returns 0 if it succeeded, 2 if it paused, and 1 otherwise.
+ * @returns 0 if the operation succeeded, 2 if it paused, and 1 otherwise
  */
 export async function executeWithProgress(
   call: CommandCall,
@@ -57,21 +58,21 @@ export async function executeWithProgress(
   try {
     const result = await announceOperation({ ...ports, onOperation: live.update }, announcer, run).finally(live.end);
     const exitCode = showResult(output, result);
-    // Here, only the targets in the settings get a notice.
+    // The CLI only notifies the targets in the settings, so the cluster's final state isn't needed without them.
     if (announcer.cluster.notifications?.length)
       aftermath = await readAftermath(result, { ...ports, ...announcer, signal });
     return exitCode;
   } finally {
-    // An internal error is thrown after the last progress.
+    // Notify in `finally`, because an internal error is thrown after the final progress update.
     const last = live.latest();
     if (last !== undefined && last.state !== "running") await sendEnding(last, announcer, aftermath);
   }
 }
 
-/** Keeps the durations counting between events. */
+/** The redraw interval, which keeps the displayed durations current between events. */
 const redrawMs = 1_000;
 
-/** Redraws a table on a terminal. Elsewhere, prints one line per event. */
+/** Creates the progress display: a table that is redrawn on a terminal, and otherwise one line per event. */
 function createLiveProgress(output: Output) {
   let latest: Progress | undefined;
   const draw = () => {
@@ -142,7 +143,7 @@ function nextStep(plan: OperationPlan): NextStep {
   return { kind: hasWork(plan) ? "starts" : "nothing-to-do" };
 }
 
-/** Names what a stop waits for. */
+/** Returns the unit of work that finishes before the operation stops: "stage", "batch" or "node". */
 function unitOf(progress: OperationProgress | undefined): string {
   if (progress?.stages) return "stage";
   const running = progress?.nodes.filter(({ state }) => state === "running") ?? [];

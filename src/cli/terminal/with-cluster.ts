@@ -75,23 +75,20 @@ export async function withCluster(
   return work({ cluster, repository, isChanged, ports, announcer }).finally(close);
 }
 
-/**
- * Sets the revision of the files.
- *
- * The CLI always uses the working tree. If it is clean, its revision is the commit.
- */
+/** Labels the working tree's files with the HEAD commit as their revision, unless there are uncommitted changes. */
 async function atCommit({ root, files }: Repository) {
   const head = await readHead(root);
   const revision = head === undefined || head.isChanged ? files.revision : head.commit;
   return { repository: { root, files: { ...files, revision } }, isChanged: head?.isChanged ?? false };
 }
 
-/** Replaces the snapshot destination in the settings by `--output`. Nothing is deleted there. */
+/** Replaces the snapshot destination with `--output`. Retention is disabled, so nothing in that folder is deleted. */
 function withOutput(cluster: Cluster, { options, directory }: CommandCall): Cluster {
   const output = options.text("output");
   if (output === undefined) return cluster;
 
-  // talosctl takes a file here. Our file names are signed, so they can't be chosen.
+  // `talosctl etcd snapshot` takes a file name, but our file names are signed and can't be chosen. See Talos v1.13.9,
+  // cmd/talosctl/cmd/talos/etcd.go.
   if (/\.(db|snapshot|age)$/.test(output)) {
     throw new UserError(`Cannot save the snapshot as ${output}: --output takes a folder`, {
       code: "input_invalid",
@@ -103,7 +100,7 @@ function withOutput(cluster: Cluster, { options, directory }: CommandCall): Clus
   return { ...cluster, snapshots: { recipients, beforeControlPlanes, directory: resolve(directory, output) } };
 }
 
-/** Names the person who runs the CLI, such as `jane@laptop`. */
+/** Identifies the user who runs the CLI, such as `jane@laptop`. */
 export function requesterOf({ environment }: Pick<CommandCall, "environment">): string {
   return `${userName(environment)}@${hostname()}`;
 }
@@ -117,7 +114,7 @@ function userName(environment: CommandCall["environment"]): string {
   }
 }
 
-/** Host name and process id aren't unique: two containers can both be `localhost-1`. */
+/** A random ID for this process. Host name and PID aren't unique: two containers can both be `localhost-1`. */
 const processId = randomUUID().slice(0, 8);
 
 /** Identifies this process as a holder of the cluster lock. */

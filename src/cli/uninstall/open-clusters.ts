@@ -23,7 +23,7 @@ export interface OpenedCluster {
   readonly leftovers: FoundLeftovers;
   readonly kubernetesNodes: readonly KubernetesNode[];
   readonly nodes: readonly { readonly node: Node; readonly reading: NodeReading }[];
-  /** The nodes without a role or an address. */
+  /** The names of the nodes whose role or address is unknown. */
   readonly unidentified: readonly string[];
 }
 
@@ -35,9 +35,10 @@ export interface OpenedClusters {
 }
 
 /**
- * Connects to every cluster of the settings, and reads it. The caller closes the connections.
+ * Connects to every cluster in the settings and reads its state. The caller must call `close`.
  *
- * @throws UserError if a cluster can't be read, because an operation may be running there, unless `--skip-unreachable` is given
+ * @throws UserError if a cluster can't be read, because an operation may be running there. `--skip-unreachable` skips
+ * such a cluster instead.
  */
 export async function openClusters(call: CommandCall, state: UninstallState): Promise<OpenedClusters> {
   const { settings } = state;
@@ -98,6 +99,7 @@ async function openOne(call: CommandCall, state: UninstallState, given: Cluster)
   }
 }
 
+/** Returns the report entry for an unreadable cluster. Throws unless `--skip-unreachable` is given. */
 function skip(call: CommandCall, subject: string, error: unknown): SetupStep {
   if (!(error instanceof UserError)) throw error;
   if (call.options.flag("skipUnreachable")) {

@@ -1,4 +1,8 @@
-/** The Apps, the bot and the runner. GitHub has no API that deletes an App, and we can't know where the programs run. */
+/**
+ * Plans the removal of the GitHub Apps, the bot and the runner.
+ *
+ * Most steps are manual, because GitHub has no API for deleting an App, and we don't know where the programs run.
+ */
 
 import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { readApp } from "../../adapters/github/app-state.ts";
@@ -16,14 +20,14 @@ import { type UninstallState, validSettings } from "./uninstall-state.ts";
 
 interface SavedApp {
   readonly role: "bot" | "runner";
-  /** Of the file with its key. */
+  /** The path of the file with the App's key. */
   readonly path: string;
   readonly appId: number;
-  /** Undefined if GitHub no longer accepts the key. */
+  /** The App's name in URLs. Undefined if GitHub no longer accepts the key. */
   readonly slug: string | undefined;
 }
 
-/** Names what you have to stop and delete. An App's key goes only after the App, because Compose needs the file to stop. */
+/** Plans to stop the programs and delete their Apps. Key files are deleted last, because Compose needs them to stop. */
 export async function planApps(call: CommandCall, state: UninstallState): Promise<Removal> {
   const { remote, clients } = state;
   if (remote === undefined || clients.repository === undefined) return {};
@@ -104,7 +108,7 @@ function planSavedApp({ role, path, slug }: SavedApp, page: string): SetupStep {
   return { title: `Delete the ${role}'s App ${slug}`, manual };
 }
 
-/** The settings can name an App whose key isn't on this machine. */
+/** Plans a manual step for a bot that is in the settings, but whose key isn't on this machine. */
 function planOtherBot(state: UninstallState, saved: readonly SavedApp[], page: string): readonly SetupStep[] {
   const appId = validSettings(state)?.bot?.appId;
   const isInUse = state.activeWorkflows.some(usesAction);

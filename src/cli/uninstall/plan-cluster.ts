@@ -1,4 +1,4 @@
-/** What operations have left in one cluster and on its nodes. */
+/** Plans the removal of the resources that operations have left in one cluster and on its nodes. */
 
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import type { ObjectName } from "../../health/probes.ts";
@@ -15,9 +15,9 @@ import { refuseBusy } from "./refuse-busy.ts";
 import { joinRemovals, type Removal } from "./removal.ts";
 
 export interface ClusterRemoval {
-  /** Needs the lock. */
+  /** The removal of install records, annotations and objects, which requires the lock. */
   readonly contents: Removal;
-  /** Removes the lock itself, so it comes last. */
+  /** The removal of the lock and our namespaces, which must run last. */
   readonly lock: Removal;
   /** Acquires the lock if there is anything to remove, and checks again that no operation is unfinished. */
   acquire(): Promise<void>;
@@ -64,6 +64,7 @@ export function planCluster(call: CommandCall, opened: OpenedCluster): ClusterRe
   return { contents, lock, acquire, release };
 }
 
+/** Plans to delete the install record from a node's META partition. */
 function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning: Planning): Removal {
   const { call, access, cluster, requireLock } = planning;
   const subject = `${cluster.name}/${node.name}`;
@@ -82,7 +83,7 @@ function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning:
   if (reading.facts.install === undefined) return {};
   requireKnownFormat("install record", reading.facts.newerInstallFormat, `on ${node.name}`);
 
-  // Talos doesn't show a staged upgrade. Without the record, nothing would.
+  // Keep the record while an upgrade is waiting for a reboot, because Talos doesn't report that state.
   const pending = pendingInstall(reading.facts);
   if (pending && !pending.isDamaged) {
     const manual = `${describePending(node.name, pending)}. After that reboot, run uninstall again.`;
@@ -97,7 +98,7 @@ function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning:
   return { steps: [{ title: `Delete the install record in the META partition of ${subject}`, manual, apply }] };
 }
 
-/** `kubectl uncordon` leaves our annotation on the Node. */
+/** Plans to remove our cordon annotation, which remains on a Node after `kubectl uncordon`. */
 function planCordonMarks({ call, access, cluster, kubernetesNodes, requireLock }: Planning): Removal {
   const steps = kubernetesNodes
     .filter(({ cordon }) => cordon)

@@ -1,4 +1,7 @@
-/** The secrets and environments. One goes only if the receipt lists it, and no workflow that stays on uses it. */
+/**
+ * Plans the removal of secrets and environments. A resource is deleted only if the receipt lists it (see
+ * setup/receipt.ts) and no workflow that stays enabled uses it.
+ */
 import { parse } from "yaml";
 import {
   deleteEnvironment,
@@ -18,9 +21,9 @@ import { joinRemovals, notCreated, type Removal } from "./removal.ts";
 import { type RemovalState, validSettings } from "./uninstall-state.ts";
 
 export interface CredentialsRemoval extends Removal {
-  /** GitHub has an admin's talosconfig, whether it stays or not. */
+  /** A TALOSCONFIG secret exists on GitHub, whether or not it will be deleted. */
   readonly hasTalosconfig: boolean;
-  /** Our environments in which any secret stays. */
+  /** Our environments that still contain a secret after the removal. */
   readonly inUse: readonly SecretPlace[];
 }
 
@@ -40,9 +43,9 @@ const talosconfig = "TALOSCONFIG";
 const snapshotKey = "TALOS_SNAPSHOT_KEY";
 
 /**
- * Plans the secrets of the repository, and the environments with theirs.
+ * Plans to delete the repository secrets, the environments and the environment secrets.
  *
- * @param receipt the lines whose things may go (default: all)
+ * @param receipt the receipt lines of the resources that may be deleted (default: all)
  */
 export async function planCredentials(
   call: CommandCall,
@@ -73,7 +76,7 @@ export async function planCredentials(
   };
 }
 
-/** Names an environment whose secrets a writer could read without our ruleset and code owners. */
+/** Returns the name of an environment whose remaining secrets would be exposed without our branch protection. */
 export function findGuardedByRule(
   { inUse }: CredentialsRemoval,
   { branch }: RemoteState,
@@ -85,9 +88,9 @@ export function findGuardedByRule(
 }
 
 /**
- * Reads our environments: those that the settings or the receipt name, and any other with a talosconfig or a snapshot key.
+ * Reads our environments: those in the settings or the receipt, and any others with a talosconfig or snapshot key.
  *
- * The workflows can't tell which others they use, because they are gone by the second run.
+ * The others can't be found through the workflows, which are already deleted when `uninstall` runs a second time.
  */
 async function readEnvironments(call: CommandCall, state: RemovalState, { github, rules }: RemoteState) {
   const named = [
@@ -163,7 +166,7 @@ function whySecretStays(name: string, environment: string | undefined, { receipt
   return user && describeUse(user);
 }
 
-/** An expression can name any environment, as that of our job `operate` does. */
+/** Checks whether a workflow can use an environment. An expression, as in our `operate` job, matches any name. */
 function usesEnvironment({ text }: Workflow, name: string): boolean {
   const jobs = Object.values<{ environment?: string | { name?: string } } | null>(
     parse(text, { logLevel: "silent" }).jobs,

@@ -1,4 +1,4 @@
-/** The files leave as they came: in a pull request, or without a token in the working tree. */
+/** Plans the removal of our files: in a pull request, or in the working tree if there is no token. */
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
 import { planFiles } from "../setup/plan-files.ts";
@@ -10,11 +10,11 @@ import { removeJobs } from "./remove-jobs.ts";
 import type { UninstallState } from "./uninstall-state.ts";
 
 interface FileChange extends Removal {
-  /** A file without text is deleted. */
+  /** The file's path and new text. Undefined text deletes the file. */
   readonly file?: readonly [path: string, text: string | undefined];
 }
 
-/** Plans the workflows, the settings and the lines in CODEOWNERS. */
+/** Plans to remove our workflows, the settings file and our lines in CODEOWNERS. */
 export async function planFileRemoval(
   call: CommandCall,
   state: UninstallState,

@@ -1,4 +1,8 @@
-/** Everything on GitHub except the workflows' state. The secrets go first, because the branch's protection guards them. */
+/**
+ * Plans the removal of our resources on GitHub. Secrets are deleted before the branch protection that guards them.
+ *
+ * The receipt (setup/receipt.ts) lists what `setup` created. Workflows are disabled separately, in plan-workflows.ts.
+ */
 import { deleteRuleset, findRuleset, listRequiredChecks, rulesetName } from "../../adapters/github/branch-rules.ts";
 import { deleteLabel, dismissIssue, listMarkedIssues } from "../../adapters/github/clean-repository.ts";
 import { findLabel } from "../../adapters/github/configure-repository.ts";
@@ -13,7 +17,7 @@ import { planFileRemoval } from "./plan-file-removal.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
 import { type RemovalState, type UninstallState, validSettings } from "./uninstall-state.ts";
 
-/** Plans the repository's side. Without a token, it plans only the files in the working tree. */
+/** Plans the removal from the repository. Without a token, only the files in the working tree are covered. */
 export async function planGitHub(call: CommandCall, state: UninstallState): Promise<Removal> {
   const { remote } = state;
   if (remote === undefined) {
@@ -46,7 +50,11 @@ const certificate = {
     "If setup issued it, it expires after one year. If anyone may have a copy, replace the CA with talosctl rotate-ca.",
 };
 
-/** Keeping the rule doesn't help a secret that is unguarded already, as before the first merge of `setup`. */
+/**
+ * Plans manual steps to delete the remaining secrets that are already exposed.
+ *
+ * Keeping the ruleset doesn't protect such secrets, for example before the pull request of `setup` is merged.
+ */
 async function planExposed(
   call: CommandCall,
   state: UninstallState,
@@ -65,7 +73,7 @@ async function planExposed(
   return { steps };
 }
 
-/** Plans to delete the ruleset of `setup`, unless the owner has changed it, or it protects a secret that stays. */
+/** Plans to delete our ruleset, unless the user has added rules or the ruleset protects a remaining secret. */
 export async function planRuleset(
   call: CommandCall,
   { receipt }: RemovalState,
@@ -117,7 +125,7 @@ export async function planLabels(call: CommandCall, state: RemovalState, { githu
   return joinRemovals(parts);
 }
 
-/** The branch of the pull request that removes the files stays until that is merged or closed. */
+/** Plans to delete our branches. The branch of `uninstall` is kept until its pull request is merged or closed. */
 async function planBranches(call: CommandCall, { github }: RemoteState): Promise<Removal> {
   const ofSetup = await listProposedBranches(github, "setup", call);
   const ofUninstall = (await listProposedBranches(github, "uninstall", call)).filter(({ pull }) => !pull?.isOpen);
@@ -135,7 +143,7 @@ async function planBranches(call: CommandCall, { github }: RemoteState): Promise
   return joinRemovals(parts);
 }
 
-/** `setup` requires no check, so these rules are the owner's. */
+/** Plans manual steps to stop requiring our status checks. `setup` never adds such rules, so they are the user's. */
 async function planRequiredChecks(call: CommandCall, { github, branch }: RemoteState): Promise<Removal> {
   const required = await listRequiredChecks(github, branch.name, call);
   const ours = new Set(required.filter((name) => /^talos (plan|drift|sync)( \/ |$)/.test(name)));
@@ -155,7 +163,7 @@ function planForkApproval({ receipt }: UninstallState): Removal {
   return { kept: [{ title, manual }] };
 }
 
-/** The receipt goes last, so that a run after an interruption still knows what is ours. */
+/** Plans to update or delete the receipt. This step is last, so that an interrupted `uninstall` can be repeated. */
 function planReceipt(
   call: CommandCall,
   { receipt }: UninstallState,

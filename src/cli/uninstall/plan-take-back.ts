@@ -1,4 +1,7 @@
-/** Takes back what an earlier `setup` has created, and your answers no longer need. It follows the rules of `uninstall`. */
+/**
+ * Lets `setup` remove resources that an earlier run created and the new answers don't need, using the rules of
+ * `uninstall`. Each resource is a line of the receipt (see setup/receipt.ts), such as `label talos/diff`.
+ */
 
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
@@ -21,7 +24,8 @@ const rulesetLine = `ruleset ${rulesetName}`;
 /**
  * Plans to delete the ruleset, environments, secrets and labels that are no longer needed, and to restore CODEOWNERS.
  *
- * What the default branch still needs waits for the next run, because the pull request may never be merged.
+ * Resources that the default branch still needs are kept until the next run, because the pull request may never be
+ * merged.
  */
 export async function planTakeBack(
   call: CommandCall,
@@ -43,7 +47,8 @@ export async function planTakeBack(
   const credentials = await planCredentials(call, whole, remote, unused);
   const labels = await planLabels(call, { ...whole, receipt: unused }, remote);
 
-  // The code owners go with the merge. The ruleset goes at once, so the default branch must do without it already.
+  // CODEOWNERS only changes with the merge, but the ruleset is deleted immediately. The ruleset therefore stays until
+  // the current default branch doesn't need it either.
   const guardedBy = (needs: Needs) => findGuardedByRule(credentials, remote, { trustsWriters: isSolo(needs) });
   const ruleset = await planRuleset(call, { ...whole, receipt: unwanted }, remote, guardedBy(desired));
   const losesRule = ruleset.kept === undefined && guardedBy(desired) === undefined;
@@ -56,7 +61,11 @@ export async function planTakeBack(
   return { steps, files: losesRule ? owners : [], removed, waiting };
 }
 
-/** Lists the lines of the repository's secrets that every environment will have. They come from a plan without any. */
+/**
+ * Lists the receipt lines of the repository secrets that will also exist in every environment.
+ *
+ * These secrets were created while the repository's GitHub plan had no environments.
+ */
 async function listMovedSecrets(
   call: CommandCall,
   state: SetupState,
@@ -75,7 +84,7 @@ async function listMovedSecrets(
   return names.filter(isEverywhere).map((name) => secretCreation(name, undefined));
 }
 
-/** A workflow for a plan without environments names none. */
+/** Checks whether a workflow still reads a repository secret, because the workflow uses no environment. */
 function readsFromRepository({ workflows }: SetupState, line: string): boolean {
   return workflows.some(
     ({ environments, secrets }) =>
@@ -83,12 +92,12 @@ function readsFromRepository({ workflows }: SetupState, line: string): boolean {
   );
 }
 
-/** Without workflows that reach the nodes, nobody has chosen to trust every writer with a secret that stays. */
+/** Checks whether the user chose to trust everyone with write access. A diffs-only setup makes no such choice. */
 function isSolo(needs: Needs): boolean {
   return needs !== undefined && !needsSecondPerson(needs.settings, needs.reviews);
 }
 
-/** The settings file and the approval of forks always stay. */
+/** Checks whether a receipt line's resource is needed. The settings file and fork approval are always kept. */
 function isNeeded(line: string, needs: Needs): boolean {
   if (!/^(environment|secret|label|ruleset) /.test(line)) return true;
   if (needs === undefined) return false;

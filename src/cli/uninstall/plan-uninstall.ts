@@ -1,4 +1,4 @@
-/** Takes what was read of GitHub and the clusters, and returns all steps in an order that is safe to interrupt. */
+/** Combines the removal steps for GitHub and all clusters, in an order that is safe to interrupt. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../../desired/cluster/runner-needs.ts";
@@ -13,7 +13,7 @@ import { joinRemovals, type Removal } from "./removal.ts";
 import { type UninstallState, validSettings } from "./uninstall-state.ts";
 
 export interface UninstallPlan extends Required<Removal> {
-  /** Calls `work` while it holds the lock of every cluster. It first checks again that nothing is running. */
+  /** Locks the clusters, checks again that no operation or workflow is running, and then calls `work`. */
   underLocks(work: () => Promise<void>): Promise<void>;
 }
 
@@ -40,7 +40,7 @@ export async function planUninstall(
   return { ...removal, underLocks: (work) => underLocks(clusters, () => refuseActiveRuns(call, state).then(work)) };
 }
 
-/** A repository doesn't show what its owner has turned off or removed for us. */
+/** Reminds the user to re-enable other upgrade controllers. We can't detect which ones were disabled or removed. */
 function planUpgraders({ activeWorkflows }: UninstallState): Removal {
   if (!activeWorkflows.some((workflow) => usesAction(workflow) && !workflow.isOffline)) return {};
 
@@ -48,7 +48,7 @@ function planUpgraders({ activeWorkflows }: UninstallState): Removal {
   return { steps: [{ title, manual: "First set its versions to those that your nodes run now." }] };
 }
 
-/** The URL of Alertmanager is often a secret that only the workflows have, so a person ends the alerts. */
+/** Reminds the user to clear our alerts manually, because often only the workflows have Alertmanager's URL. */
 function planAlerts({ name, notifications = [] }: Cluster): Removal {
   if (!notifications.some(({ type }) => type === "alertmanager")) return {};
 
@@ -82,7 +82,7 @@ async function underLocks(clusters: readonly ClusterRemoval[], work: () => Promi
     for (const cluster of clusters) await cluster.acquire();
     await work();
   } finally {
-    // A lock that can't be released expires by itself, and that error must not hide the first one.
+    // Ignore release errors, which would hide the original error. An unreleased lock expires automatically.
     await Promise.allSettled(clusters.map((cluster) => cluster.release()));
   }
 }

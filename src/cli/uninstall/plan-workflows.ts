@@ -1,4 +1,4 @@
-/** Stops our workflows, so that no run needs a secret or takes the lock between `uninstall` and the merge. */
+/** Disables our workflows, so that no run needs a secret or takes the lock between `uninstall` and the merge. */
 import { listDisabledWorkflows } from "../../adapters/github/actions-settings.ts";
 import { disableWorkflow, findActiveRun } from "../../adapters/github/clean-repository.ts";
 import { isOurs, type Workflow } from "../../adapters/github/read-workflow.ts";
@@ -15,10 +15,10 @@ export const usesAction = ({ uses }: Workflow): boolean => uses.some(isOurs);
 /** Tells whether `setup` maintains the workflow. */
 export const isMaintained = (workflow: Workflow): boolean => usesAction(workflow) && workflow.version !== undefined;
 
-/** Tells whether `uninstall` deletes the whole file, because `setup` maintains it and the owner has no job in it. */
+/** Checks whether `setup` maintains the workflow and the user has added no job, so that the file can be deleted. */
 export const isOnlyOurs = (workflow: Workflow): boolean => isMaintained(workflow) && removeJobs(workflow) === undefined;
 
-/** Plans to turn off the workflows that reach the nodes, unless that would stop a job of the owner. */
+/** Plans to disable the workflows that reach the nodes, unless they also contain the user's own jobs. */
 export async function planWorkflows(call: CommandCall, { remote, activeWorkflows }: UninstallState): Promise<Removal> {
   const handWritten = activeWorkflows.filter((workflow) => usesAction(workflow) && !isMaintained(workflow));
   const yours = handWritten.map(({ path }) => ({

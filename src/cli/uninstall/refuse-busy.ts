@@ -6,9 +6,9 @@ import { formatCommandLine } from "./format-command-line.ts";
 import type { OpenedCluster } from "./open-clusters.ts";
 
 /**
- * Throws if anyone holds the cluster's lock, if an operation waits to be resumed, or if one has left a node cordoned.
+ * Throws if the cluster is locked, or if an operation is unfinished or has left a node cordoned.
  *
- * An operation that has failed or was cancelled doesn't count by itself, because its journal stays until the next one.
+ * The journal of a failed or canceled operation alone doesn't block, because it remains until the next operation.
  * @throws UserError `lock_held`, `operation_refused`
  */
 export function refuseBusy(

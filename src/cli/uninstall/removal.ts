@@ -1,15 +1,15 @@
 import type { FilesPlan } from "../setup/plan-files.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 
-/** What `uninstall` does about one part, such as a cluster or the labels. */
+/** The plan for one part of `uninstall`, such as a cluster or the labels. */
 export interface Removal {
-  /** In order. A step without `apply` is left to you. */
+  /** The steps, in order. A step without `apply` is manual. */
   readonly steps?: readonly SetupStep[];
-  /** What stays on purpose. `manual` says why, or how to remove it. */
+  /** The resources that are kept on purpose. `manual` explains why, or how to remove the resource. */
   readonly kept?: readonly SetupStep[];
-  /** What couldn't be read, so that something of ours may be left there. */
+  /** The places that couldn't be read, and may still contain our resources. */
   readonly unread?: readonly SetupStep[];
-  /** The lines of the receipt that are needed after these steps, because their things stay. */
+  /** The receipt lines to keep, because their resources remain after these steps. See setup/receipt.ts. */
   readonly stillOurs?: readonly string[];
   readonly proposal?: FilesPlan["proposal"];
 }
@@ -25,5 +25,5 @@ export function joinRemovals(parts: readonly Removal[]): Required<Removal> {
   };
 }
 
-/** Why a thing stays that has one of our names, but isn't in the receipt. */
+/** The reason for keeping a resource that has one of our names, but isn't in the receipt. */
 export const notCreated = "setup has no record of creating it.";

@@ -1,4 +1,4 @@
-/** Takes talos-chatops out of a workflow that `setup` wrote, and keeps its owner's jobs. */
+/** Removes talos-chatops from a workflow that `setup` wrote, and keeps the user's own jobs. */
 
 import { type Alias, type Document, isMap, type Node, parseDocument, visit } from "yaml";
 import { callingJob, type Workflow } from "../../adapters/github/read-workflow.ts";
@@ -7,7 +7,7 @@ import { formatWorkflow } from "../setup/workflows/format-workflow.ts";
 
 export interface RemainingWorkflow {
   readonly text: string;
-  /** The owner's jobs that had to wait for one of ours, and no longer do. */
+  /** The user's jobs that lost a `needs` dependency on one of our jobs. */
   readonly detached: readonly string[];
 }
 
@@ -41,7 +41,7 @@ function removeEntries(document: Document, section: string, keys: readonly strin
   const entries = document.get(section);
   if (!isMap(entries)) return;
 
-  // The comment above the first entry belongs to the mapping.
+  // The YAML library attaches the first entry's comment to the mapping.
   if (keys.includes(String(entries.items[0]?.key))) entries.commentBefore = null;
   for (const key of keys) entries.delete(key);
   if (entries.items.length === 0) document.delete(section);
@@ -53,7 +53,7 @@ function resolveAliases(document: Document): ReadonlyMap<Alias, Node | undefined
   return targets;
 }
 
-/** An owner's job can refer to an anchor in one of ours. The first such alias gets the value, with its anchor. */
+/** Repairs aliases whose anchor was in a removed job. The first such alias is replaced with the value and its anchor. */
 function replaceBrokenAliases(document: Document, targets: ReadonlyMap<Alias, Node | undefined>): void {
   visit(document, { Alias: (_, alias) => (alias.resolve(document) ? undefined : targets.get(alias)) });
 }

@@ -14,13 +14,13 @@ import { readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
 
 export interface UninstallState extends SetupState {
-  /** All workflows of the default branch, also those without talos-chatops. */
+  /** All workflows of the default branch, including those that don't use talos-chatops. */
   readonly activeWorkflows: readonly Workflow[];
   /** The files of the latest revision that has settings. */
   readonly clusterFiles: RepositoryFiles;
-  /** Undefined if there never were any, and the error if they are invalid. */
+  /** The settings, the error if they are invalid, or undefined if the repository never had settings. */
   readonly settings: Settings | UserError | undefined;
-  /** Empty without a token. */
+  /** The resources that `setup` created (see setup/receipt.ts). Empty without a token. */
   readonly receipt: readonly string[];
 }
 
@@ -40,7 +40,7 @@ export async function readUninstallState(call: CommandCall): Promise<UninstallSt
   return { ...state, activeWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
 }
 
-/** What the removal of things on GitHub needs to know. It removes only what the receipt lists. */
+/** The state that is needed to remove resources on GitHub. Only resources in `receipt` are removed. */
 export type RemovalState = Pick<UninstallState, "receipt" | "activeWorkflows" | "settings">;
 
 /** Returns the settings if they are valid. */
@@ -48,7 +48,7 @@ export function validSettings({ settings }: RemovalState): Settings | undefined 
   return settings instanceof UserError ? undefined : settings;
 }
 
-/** Takes the default branch, else the working tree, else the last commit before the settings were deleted. */
+/** Finds files with settings: the default branch, the working tree, or the last commit before their deletion. */
 async function findClusterFiles(call: CommandCall, { remote, local, files }: SetupState) {
   if (remote === undefined || (await files.read(defaultSettingsPath, call)) !== undefined) return files;
 

@@ -14,10 +14,10 @@ import {
 } from "yaml";
 
 /**
- * Edits a YAML text so that it has the wanted data. Comments stay, and so does the spelling of unchanged lines.
+ * Edits YAML text to contain the wanted data, preserving comments and the formatting of unchanged lines.
  *
- * @param wanted plain data. A value may be a `Scalar`, to give it a comment.
- * @returns undefined if aliases or merge keys don't allow the edit
+ * @param wanted plain data. To attach a comment to a value, pass a `Scalar`.
+ * @returns undefined if aliases or merge keys prevent the edit
  */
 export function editYaml(text: string, wanted: object): string | undefined {
   const document = parse(text);
@@ -36,7 +36,7 @@ export function editYaml(text: string, wanted: object): string | undefined {
 
 const parse = (text: string) => parseDocument(text, { merge: true });
 
-/** JSON drops undefined values, and unwraps a `Scalar`. */
+/** Compares data deeply. The JSON round trip drops undefined values and unwraps each `Scalar`. */
 const isSame = (data: unknown, wanted: unknown) => isDeepStrictEqual(data, JSON.parse(JSON.stringify(wanted)));
 
 function hasData(text: string, wanted: object): boolean {
@@ -44,7 +44,7 @@ function hasData(text: string, wanted: object): boolean {
   return document.errors.length === 0 && isSame(document.toJS(), wanted);
 }
 
-/** Returns the edited node, or its replacement. */
+/** Edits a YAML node in place if possible. Returns the node or its replacement. */
 function edit(node: unknown, wanted: unknown, document: Document): unknown {
   if (!isNode(node)) return document.createNode(wanted, { aliasDuplicateObjects: false });
   if (isSame(node.toJS(document), wanted)) return node;
@@ -58,7 +58,7 @@ function edit(node: unknown, wanted: unknown, document: Document): unknown {
 function editMap(map: YAMLMap, wanted: object, document: Document): YAMLMap {
   const values = new Map(Object.entries(wanted).filter(([, value]) => value !== undefined));
   const pairOf = (name: string) => map.items.find(({ key }) => String(key) === name);
-  // Unlike `items`, this has the keys that `<<` brings.
+  // Unlike `map.items`, the plain data includes the keys that are merged with `<<`.
   const current = map.toJS(document);
 
   for (const [name, value] of values) {
@@ -73,7 +73,7 @@ function editMap(map: YAMLMap, wanted: object, document: Document): YAMLMap {
   return keepComments(removedNodes, map);
 }
 
-/** If a list keeps its length, as after a move of files, each comment stays with its item. */
+/** Edits a list. If the length is unchanged, as after a file move, items are edited in place and keep their comments. */
 function editList(list: YAMLSeq, wanted: readonly unknown[], document: Document): YAMLSeq {
   const { items } = list;
   const findEqual = (value: unknown) => items.find((item) => isNode(item) && isSame(item.toJS(document), value));
@@ -97,11 +97,11 @@ function styleOf(text: string) {
   return { indent: /^ +(?=\w)/m.exec(text)?.[0].length ?? 2, indentSeq: !/^( *)\w+:\s*\n\1- /m.test(text) };
 }
 
-/** The library writes its own spaces, such as `[ a ]` for `[a]`. A line that differs only in those stays as it was. */
+/** Restores the original lines that the YAML library only respaced, such as `[a]` written as `[ a ]`. */
 function keepSpelling(original: string, edited: string): string {
   const squeeze = (line: string) => line.replace(/(?<=\S) +/g, "");
   const comparator = (a: string, b: string) => squeeze(a) === squeeze(b);
-  // Equal lines are taken from the second list.
+  // `diffArrays` takes equal lines from its second argument, the original.
   const parts = diffArrays(edited.split(/\r?\n/), original.split(/\r?\n/), { comparator });
   return parts.flatMap(({ added, value }) => (added ? [] : value)).join(original.includes("\r\n") ? "\r\n" : "\n");
 }

@@ -4,9 +4,10 @@ import { folderBefore } from "../../../desired/layouts/file-names.ts";
 import type { Proposal } from "../../../desired/layouts/proposal.ts";
 import { createFinder, type ReadRemoval, sourceOf } from "./follow-moves.ts";
 
+/** A cluster that was detected in the repository's current files. */
 export interface Detected {
   readonly proposal: Proposal;
-  /** As a first `init` would write it. */
+  /** The settings that a first `init` would write for the cluster. */
   readonly settings: RawCluster;
 }
 
@@ -14,18 +15,23 @@ interface Matching {
   /** All clusters of the settings. */
   readonly clusters: readonly RawCluster[];
   readonly detected: readonly Detected[];
-  /** The file that this cluster's configs start from is missing. */
+  /** The configured cluster's source file (see `sourceOf`) no longer exists. */
   readonly isGone: boolean;
   readonly readRemoval: ReadRemoval;
 }
 
-/** Finds the detected cluster that one of the settings means: by its files, its name or its folder. In doubt, none. */
+/**
+ * Finds the detected cluster that corresponds to a configured cluster, by its files, name or folder.
+ *
+ * @param own the cluster as it is in the user's settings
+ * @returns undefined if there is no unambiguous match
+ */
 export async function findMatch(name: string, own: RawCluster, matching: Matching): Promise<Detected | undefined> {
   const { clusters, detected, isGone } = matching;
   const sameSource = detected.filter((found) => hasSource(found, own));
   const candidates = sameSource.length > 0 ? sameSource : listFree(own, matching);
 
-  // `main` is what a detected cluster is called if it has no name.
+  // `main` is the default name of a detected cluster, so it doesn't identify a cluster.
   const hasName = ({ proposal }: Detected) => proposal.name === name && name !== "main";
   const hasPatches = ({ settings }: Detected) => isDeepStrictEqual(settings.config?.patches, own.config?.patches);
   const certain = only(sameSource.filter(hasPatches)) ?? only(candidates.filter(hasName));
@@ -41,7 +47,11 @@ const hasSource = ({ settings }: Detected, cluster: RawCluster) => sourceOf(sett
 
 const only = (found: readonly Detected[]) => (found.length === 1 ? found[0] : undefined);
 
-/** The patches of `generate` can look like a base. Two layouts in one folder leave open which one is in use. */
+/**
+ * Lists the detected clusters whose source file no configured cluster uses. Excludes two doubtful cases:
+ * - a detected base if the user has `generate`, whose patches can look like a base
+ * - several layouts in one folder, because we can't tell which layout is in use
+ */
 function listFree(own: RawCluster, { clusters, detected }: Matching): readonly Detected[] {
   return detected
     .filter((found) => !clusters.some((cluster) => hasSource(found, cluster)))
@@ -50,9 +60,10 @@ function listFree(own: RawCluster, { clusters, detected }: Matching): readonly D
 }
 
 /**
- * Takes the last detected cluster for the last one of the settings, unless both have existed side by side.
+ * Pairs the only unmatched detected cluster with the only unmatched configured cluster, unless Git's history shows that
+ * both existed at the same time.
  *
- * So a deleted `production` can't get the files of a `staging` that the settings never had.
+ * The exception prevents a deleted `production` from getting the files of a `staging` that was never in the settings.
  */
 async function findSuccessor(
   own: RawCluster,

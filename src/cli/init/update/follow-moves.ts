@@ -1,4 +1,4 @@
-/** Paths in the settings: which files they stand for, and where those files are after a move. */
+/** Resolves the paths in the settings to files, and updates the paths after the files have moved. */
 
 import type { Removal } from "../../../desired/cluster/repository-files.ts";
 import type { RawCluster } from "../../../desired/cluster/settings-schema.ts";
@@ -7,10 +7,10 @@ import { pathPattern } from "../../../desired/layouts/find-node-files.ts";
 
 export type RawConfig = NonNullable<RawCluster["config"]>;
 
-/** Lists the files that a path of the settings stands for. It may have placeholders, or end in `?`. */
+/** Lists the files that match a path from the settings. The path may have placeholders, or end in `?` (optional). */
 export type FindFiles = (path: string) => readonly string[];
 
-/** Creates the lookup for one cluster, whose settings say what `{role}` stands for. */
+/** Creates a function that finds matching files among `paths`. `config` defines the values of `{role}`. */
 export function createFinder(paths: readonly string[], config: RawCluster["config"]): FindFiles {
   const roleNames = { controlplane: "controlplane", worker: "worker", ...config?.roleNames };
   return (path) => {
@@ -19,25 +19,25 @@ export function createFinder(paths: readonly string[], config: RawCluster["confi
   };
 }
 
-/** Returns the file that a cluster's configs start from, or an empty text for versions only. */
+/** Returns a cluster's source file, which its configs are built from. Empty if only versions are managed. */
 export function sourceOf({ config }: RawCluster): string {
   return config?.base ?? config?.topf ?? config?.talhelper ?? config?.generate?.secretsBundle ?? "";
 }
 
-/** Tells what became of the files of a missing path. Undefined means that no history has them. */
+/** Looks up how a missing path's files were renamed or deleted. Returns undefined if Git has no history of them. */
 export type ReadRemoval = (path: string) => Promise<Removal | undefined>;
 
-/** Lists the paths in a cluster's settings that find no file. */
+/** Lists the paths in a cluster's settings that match no file. */
 export function listMissing(cluster: RawCluster, paths: readonly string[]): readonly string[] {
   const find = createFinder(paths, cluster.config);
   return listPaths(cluster).filter((path) => find(path).length === 0);
 }
 
 /**
- * Gives each path whose files have moved their new place. Other paths stay as they are.
+ * Returns the clusters with updated paths for the files that have moved.
  *
- * Git's renames decide. Otherwise it is the only new file of that name. A file that existed next to the old one is no
- * candidate: if you delete production/upgrade.yaml, the nodes must not follow test/upgrade.yaml.
+ * Uses Git's rename detection, or else the only new file with the same name. A file that existed at the same time as
+ * the old file isn't a candidate: deleting production/upgrade.yaml must not switch the nodes to test/upgrade.yaml.
  */
 export async function followMoves(
   clusters: Readonly<Record<string, RawCluster>>,
@@ -66,7 +66,12 @@ export async function followMoves(
   return Object.fromEntries(Object.entries(clusters).map(([name, cluster]) => [name, mapPaths(cluster, follow)]));
 }
 
-/** A folder that is named after a role needs `{role}` in the path, which only the detection of the layout writes. */
+/**
+ * Returns the new path for files that Git detected as renamed.
+ *
+ * Returns undefined if a path with placeholders moved into a folder that is named after a role. Such a path needs
+ * `{role}`, which only layout detection adds.
+ */
 function followRename(path: string, renamed: readonly string[], cluster: RawCluster): string | undefined {
   if (!path.includes("{")) return path.replace(/^[^?]+/, () => renamed.join());
 
@@ -75,7 +80,7 @@ function followRename(path: string, renamed: readonly string[], cluster: RawClus
   return moved && namesRole(moved) && !namesRole(path) ? undefined : moved;
 }
 
-/** `{node}.yaml` alone would match any file, so its folder has to keep its name. */
+/** Finds the only path with the same file name. `{node}.yaml` matches any file, so its folder name must match too. */
 function findNamesake(path: string, candidates: readonly string[], cluster: RawCluster): string | undefined {
   const [ending] = /[^/{]+\/[^/]*\{.*|(?<=^|\/)[^/{]+$/.exec(path) ?? [];
   return ending && findEnding(ending, candidates, cluster);
@@ -91,14 +96,15 @@ function findEnding(ending: string, files: readonly string[], { config }: RawClu
   return new Set(found).size === 1 ? found[0] : undefined;
 }
 
-/** A path is a whole value, or is quoted in an expression: {{ files['talos/versions.yaml'].talos }} */
+/** Matches a path that is a whole value, or quoted in an expression: `{{ files['talos/versions.yaml'].talos }}`. */
 const pathInValue =
   /^(?!\/)[\w./{}-]*\.(ya?ml|json|toml|j2|jinja2?|env|envrc|ini|hcl|tf|tfvars)\??$|(?<=\bfiles\[\s*["'])[^"']+/g;
 
+/** Returns a copy of a cluster's settings with `map` applied to every repository path. */
 function mapPaths(cluster: RawCluster, map: (path: string) => string): RawCluster {
   const { config, versions, nodes, jobs, bootstrap } = cluster;
   const mapValue = (value: unknown, isTemplateValue: boolean): unknown => {
-    // A variable such as KUBECONFIG: admin.yaml goes into the config, and names no file of the repository.
+    // Skip variables such as `KUBECONFIG: admin.yaml`, whose value goes into the config and isn't a repository path.
     if (typeof value === "string")
       return value.replace(pathInValue, (path) => (isTemplateValue && path === value ? path : map(path)));
     if (Array.isArray(value)) return value.map((item) => mapValue(item, isTemplateValue));

@@ -1,28 +1,33 @@
-/** Merges a detected `config` into the owner's. What still fits the files stays, because the owner may have corrected it. */
+/**
+ * Merges a detected `config` section into the user's existing section (`own`).
+ *
+ * Settings that are still valid are kept, because the user may have corrected them manually.
+ */
 
 import { posix } from "node:path";
 import { valueFiles } from "../../../desired/config/node-variables.ts";
 import { isUsedBy } from "../../../desired/settings/read-settings.ts";
 import { createFinder, type FindFiles, type RawConfig } from "./follow-moves.ts";
 
+/** The base config or one patch. */
 type Layer = NonNullable<RawConfig["patches"]>[number];
 
 export interface ConfigMerge {
   readonly own: RawConfig;
   readonly detected: RawConfig;
-  /** The patches that the owner gives to single nodes. */
+  /** The patches that the user has assigned to individual nodes. */
   readonly nodePatches: readonly Layer[];
-  /** The schematics that were detected for single nodes. */
+  /** The schematics that were detected for individual nodes. */
   readonly nodeSchematics: readonly string[];
-  /** No recipe stands behind `detected`, only the names of files. */
+  /** `detected` was guessed from file names, and not read from a recipe. */
   readonly isGuess: boolean;
   /** All files of the repository. */
   readonly paths: readonly string[];
-  /** Takes what was detected even where the owner's setting still fits. */
+  /** Prefers the detected values even if the user's settings are still valid. */
   readonly force: boolean;
 }
 
-/** Returns the cluster's `config` for today's files. The open questions are asked again only if a layer comes or goes. */
+/** Returns the `config` section for the current files. TODOs are renewed only if a layer is added or removed. */
 export function updateConfig(merge: ConfigMerge): RawConfig {
   const { own, detected, paths, force } = merge;
   const find = createFinder(paths, own);
@@ -42,7 +47,7 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
     ...(layout === "base" && updateLayers(merge)),
     schematic: isSchematicSplit(merge) ? detected.schematic : choose("schematic"),
     secretsBundle: choose("secretsBundle"),
-    // Only talhelper reads its talenv files, even if they are still there.
+    // After a move away from talhelper, drop its talenv files even if they exist, because only talhelper reads them.
     envFiles: own.talhelper && layout !== "talhelper" ? detected.envFiles : unite("envFiles"),
     definitionFiles: unite("definitionFiles"),
     variables: updateValues(own.variables, detected.variables, { force, exists }),
@@ -55,7 +60,7 @@ export function updateConfig(merge: ConfigMerge): RawConfig {
 
 const isEmpty = (value: unknown) => value instanceof Object && Object.keys(value).length === 0;
 
-/** Checks whether the owner's schematic is now only for some nodes, because the others have got another file. */
+/** Checks whether the user's schematic now applies only to some nodes, because other nodes use a new file. */
 function isSchematicSplit({ own, detected, nodeSchematics, paths }: ConfigMerge): boolean {
   const filesOf = (config: RawConfig) => createFinder(paths, config)(config.schematic ?? "");
   const [ownFiles, detectedFiles] = [filesOf(own), filesOf(detected)];
@@ -64,9 +69,10 @@ function isSchematicSplit({ own, detected, nodeSchematics, paths }: ConfigMerge)
 }
 
 /**
- * Takes the detected base and patches if a file is gone, or if the recipe has a new one.
+ * Returns the detected base and patches if a file is missing or the recipe has a new file, and otherwise `{}`.
  *
- * A base that still exists, and that the recipe doesn't use, is the owner's choice. Its patches stay too.
+ * An existing base that the recipe doesn't use is the user's choice, so the base and its patches are kept. `force`
+ * always uses the detected layers.
  */
 function updateLayers({ own, detected, nodePatches, isGuess, paths, force }: ConfigMerge) {
   const find = createFinder(paths, own);
@@ -97,7 +103,11 @@ function updateLayers({ own, detected, nodePatches, isGuess, paths, force }: Con
   return { base: detected.base, patches, roleNames: detected.roleNames, todo };
 }
 
-/** A later patch wins, so the owner's order stays. A new patch goes after the one that precedes it in the recipe. */
+/**
+ * Merges the patches in the user's order, because later patches win. A new patch follows its predecessor in the recipe.
+ *
+ * @param extras the user's patches to keep although they weren't detected
+ */
 function mergePatches(own: readonly FoundLayer[], detected: readonly FoundLayer[], extras: readonly FoundLayer[]) {
   const kept = own.flatMap((layer) =>
     extras.includes(layer) ? layer : detected.filter((found) => isSameLayer(layer, found)),
@@ -122,7 +132,7 @@ function listLayers({ base, patches = [] }: RawConfig, find: FindFiles): readonl
 
 const isGone = ({ layer, files }: FoundLayer) => typeof layer === "string" && !layer.endsWith("?") && !files.length;
 
-/** A layer whose files are gone is known by its file name. */
+/** Checks whether two layers share a file. If the user's file is missing, compares the file names instead. */
 function isSameLayer(own: FoundLayer, detected: FoundLayer): boolean {
   if (isGone(own)) return posix.basename(String(own.layer)) === posix.basename(String(detected.layer));
   return own.files.some((file) => detected.files.includes(file));
@@ -130,7 +140,11 @@ function isSameLayer(own: FoundLayer, detected: FoundLayer): boolean {
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Adds the names whose values are known. A value that reads a missing file no longer fits. */
+/**
+ * Merges variables or definitions. Adds the detected values, and drops the user's values that read a missing file.
+ *
+ * `null` marks an unknown value. The user's values take precedence unless `force` is set.
+ */
 function updateValues(
   own: Values = {},
   detected: Values = {},

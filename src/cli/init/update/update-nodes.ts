@@ -6,9 +6,10 @@ type RawNodes = NonNullable<RawCluster["nodes"]>;
 type RawNode = RawNodes[string];
 
 /**
- * Adds what the recipe says about single nodes, such as a schematic of their own. Returns nothing if no list is needed.
+ * Adds the detected settings of individual nodes, such as a node's own schematic, to the user's node list.
  *
- * @param own the cluster with its updated `config`
+ * @param own the user's cluster, with its updated `config`
+ * @returns undefined if the settings don't need a node list
  */
 export function updateNodes(own: RawCluster, detected: RawNodes, find: FindFiles): RawNodes | undefined {
   const update = (node: RawNode, found: RawNode | undefined): RawNode => {
@@ -33,7 +34,7 @@ export function updateNodes(own: RawCluster, detected: RawNodes, find: FindFiles
   );
 }
 
-/** Checks whether the settings give a variable to all nodes, or to some. */
+/** Checks whether the settings define a variable for the cluster or for any node. */
 export function hasVariable({ config, nodes = {} }: RawCluster, name: string): boolean {
   return [config, ...Object.values(nodes)].some((settings) => settings?.variables?.[name] !== undefined);
 }

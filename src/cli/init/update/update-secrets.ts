@@ -7,9 +7,9 @@ const builtInSchemes: Readonly<Record<string, string>> = { akeyless: "ak", onepa
 const schemeOf = (key: string) => builtInSchemes[key] ?? key;
 
 /**
- * Adds the detected entries that the owner's `secrets` lack. It removes none, because a notification may need them.
+ * Adds missing detected entries to the user's `secrets`. Never removes an entry, because a notification may need it.
  *
- * @param cluster the owner's, with its updated `config`
+ * @param cluster the user's cluster, with its updated `config`
  */
 export function updateSecrets(cluster: RawCluster, detected: RawSecrets = {}): RawSecrets | undefined {
   const own = cluster.secrets ?? {};
@@ -20,7 +20,7 @@ export function updateSecrets(cluster: RawCluster, detected: RawSecrets = {}): R
   const newOthers = Object.entries(others).filter(([key]) => !served.includes(schemeOf(key)));
   const newCommands = Object.entries(commands).filter(([scheme]) => !served.includes(scheme));
 
-  // talhelper and topf take a new variable from the environment. One that has a value in the settings needs no entry.
+  // talhelper and topf read new variables from the environment, unless the settings give the variable a value.
   const isRead = (name: string) => !hasVariable(cluster, name) || cluster.config?.variables?.[name] === `env://${name}`;
   const names = new Set([...(own.environment ?? []), ...environment.filter(isRead)]);
 

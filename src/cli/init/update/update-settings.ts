@@ -1,4 +1,4 @@
-/** Existing settings come in. The same settings go out, with their layout fitted to today's files. */
+/** Updates existing settings to match the current files. In this folder, `own` means the user's existing settings. */
 
 import { isDeepStrictEqual } from "node:util";
 import pMap from "p-map";
@@ -23,7 +23,7 @@ import { updateSecrets } from "./update-secrets.ts";
 import { updateVersions } from "./update-versions.ts";
 
 export interface UpdatedSettings extends ProposedSettings {
-  /** Where the settings stay different from what was detected. */
+  /** Notes about removed paths, and about values that were kept although different values were detected. */
   readonly notes: readonly Note[];
 }
 
@@ -37,11 +37,11 @@ interface Update {
 }
 
 /**
- * Fits each cluster's paths, variables and nodes to the repository. It adds no cluster, and keeps all else.
+ * Updates each cluster's paths, variables and nodes. Never adds a cluster, and preserves the other settings.
  *
- * @param force takes what was detected even where the settings still fit the files
- * @throws UserError `settings_invalid` if the settings can't be read or edited, `layout_unknown` if a cluster's files
- *   are gone and no others clearly take their place
+ * @param force prefers the detected values even if the user's settings are still valid
+ * @throws UserError `settings_invalid` if the settings can't be read or edited, or `layout_unknown` if a cluster's
+ * files are missing and have no clear replacement
  */
 export async function updateSettings(
   { path, text }: { readonly path: string; readonly text: string },
@@ -70,7 +70,7 @@ export async function updateSettings(
   };
 }
 
-/** A file that the settings name isn't gone if Git merely doesn't track it yet. */
+/** Lists the untracked files that the settings mention, so that they aren't mistaken for deleted files. */
 async function findUntracked(text: string, { paths, workTree }: Survey): Promise<readonly string[]> {
   const named = [...new Set(text.match(/[\w./-]+\.[a-z]\w*/g))].filter((path) => !paths.includes(path));
   const texts = await pMap(named, (path) => workTree.read(path).catch(ignoreUserError));
@@ -91,7 +91,7 @@ async function updateCluster(name: string, own: RawCluster, update: Update) {
   const match = await findMatch(name, own, { ...update, isGone });
   if (isGone && match === undefined) throw filesLost(name, own, update);
 
-  // An owner who keeps the old tool's files may still use them.
+  // Don't switch to another tool while the old tool's files exist, because the user may still use them.
   const isTaken = match !== undefined && (isGone || force || isSameTool(own, match.settings));
   const merged = isTaken ? mergeCluster(own, match, update) : own;
 
@@ -140,7 +140,7 @@ function mergeCluster(
   return { ...own, config, ...(nodes && { nodes }), ...(secrets && { secrets }) };
 }
 
-/** Adds the new nodes to an existing list, and a TODO for each name that a template needs and the recipe doesn't tell. */
+/** Adds new nodes to an existing list, and a TODO for each template variable that the recipe doesn't provide. */
 async function addMissing(own: RawCluster, match: Detected | undefined, { clusters, context }: Update) {
   const text = JSON.stringify({ clusters: { main: { config: own.config, nodes: own.nodes } } });
   const [cluster] = (await readProposed(text, context.files).catch(ignoreUserError)) ?? [];

@@ -4,9 +4,10 @@ import { proposeVersionsFor, type Survey } from "../propose-settings.ts";
 import { isWrittenByInit } from "../versions-file.ts";
 
 /**
- * Updates a cluster that has only versions. The owner's keys stay.
+ * Updates the settings of a versions-only cluster, and keeps the version sources that the user has chosen.
  *
- * If a key's file is gone, such as tuppr's, or still has our TODO, our own file gets the version that the nodes run.
+ * If a source's file is missing (such as a deleted tuppr manifest) or still contains our TODO, the running version is
+ * written to our own versions file.
  */
 export async function updateVersions(name: string, clusters: Readonly<Record<string, RawCluster>>, survey: Survey) {
   const own = clusters[name] ?? {};
@@ -22,7 +23,7 @@ export async function updateVersions(name: string, clusters: Readonly<Record<str
   );
   const isComplete = own.nodes !== undefined && kept.talos !== undefined && kept.kubernetes !== undefined;
   const places = Object.keys(clusters).map((cluster) => ({ name: cluster, folder: "" }));
-  // Without nodes, nothing tells which of several clusters the talosconfig is for.
+  // Without node addresses, we can't tell which of several clusters the talosconfig is for.
   const live = isComplete || (places.length > 1 && nodes.length === 0) ? undefined : await survey.readLive();
   const { proposal, newFile } = await proposeVersionsFor({ name, folder: "", nodes, live, kept }, places, survey);
 

@@ -1,4 +1,4 @@
-/** Templates in the single-document form come in. The same templates go out, with documents in place of old fields. */
+/** Converts single-document templates by replacing old v1alpha1 fields with separate config documents. */
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import { type Remarks, refusal } from "../../../desired/config/remarks.ts";
@@ -70,7 +70,7 @@ function filesOf(nodes: readonly Desired[]): ReadonlySet<string> {
   return new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(({ origin }) => origin?.file ?? []));
 }
 
-/** Moves the fields for all nodes, or returns why not. */
+/** Applies a move to all templates and verifies every node. Returns the reason as a string if the move is unsafe. */
 async function tryMove(
   move: Move,
   conversion: Conversion,

@@ -1,6 +1,8 @@
 /**
- * Moves fields in a template's text, with their comments, expressions and conditions. A template isn't YAML yet, so this
- * goes by indentation. It can be wrong, and the caller keeps only what renders as expected.
+ * Moves fields within a template's text, together with their comments, expressions and conditions.
+ *
+ * An unrendered template isn't valid YAML, so the structure is inferred from indentation. The result can be wrong, and
+ * the caller must verify that it renders as expected.
  */
 import type { FieldMove } from "../../../talos/forms/form.ts";
 import type { Move } from "./moves.ts";
@@ -9,13 +11,14 @@ interface Line {
   readonly text: string;
   readonly kind: "content" | "comment" | "statement" | "blank";
   readonly indent: number;
-  /** Of its key, or else of the key above it. */
+  /** The dotted path of the line's key, such as `machine.time`. Non-content lines repeat the previous path. */
   readonly path: string;
   readonly hasKey: boolean;
-  /** For each `if` around it: the statements up to its branch. */
+  /** One entry for each enclosing `if`: the `if`, `elif` and `else` statements up to this line's branch. */
   readonly conditions: readonly string[];
 }
 
+/** One field. `head` is the line with the key, and `lines` also includes the value and the comments. */
 interface Block {
   readonly head: Line;
   readonly lines: readonly Line[];
@@ -130,7 +133,7 @@ function hasOpenStatement(lines: readonly Line[]): boolean {
   return count(/\{%[-+]? *(if|for)\b/g) > count(/\{%[-+]? *end(if|for)\b/g);
 }
 
-/** Removes the keys that have lost all their fields. */
+/** Removes the parent keys that moving `blocks` left empty. Returns the remaining lines and the removed comments. */
 function withoutParents(lines: readonly Line[], blocks: readonly Block[]) {
   const parents = blocks.flatMap(({ head }) =>
     [...head.path.matchAll(/\./g)].map(({ index }) => head.path.slice(0, index)),
@@ -153,6 +156,7 @@ function withoutParents(lines: readonly Line[], blocks: readonly Block[]) {
 
 const commentsOf = (lines: readonly Line[]) => lines.flatMap(({ text }) => /\{?#.*/.exec(text)?.[0] ?? []);
 
+/** Returns a block's lines with the key, indentation and value format of the new document. */
 function rewrite({ head, lines }: Block, field: FieldMove, indent: number): readonly string[] {
   if (field.kind === "implied") return commentsOf(lines);
 
@@ -167,6 +171,7 @@ function rewrite({ head, lines }: Block, field: FieldMove, indent: number): read
   });
 }
 
+/** Encloses lines in the template conditions. */
 function wrap(texts: readonly string[], conditions: readonly string[]): readonly string[] {
   return texts.length === 0 ? [] : [...conditions, ...texts, ...conditions.map(() => "{% endif %}")];
 }

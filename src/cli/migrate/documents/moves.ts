@@ -5,18 +5,19 @@ import type { FieldMove } from "../../../talos/forms/form.ts";
 import { nodeAt } from "../../../talos/tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 
+/** A document kind, and the old fields that the document replaces. */
 export interface Move {
   readonly kind: string;
   readonly fields: readonly FieldMove[];
 }
 
-/** The other documents need values that no line of the old form has, or come only together. */
+/** The supported kinds. Other documents need values that the old fields lack, or can only be added together. */
 const kinds = [
   ...["Hostname", "Resolver", "TimeSync", "Sysctl", "Sysfs", "UdevRules", "KubePrism", "KubeTalosAPIAccess"],
   ...["KubeNetwork", "KubeControllerManager", "KubeScheduler", "KubeCoreDNS"],
 ].map((name) => `${name}Config`);
 
-/** Lists the moves whose documents exist in all these Talos versions, without the fields that don't. */
+/** Lists the moves that are possible in all given Talos versions, omitting unsupported documents and fields. */
 export function movesFor(versions: readonly string[]): readonly Move[] {
   const exists = (kind: string, path?: string) =>
     versions.every((version) => existsIn(findField(kind, path?.split(".")) ?? {}, version));

@@ -1,4 +1,4 @@
-/** talhelper encodes its YAML several times, and its library changes some text on the way. Such text is refused. */
+/** Rejects text that talhelper's YAML library may alter, because talhelper re-encodes its YAML several times. */
 import { visit } from "yaml";
 import { type Remarks, refusal } from "../../../desired/config/remarks.ts";
 import { scalarsOf } from "../../../talos/tree/config-node.ts";

@@ -5,15 +5,15 @@ import { type ConfigNode, childrenOf, type Origin } from "../../../talos/tree/co
 import { encodeYaml } from "../../../talos/tree/encode-yaml.ts";
 
 interface Comment {
-  /** Without the `#`. */
+  /** The comment's text, without the `#`. */
   readonly text: string;
   readonly file: string;
-  /** The line of the value that it describes. */
+  /** The line number of the value that the comment describes. */
   readonly line: number;
   readonly isTrailing: boolean;
 }
 
-/** Carries the comments of the old files to wherever their values are written. */
+/** Collects the comments of the old files, and attaches them to the same values in the new files. */
 export class Comments {
   private readonly comments: Comment[] = [];
   private readonly written = new Set<Comment>();

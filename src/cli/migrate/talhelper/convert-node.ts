@@ -1,4 +1,4 @@
-/** One node of talconfig.yaml comes in. Its patches for topf and the config that they have to produce go out. */
+/** Converts one node of talconfig.yaml to topf patches, and computes the config that the patches must produce. */
 
 import { refusal } from "../../../desired/config/remarks.ts";
 import { buildConfig, type PatchStep } from "../../../desired/layouts/talhelper/build-config.ts";
@@ -25,20 +25,20 @@ export interface Source extends Talconfig {
 export interface TopfPatch {
   /** The file's name, without a number and `.yaml`. */
   readonly name: string;
-  /** The widest folder that it may go to. */
+  /** The widest scope that the patch may have: all nodes, one role or one node. */
   readonly scope: PatchScope;
-  /** Variables are marks. */
+  /** The patch as YAML, with a placeholder for each variable. See `mark`. */
   readonly text: string;
   readonly documents: readonly ConfigNode[];
 }
 
 export interface ConvertedNode extends TalhelperNode {
-  /** In talhelper's order. */
+  /** The patches, in the order in which talhelper applies them. */
   readonly patches: readonly TopfPatch[];
   readonly config: MachineConfig;
 }
 
-/** Builds a node's config as talhelper would, and converts its patches. A patch that fails goes to the remarks. */
+/** Builds a node's config as talhelper would, and converts its patches. Reports failed patches to `remarks`. */
 export async function convertNode(node: TalhelperNode, bundle: SecretsBundle, source: Source): Promise<ConvertedNode> {
   const { remarks, comments } = source;
   checkDeclaration(node);
@@ -80,7 +80,7 @@ export function imageSettings({ image, schematic }: TalhelperNode) {
   return settings;
 }
 
-/** Sets the install image, unless topf's own settings can describe it. */
+/** Returns a patch that sets the install image, unless topf's own settings can describe the image. */
 function imagePatches(node: TalhelperNode, { comments, file }: Source): TopfPatch[] {
   if (imageSettings(node)) return [];
 
@@ -101,7 +101,7 @@ function convertPatch({ patch, before, after }: PatchStep, source: Source): Topf
   return documents[0]?.kind === "list" ? toStrategic(converted, before, after, source) : converted;
 }
 
-/** Returns the text as it is, because a change would break its MAC. So it can't have variables. */
+/** Returns a SOPS patch unchanged, because an edit would break its MAC. Throws if the patch has variables. */
 function copyEncrypted(text: string, file: string): string {
   const line = text.split("\n").findIndex((written) => /^[^#]*(\$[\w{$]|\{\{)/.test(written)) + 1;
   if (line === 0) return text;
@@ -113,9 +113,9 @@ function copyEncrypted(text: string, file: string): string {
 }
 
 /**
- * Ends the text with a newline, if its meaning stays the same.
+ * Appends a missing final newline, unless the YAML's meaning would change.
  *
- * A newline after a block of text would become part of it. Its header gets a `-`, which drops the newline again.
+ * After a block scalar, the newline would become part of the value, so the header `|` or `>` becomes `|-` or `>-`.
  */
 function withFinalNewline(text: string): string {
   const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(meaning).join();
@@ -133,9 +133,10 @@ function topicOf(root: ConfigNode | undefined): string {
 }
 
 /**
- * Converts a JSON patch to a strategic merge patch.
+ * Converts a JSON patch to a strategic merge patch, with one document for deletions and one for additions.
  *
- * JSON patches don't work with several documents. Their effect is written as deletions, then additions.
+ * Talos rejects JSON patches for multi-document configs. See Talos v1.13.9,
+ * pkg/machinery/config/configpatcher/json6902.go.
  */
 function toStrategic(
   patch: TopfPatch,
@@ -144,7 +145,7 @@ function toStrategic(
   { comments, file }: Source,
 ): TopfPatch {
   const operations = patch.documents.flatMap((list) => (list.kind === "list" ? list.items : []));
-  // These could copy a key of a plain secrets bundle into a patch.
+  // `copy` and `move` could put a key from an unencrypted secrets bundle into the patch.
   const copy = operations.find((operation) => nodeAt(operation, "from"));
   if (copy) throw refusal(copy, "Cannot convert copy or move in a JSON patch", "Use add and remove.");
 
@@ -160,7 +161,7 @@ function toStrategic(
   };
 }
 
-/** Returns two patches that turn one map into the other: deletions, then additions. An empty one is undefined. */
+/** Returns the patches `[deletions, additions]` that turn `before` into `after`. An empty patch is undefined. */
 function effectOf(
   before: ConfigNode | undefined,
   after: ConfigNode | undefined,
@@ -178,7 +179,7 @@ function effectOf(
   });
 }
 
-/** Returns the deletion and the addition that turn one value into the other. */
+/** Returns the `[deletion, addition]` that turns `old` into `now`. Either part can be undefined. */
 function changeOf(
   old: ConfigNode | undefined,
   now: ConfigNode | undefined,

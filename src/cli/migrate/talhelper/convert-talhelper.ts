@@ -1,4 +1,4 @@
-/** A talhelper folder comes in. The files of a topf layout go out, with the configs that they have to produce. */
+/** Converts a talhelper folder to a topf layout, and computes the configs that the new files must produce. */
 
 import { posix } from "node:path";
 import { parseDocument } from "yaml";
@@ -112,7 +112,7 @@ async function readSource(request: TalhelperRequest, files: RepositoryFiles, rem
   return { ...talconfig, comments };
 }
 
-/** Reports what renders well, but can't be written down with the same meaning. */
+/** Reports values that render correctly but can't be converted exactly: computed templates and reformatted text. */
 function checkInexact({ remarks, computed }: Talconfig): void {
   for (const place of computed)
     remarks.warn("template_replaced", place, "This template is replaced by its current result");
@@ -127,7 +127,7 @@ async function refuseExisting(paths: Iterable<string>, files: RepositoryFiles): 
   }
 }
 
-/** Validates the old config too, so that an error names a file that exists. */
+/** Validates the nodes and their configs before the conversion, so that errors point to files that exist. */
 async function checkNodes(nodes: readonly ConvertedNode[], talconfig: Talconfig): Promise<void> {
   const { root, remarks } = talconfig;
   if (nodes.length === 0) throw refusal(root, "There are no nodes", "List them under nodes.");

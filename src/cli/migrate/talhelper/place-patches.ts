@@ -1,24 +1,31 @@
 /**
- * Gives each patch its folder. talhelper applies global patches last, but topf applies them first.
- * So a patch moves to a narrower folder if it has to follow a patch there.
+ * Assigns each patch to one of topf's folders: `all`, the role's folder or the node's folder.
+ *
+ * talhelper applies global patches last, but topf applies them first. A patch therefore moves to a narrower folder if
+ * it must be applied after a patch in that folder.
  */
 
 import { type ConfigNode, isEmpty, scalarAt } from "../../../talos/tree/config-node.ts";
 import type { ConvertedNode, TopfPatch } from "./convert-node.ts";
 
+/** One node's use of a patch. `paths` are the config paths that the patch changes. */
 interface Use {
   readonly patch: TopfPatch;
-  /** Equal for the same patch of different nodes. */
+  /** Identifies the same patch across nodes. */
   readonly key: string;
   readonly paths: readonly string[];
-  /** An index into the node's folders. */
+  /** The patch's current folder: 0 for `all`, 1 for the role, and 2 for the node. */
   depth: number;
 }
 
 /** Returns topf's name for a node's role. */
 export const topfRole = ({ role }: ConvertedNode): string => (role === "worker" ? role : "control-plane");
 
-/** Returns the path of each node's patches, without the file ending. */
+/**
+ * Returns the path of each patch, without the file extension.
+ *
+ * A patch moves to narrower folders until all nodes of its folder use it, and overlapping patches keep their order.
+ */
 export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<TopfPatch, string> {
   const stacks = nodes.map((node) => ({
     folders: ["all", topfRole(node), `node/${node.host}`],
@@ -69,7 +76,9 @@ function toUse(patch: TopfPatch, index: number, all: readonly TopfPatch[]): Use 
 function touchedPaths(root: ConfigNode): readonly string[] {
   const kind = scalarAt(root, "kind")?.text;
   if (kind === undefined) return leafPaths(root);
-  // A link gets the first alias that matches, so their order matters.
+  // A link gets the first alias that matches, so keep all aliases in order. Talos 1.12 tries aliases in document order,
+  // but v1.13.9 sorts them by name. See Talos v1.12.0 and v1.13.9,
+  // internal/app/machined/pkg/controllers/network/link_alias_config.go.
   return [`${kind}/${kind === "LinkAliasConfig" ? "" : scalarAt(root, "name")?.text}/`];
 }
 

@@ -12,9 +12,10 @@ import { meaning, type ScalarNode, scalarsOf } from "../../../talos/tree/config-
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 
 /**
- * Reads the secrets bundle, and refuses it if a plain secret would be copied.
+ * Reads the secrets bundle for the new layout. Throws if an unencrypted secret would be copied.
  *
- * The bundle stays where it is. Only one with variables needs a new file, which has references instead.
+ * The existing file is reused, unless it has variables. In that case, the result includes the `text` of a new file with
+ * secret references instead of the variables.
  */
 export async function convertBundle(talconfig: Talconfig) {
   const { bundleFile: file, variables } = talconfig;
@@ -47,10 +48,10 @@ export async function convertBundle(talconfig: Talconfig) {
 }
 
 /**
- * Refuses encrypted files without an age recipient, and secrets that talhelper may change. If a file can't be
- * decrypted, it only warns.
+ * Reports errors for encrypted files without an age recipient, and for secrets that talhelper may alter. A file that
+ * can't be decrypted only causes a warning.
  *
- * talhelper interprets some characters in a decrypted value. The new layout inserts the value as it is.
+ * talhelper interprets some characters in a decrypted value, but the new layout inserts the value literally.
  */
 export async function checkEncrypted(
   { encrypted, variables, remarks, bundleFile }: Talconfig,
@@ -87,6 +88,7 @@ export async function checkEncrypted(
   }
 }
 
+/** Checks whether talhelper may alter a decrypted value. Env files have more special characters than patches. */
 function isInterpreted({ text, origin }: ScalarNode, { known, uses }: Variables): boolean {
   const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
   if (![...known.values()].some(isInFile)) return /\$[\w{$]|\{\{/.test(text);

@@ -1,4 +1,4 @@
-/** Converted nodes come in. The texts of topf.yaml, its patches and its schematics go out. */
+/** Generates the files of a topf layout from converted talhelper nodes. */
 import { posix } from "node:path";
 import type { Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
 import { hasMark, replaceMarks } from "../../../desired/layouts/talhelper/variables.ts";
@@ -72,7 +72,7 @@ export async function writeTopf(
   return writes.set(posix.join(folder, "topf.yaml"), sections.filter(Boolean).join("\n"));
 }
 
-/** Chooses a subfolder if topf's usual folders have files. topf reads every file there, so they have to be new. */
+/** Returns the subfolder `topf` if topf's default folders already have files, because topf reads every file there. */
 async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | undefined> {
   const lists = ["all", "control-plane", "worker", "node", "schematics"].map((name) =>
     files.list(posix.join(folder, name)),
@@ -80,7 +80,7 @@ async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | 
   return (await Promise.all(lists)).flat().length > 0 ? "topf" : undefined;
 }
 
-/** Turns a text with marks into a Go template. Adds the variables that it uses to `data`. */
+/** Turns variable placeholders (see `mark`) into Go template expressions, and adds the variables to `data`. */
 function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: Talconfig): string {
   const expression = (name: string) => {
     const variable = talconfig.variables.known.get(name);
@@ -97,11 +97,12 @@ function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: T
   return replaceMarks(text.replace(/\{\{+|\{(?=\uE000)/g, '{{ "$&" }}'), (name) => `{{ ${expression(name)} }}`);
 }
 
+/** Returns the variable's name if a talconfig key is set to just `$NAME` or `${NAME}`. */
 function variableAt(key: string, { written }: Talconfig): string | undefined {
   return /^\$\{?(\w+)\}?$/.exec(scalarAt(written, key)?.text ?? "")?.[1];
 }
 
-/** Gives a version the origin of its variable, because Renovate's comment is there. */
+/** Points a version's origin to the variable's definition, so that Renovate's comment there is carried over. */
 function atDefinition(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
   if (node === undefined) return undefined;
 

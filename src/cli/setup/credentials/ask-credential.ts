@@ -5,9 +5,9 @@ import { findAgeKey } from "./find-age-key.ts";
 import { type CredentialContext, type CredentialResult, type SecretValues, tryCredential } from "./try-credential.ts";
 
 export interface Credential {
-  /** A part that you have skipped is missing. */
+  /** The credential's parts, by secret name. Parts that the user skipped are omitted. */
   readonly values: SecretValues;
-  /** Where a part comes from, unless you have pasted it. */
+  /** Where each part came from, such as `$SOPS_AGE_KEY`. Pasted parts have no entry. */
   readonly sources: Readonly<Record<string, string>>;
   readonly result: CredentialResult | undefined;
 }
@@ -15,9 +15,9 @@ export interface Credential {
 const sopsKey = "your local SOPS key";
 
 /**
- * Gets the parts of a credential from the variables of the same names, or else asks for them. Then it tries the credential.
+ * Reads a credential's parts from the environment variables in `names`, or prompts for them, and tests the credential.
  *
- * If the credential fails, it asks again, until you skip it.
+ * If the test fails, prompts again until the credential is accepted or the user skips it.
  */
 export async function askCredential(names: readonly string[], context: CredentialContext): Promise<Credential> {
   const { call } = context;

@@ -4,9 +4,10 @@ import { ignoreUserError } from "../../../shared/errors.ts";
 import { type CredentialContext, tryCredential } from "./try-credential.ts";
 
 /**
- * Finds the age keys that sops uses on this machine for the clusters' files. Returns undefined if none fits.
+ * Finds the local SOPS age keys that decrypt the clusters' files. Returns undefined if the keys don't work.
  *
- * Only the default branch's files count. Otherwise, a stranger's branch could choose which of your keys goes to GitHub.
+ * Only the default branch's files are used. Otherwise, an untrusted branch could choose which key is uploaded to
+ * GitHub.
  */
 export async function findAgeKey({ call, state, layout }: CredentialContext): Promise<string | undefined> {
   const keys = await readAgeKeys(call.environment).catch(ignoreUserError);
@@ -14,7 +15,7 @@ export async function findAgeKey({ call, state, layout }: CredentialContext): Pr
   return narrowAgeKeys(keys ?? "", { call, layout, state: { ...state, local } });
 }
 
-/** Leaves out each key that the configs can do without, such as a personal one. Returns undefined if the keys don't work. */
+/** Removes the keys that the configs don't need, such as a personal key. Returns undefined if the keys don't work. */
 async function narrowAgeKeys(text: string, context: CredentialContext): Promise<string | undefined> {
   const suffice = async (keys: readonly string[]) =>
     (await tryCredential({ SOPS_AGE_KEY: keys.join("\n") }, context))?.kind === "works";

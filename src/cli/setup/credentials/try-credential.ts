@@ -1,4 +1,4 @@
-/** Reads a node's secrets with a credential, and with nothing else that this machine has and the runner lacks. */
+/** Tests a credential by reading a node's secrets, without using local logins that the runner won't have. */
 
 import { createSecretStores } from "../../../adapters/secret-stores/create-secret-stores.ts";
 import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
@@ -19,10 +19,10 @@ import type { SetupState } from "../setup-state.ts";
 export type SecretValues = Readonly<Record<string, string>>;
 
 export type CredentialResult =
-  /** `reason` names a secret that another node still lacks. */
+  /** All secrets of `node` were read. If set, `reason` describes another node's secret that couldn't be read. */
   | { readonly kind: "works"; readonly node: string; readonly reason?: string }
   | { readonly kind: "fails"; readonly reason: string; readonly hint?: string }
-  /** This machine can't ask the store, but the runner may. */
+  /** The credential can't be tested on this machine, but may work on the runner. */
   | { readonly kind: "untried"; readonly reason: string };
 
 export interface CredentialContext {
@@ -31,6 +31,7 @@ export interface CredentialContext {
   readonly layout: SetupLayout;
 }
 
+/** The scheme of the secret references that each credential gives access to. */
 const schemes = new Map([
   ["SOPS_AGE_KEY", "ref+sops"],
   ["OP_SERVICE_ACCOUNT_TOKEN", "op"],
@@ -40,10 +41,11 @@ const schemes = new Map([
 ]);
 
 /**
- * Tries one store's credential. It works if, in each cluster that uses it, it gives one node all its secrets from that store.
+ * Tests a secret store's credential. In each cluster that uses the store, at least one node's secrets must all be
+ * readable.
  *
  * @param values the parts of the credential, such as an access ID and its key
- * @returns undefined if no config needs it, as for the URL of a webhook
+ * @returns undefined if no config needs the credential, as for a webhook URL
  */
 export async function tryCredential(
   values: SecretValues,
@@ -108,7 +110,11 @@ async function whyUntried(cluster: Cluster, scheme: string, values: SecretValues
     : undefined;
 }
 
-/** The settings of a checked-out branch can be a stranger's, with a host that collects credentials. */
+/**
+ * Checks whether Git tracks the settings in the checked-out branch, but the default branch has none.
+ *
+ * Such settings are untrusted, because they could point to a host that collects credentials.
+ */
 async function areOnlyOnBranch({ files, local }: SetupState): Promise<boolean> {
   if ((await files.read(defaultSettingsPath)) !== undefined) return false;
 
@@ -116,7 +122,11 @@ async function areOnlyOnBranch({ files, local }: SetupState): Promise<boolean> {
   return (await tracked.read(defaultSettingsPath)) !== undefined;
 }
 
-/** Opens the built-in stores and 1Password's CLI. No other program runs, because you haven't confirmed the settings yet. */
+/**
+ * Opens the built-in stores and 1Password's CLI with the given credential.
+ *
+ * Other secret commands don't run, because the user hasn't confirmed the settings yet.
+ */
 function openWith(
   values: SecretValues,
   { secrets }: Cluster,

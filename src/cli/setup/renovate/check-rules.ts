@@ -1,4 +1,4 @@
-/** Our rules name files and quote their lines. Renovate reports no error if those have changed, and just finds nothing. */
+/** Checks that our Renovate rules still match their files, because outdated rules silently find no updates. */
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { Note } from "../../../shared/errors.ts";
@@ -7,7 +7,7 @@ import { readConfig, readPatterns } from "./edit-config.ts";
 import type { VersionPattern } from "./find-versions.ts";
 
 export interface RulesCheck {
-  /** One of our managers finds a Talos version, so Renovate offers every release. */
+  /** One of our custom managers finds a Talos version, so Renovate offers every release. */
   readonly followsTalos: boolean;
   readonly notes: readonly Note[];
 }
@@ -31,7 +31,7 @@ function matches(pattern: string, text = ""): boolean {
   try {
     return new RegExp(pattern).test(text);
   } catch {
-    // An edit by hand has broken the pattern.
+    // A manual edit has made the pattern invalid.
     return false;
   }
 }

@@ -1,4 +1,4 @@
-/** Edits Renovate's configuration. The owner's entries and comments stay. */
+/** Edits Renovate's configuration, preserving the user's entries and comments. */
 import { isDeepStrictEqual } from "node:util";
 import { evaluate, type ObjectNode } from "@humanwhocodes/momoa";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
@@ -22,7 +22,7 @@ export async function readConfig(files: RepositoryFiles, options: Abortable): Pr
   return path === undefined ? undefined : { path, text: (await files.read(path, options)) ?? "" };
 }
 
-/** Lists what our managers look for, with an item for each file and pattern. */
+/** Lists the patterns of our custom managers, with one item for each combination of file and pattern. */
 export function readPatterns(config: ConfigFile): readonly VersionPattern[] {
   if (!config.text.includes(marker)) return [];
 
@@ -36,16 +36,16 @@ export function readPatterns(config: ConfigFile): readonly VersionPattern[] {
   });
 }
 
-/** Reads which answer the file has the rules for. */
+/** Infers the user's earlier answer to the Renovate question from the rules in the file. */
 export function readAnswer(file: ConfigFile): RenovateAnswer {
   if (!file.text.includes(marker)) return "none";
   return readList(file, "packageRules").entries.some((rule) => isOurs(rule) && rule["automerge"]) ? "merge" : "propose";
 }
 
 /**
- * Replaces the entries that `setup` maintains. They keep their place, so that the owner's later rules still win.
+ * Replaces the entries that `setup` maintains. Their position is kept, so that the user's later rules still win.
  *
- * @throws UserError `input_invalid` if the file isn't valid
+ * @throws UserError `input_invalid` if the file is invalid
  */
 export function withRules({ path, text }: ConfigFile, rules: RenovateRules): string {
   return Object.entries(rules).reduce((text, [key, desired]) => replaceOurs({ path, text }, key, desired), text);
@@ -77,7 +77,7 @@ function removeOurs(file: ConfigFile, key: string): string {
   return removeOurs({ ...file, text: removeItem(file.text, list, entries.findIndex(isOurs)) }, key);
 }
 
-/** A short list stays on one line. */
+/** Formats an entry as indented JSON, with each short list on one line. */
 function formatEntry(entry: Entry): string {
   return JSON.stringify(entry, undefined, 2).replace(/\[\n +(.*?)\n +\]/gs, (list, items: string) =>
     items.length > 100 ? list : `[${items.replace(/\n +/g, " ")}]`,
@@ -88,6 +88,7 @@ function isOurs(entry: Entry): boolean {
   return String(entry["description"]).startsWith(marker);
 }
 
+/** Reads a top-level list as a syntax node (`list`) and as data (`entries`). `place` is its index in `root`, or -1. */
 function readList(file: ConfigFile, key: string) {
   const root = parseConfig(file);
   const place = root.members.findLastIndex(({ name }) => evaluate(name) === key);

@@ -20,7 +20,7 @@ export function insertItem(text: string, container: Container, index: number, it
   const previous = items[index - 1];
   const offset = previous?.loc.end.offset ?? container.loc.start.offset + 1;
   const added = previous ? `,${lines}` : `${lines}${items.length > 0 ? "," : newLine}`;
-  // A list that was emptied still has the line break before its bracket.
+  // Drop the line break that an emptied list still has before its closing bracket.
   const rest = items.length > 0 ? text.slice(offset) : text.slice(offset).replace(/^\s+(?=[\]}])/, "");
   return text.slice(0, offset) + added + rest;
 }
@@ -36,7 +36,7 @@ export function removeItem(text: string, container: Container, index: number): s
   const after = tokens.find(({ loc }) => loc.start.offset >= end.offset);
   const comma = [before, after].find((token) => token?.type === "Comma")?.loc.start.offset;
 
-  // After a comment, the line break has to stay.
+  // Remove the whitespace before the item, unless there is a comment, which needs its line break.
   const gap = text.slice(before?.loc.end.offset, start.offset);
   const from = gap.trim() === "" ? start.offset - gap.length : start.offset;
   const isKept = (_: string, offset: number) => offset !== comma && (offset < from || offset >= end.offset);

@@ -1,4 +1,4 @@
-/** Finds where Git has the nodes' versions, as patterns for Renovate. So the owner's files need no annotations. */
+/** Generates Renovate patterns for the nodes' versions, so that the user's files need no annotations. */
 import { onlyTracked } from "../../../adapters/workspace/tracked-files.ts";
 import { listMentions, type Mention } from "../../../diff/files/find-version-changes.ts";
 import type { Product } from "../../../shared/errors.ts";
@@ -20,7 +20,7 @@ type Place = Mention & { readonly file: string };
 const currentValue = String.raw`(?<currentValue>\d+\.\d+\.\d+(?:-\w+\.\d+)?)`;
 const maxLinesAbove = 30;
 
-/** Lists a pattern for each version that the nodes follow. It leaves out SOPS files, because an edit breaks their MAC. */
+/** Lists a pattern for each version that the nodes use. Skips SOPS files, because an edit breaks their MAC. */
 export async function findVersionPatterns(
   layout: RenderedLayout,
   local: Repository,
@@ -39,7 +39,7 @@ export async function findVersionPatterns(
   });
 }
 
-/** Reads the files as Git has them, because a pattern quotes its file, and the working tree can have a decrypted copy. */
+/** Reads the files from Git, because patterns quote file contents and the working tree may have a decrypted copy. */
 async function readPublished(layout: RenderedLayout, local: Repository): Promise<SetupLayout["used"]> {
   const published = withNewFiles(await onlyTracked(local.root, local.files), layout);
   return new Map(
@@ -47,7 +47,12 @@ async function readPublished(layout: RenderedLayout, local: Repository): Promise
   );
 }
 
-/** In a file where the settings name a key, other versions don't count. Terraform may replace a machine for those. */
+/**
+ * Lists the locations of the versions that Renovate may update.
+ *
+ * If the settings select a key in a file, the file's other versions are skipped, because changing them could make
+ * Terraform replace a machine.
+ */
 function listPlaces({ nodes, used }: RenderedLayout): readonly Place[] {
   const named = [...nodes.values()].flatMap(([first]) =>
     (["Talos", "Kubernetes"] as const).flatMap((product) => {
@@ -68,7 +73,7 @@ function listPlaces({ nodes, used }: RenderedLayout): readonly Place[] {
 function listPatterns({ line, version }: Mention, text: string): readonly string[] {
   const lines = text.split("\n");
   const [lead = "", rest] = lines[line - 1]?.split(version) ?? [];
-  // A new tag in front of the old digest would install the old version.
+  // Skip images with a digest, because a new tag with the old digest would install the old version.
   if (rest === undefined || rest.startsWith("@")) return [];
 
   return Array.from({ length: Math.min(line, maxLinesAbove) }, (_, above) => {
@@ -77,7 +82,10 @@ function listPatterns({ line, version }: Mention, text: string): readonly string
   });
 }
 
-/** Spaces, schematic ids, the names in `{{ }}` or `${ }`, and other versions in the text may change later. */
+/**
+ * Escapes text for a regular expression, with wildcards for the parts that may change later: whitespace, schematic IDs,
+ * other versions, and the names in `{{ }}` or `${ }`.
+ */
 function toPattern(text: string): string {
   return text
     .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
@@ -86,10 +94,11 @@ function toPattern(text: string): string {
     .replace(/\s+/g, "\\s+");
 }
 
+/** Checks that a pattern matches the version on line `own`, and only versions on the `allowed` lines. */
 function matchesOnly(pattern: string, text: string, own: number, allowed: readonly number[]): boolean {
   const matches = [...text.matchAll(new RegExp(pattern, "g"))];
   const lines = matches.map(({ 0: found, index }) => text.slice(0, index + found.length).split("\n").length);
-  // Renovate replaces the first place in a match that has the version.
+  // A match must contain the version only once, because Renovate replaces the first occurrence.
   const isAmbiguous = matches.some(([found, version = ""]) => found.split(version).length > 2);
   return !isAmbiguous && lines.includes(own) && lines.every((line) => allowed.includes(line));
 }

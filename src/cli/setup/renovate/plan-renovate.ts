@@ -14,11 +14,11 @@ export interface RenovatePlan {
   /** After the merge, one of our managers finds the Talos version. */
   readonly followsTalos: boolean;
   readonly files: readonly (readonly [path: string, text: string])[];
-  /** What is left to you. */
+  /** The manual steps for the user. */
   readonly steps: readonly SetupStep[];
 }
 
-/** A repository that is new to Renovate gets no pull requests for its apps. */
+/** The config for a repository that is new to Renovate. Limiting the managers avoids pull requests for apps. */
 const firstConfig = {
   path: "renovate.json",
   text: '{\n  "enabledManagers": ["custom.regex", "github-actions"]\n}\n',
@@ -35,9 +35,10 @@ const enableManagers: SetupStep = {
 };
 
 /**
- * Plans the rules for your answer. They go into the repository's own configuration, because its rules win over a preset's.
+ * Asks the Renovate question, and plans the matching rules.
  *
- * @throws UserError `input_invalid` if that file has to change, and isn't valid
+ * The rules go into the repository's own config file, which takes precedence over presets.
+ * @throws UserError `input_invalid` if that file must be changed but is invalid
  */
 export async function planRenovate(call: CommandCall, state: SetupState, layout: SetupLayout): Promise<RenovatePlan> {
   const { files, local } = state;

@@ -7,10 +7,10 @@ import type { VersionPattern } from "./find-versions.ts";
 export type Entry = Record<string, string | number | boolean | string[]>;
 export type RenovateRules = Readonly<Record<"customManagers" | "packageRules", readonly Entry[]>>;
 
-/** Starts the description of each entry that `setup` maintains. */
+/** The description prefix that identifies the entries that `setup` maintains. */
 export const marker = "talos-chatops setup: ";
 
-/** The owner's own managers can find the same versions under these names. All of them belong in one pull request. */
+/** The package names under which the user's managers may find the same version, to group in one pull request. */
 const packages: Readonly<Record<Product, string[]>> = {
   Talos: ["siderolabs/talos", "ghcr.io/siderolabs/{talos,installer}", "factory.talos.dev/**"],
   Kubernetes: ["ghcr.io/siderolabs/kubelet"],
@@ -27,7 +27,10 @@ const ownUpdates: Entry = {
   minimumGroupSize: 1,
 };
 
-/** Our groups take members from the owner's. What stays there, such as talosctl, could never reach the group's minimum. */
+/**
+ * A rule that resets the minimum size of the user's groups. Our groups take packages out of them, so the remaining
+ * packages, such as talosctl, could never reach the minimum.
+ */
 const smallerGroups: Entry = {
   description: `${marker}don't hold other update groups for the node versions, which have their own pull requests`,
   matchPackageNames: [...Object.values(packages).flat(), ...kubernetesPackages, "/(talosctl|kubectl)$/"],
@@ -52,7 +55,11 @@ export function renovateRules(answer: RenovateAnswer, versions: readonly Version
   };
 }
 
-/** A pattern was only checked against its own file. So files share a manager only if they have the same patterns. */
+/**
+ * Creates the custom managers that find a product's version.
+ *
+ * Files share a manager only if they have the same patterns, because each pattern was only tested against its own file.
+ */
 function findIn(product: Product, versions: readonly VersionPattern[]): readonly Entry[] {
   const patternsOf = (file: string) => [
     ...new Set(versions.filter((one) => one.file === file).map((one) => one.pattern)),
@@ -76,19 +83,23 @@ function propose(product: Product, versions: readonly VersionPattern[]): Entry {
     description: `${marker}propose each minor and patch release of ${product} separately`,
     matchFileNames: filesOf(versions),
     matchPackageNames: packages[product],
-    // The name makes the branch. If an owner's group "talos" shared it, their files would turn automerge off.
+    // The group name determines the branch. Sharing a branch with a user's "talos" group would disable automerge.
     groupName: `${product} on the nodes`,
     automerge: false,
     pinDigests: false,
     separateMajorMinor: true,
     separateMinorPatch: true,
     separateMultipleMinor: true,
-    // Each rebase starts our workflows. With "auto", only a branch that Renovate will merge follows every push.
+    // Each rebase starts our workflows. With "auto", only automerge branches are rebased after every push.
     rebaseWhen: "auto",
   };
 }
 
-/** The owner's managers would update four of the five images before the kubelet's image is published. */
+/**
+ * Creates a rule that disables separate updates of the Kubernetes images.
+ *
+ * Otherwise, the user's managers would update four of the five images before the kubelet image is published.
+ */
 function awaitKubelet(versions: readonly VersionPattern[]): readonly Entry[] {
   const rule = {
     description: `${marker}update all Kubernetes images with the kubelet image, which is published last`,

@@ -5,9 +5,9 @@ import { findVersionPatterns, type RenderedLayout } from "./find-versions.ts";
 import { renovateRules } from "./renovate-rules.ts";
 
 /**
- * Fits the rules that `setup` has written to today's layout, for `init`. Returns the file only if it changes.
+ * Updates the Renovate rules from `setup` to match the current layout. Returns the file only if it changes.
  *
- * @throws UserError `input_invalid` if Renovate's configuration has our rules, and isn't valid
+ * @throws UserError `input_invalid` if Renovate's configuration has our rules but is invalid
  */
 export async function updateRules(
   local: Repository,
@@ -18,7 +18,7 @@ export async function updateRules(
   if (config === undefined || readAnswer(config) === "none") return undefined;
 
   const found = await findVersionPatterns(layout, local);
-  // A version that Renovate can't edit any more keeps its old pattern, so that the loss is reported.
+  // If a product has no editable version anymore, keep its old patterns so that `checkRules` reports the problem.
   const lost = readPatterns(config).filter((old) => !found.some(({ product }) => product === old.product));
   const text = withRules(config, renovateRules(readAnswer(config), [...found, ...lost]));
   return text === config.text ? undefined : { ...config, text, old: config.text };

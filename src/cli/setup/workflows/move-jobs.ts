@@ -4,15 +4,16 @@ import { parseDocument } from "yaml";
 import { isSelfHosted, type Workflow } from "../../../adapters/github/read-workflow.ts";
 import { formatWorkflow } from "./format-workflow.ts";
 
-/** The jobs of the templates that use the runner which the owner has chosen. */
+/** The template jobs that run on the user's chosen runner. */
 const runnerJobs = ["plan", "operate", "wait", "drift", "snapshot"];
 
 /**
- * Replaces one runner label with another.
+ * Returns the workflow's text with its jobs moved from one runner label to another.
  *
  * Between self-hosted runners, only the label changes: `[self-hosted, talos]` becomes `[self-hosted, nas]`.
- * That doesn't work for GitHub's runners. They take no second label, and the job `admit` has to stay on them, to keep
- * strangers off the owner's runner. So the jobs lose their `runs-on`, and `updateWorkflow` writes it again.
+ *
+ * If either runner is GitHub-hosted, `runs-on` is removed, and `updateWorkflow` must add it again. GitHub-hosted
+ * runners accept no second label, and the `admit` job must stay on them to keep strangers off the user's runner.
  */
 export function moveJobs(workflow: Workflow, from: string, to: string): string {
   if (from === to) return workflow.text;

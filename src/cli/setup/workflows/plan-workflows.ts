@@ -20,7 +20,7 @@ import { updateWorkflow } from "./update-workflow.ts";
 export interface WorkflowChoices {
   readonly settings: Settings;
   readonly action: ActionSource;
-  /** Undefined for diffs only. */
+  /** The runner that connects to the nodes. Undefined if the workflows only show diffs. */
   readonly runner: Runner | undefined;
   /** The names of the secrets that the settings need. */
   readonly secrets: readonly string[];
@@ -35,9 +35,9 @@ const defaultPaths: Readonly<Record<Purpose, string>> = {
 };
 
 /**
- * Plans the workflow files. A workflow without a version is its owner's, and only gets new pins.
+ * Plans the workflow files. A workflow without a version is maintained by the user, so only its pins are updated.
  *
- * @returns the desired text of each workflow, or undefined for one that is no longer needed
+ * @returns the desired text of each workflow by path, or undefined for a workflow to delete
  * @throws UserError `workflow_outdated` if a newer talos-chatops wrote a workflow, `input_invalid` if a name is taken
  */
 export async function planWorkflows(
@@ -63,7 +63,7 @@ export async function planWorkflows(
   for (const purpose of purposes) {
     const existing = findWorkflow(state, purpose);
     const path = choosePath(state, purpose, choices.settings);
-    // A second workflow for the same purpose would answer everything twice.
+    // Don't add a second workflow for the same purpose, or every event would be handled twice.
     if (existing && (existing.path === path || existing.version === undefined)) continue;
 
     await requireFreeName(state, path);
@@ -89,14 +89,14 @@ function refuseNewer(path: string, version: number): void {
   });
 }
 
-/** Finds the workflow that `setup` maintains for the purpose, or else one of the owner's. */
+/** Finds the workflow for a purpose, preferring a workflow that `setup` maintains over the user's own. */
 function findWorkflow({ workflows }: SetupState, purpose: Purpose): Workflow | undefined {
   const all = workflows.filter((workflow) => purposeOf(workflow) === purpose);
   const maintained = all.filter(({ version }) => version !== undefined);
   return maintained.find(({ path }) => path === defaultPaths[purpose]) ?? maintained[0] ?? all[0];
 }
 
-/** Tells the purpose by the first job of its template, or else by the triggers. */
+/** Identifies a workflow's purpose by the first job of each template, or else by the triggers. */
 function purposeOf({ tasks, triggers }: Workflow): Purpose {
   if (tasks.has("admit")) return "commands";
   if (tasks.has("drift")) return "schedule";
@@ -135,7 +135,7 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
   return pin(text, choices.action);
 }
 
-/** If the template's job were added beside a renamed one, both would do the same work. */
+/** Throws if the user has renamed a template job. The update would add the job again, and both would run. */
 function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
   for (const [name, task] of readWorkflow(path, rendered)?.tasks ?? []) {
     const [renamed] = [...tasks].find(([, own]) => own === task) ?? [];
@@ -148,7 +148,7 @@ function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
   }
 }
 
-/** Renders a workflow. The sync workflow grants the permissions that the workflow for commands has after its update. */
+/** Renders a workflow. The sync workflow calls the commands workflow, so it grants the latter's updated permissions. */
 function render(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
   const values = valuesOf(state, choices);
   const called = findWorkflow(state, "commands");
@@ -172,7 +172,7 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
     secrets,
     paths,
     branch: state.defaultBranch,
-    // A pull request that moves the pin then runs the new action, which fails if it needs newer workflows.
+    // Include the workflow itself, so that a pin update runs the new action, which fails if the workflows are too old.
     diffPaths: [...paths, choosePath(state, "diff", settings)],
     diffName: findWorkflow(state, "diff")?.name ?? defaultDiffName,
     hasEnvironments: hasEnvironments(state),
@@ -185,7 +185,7 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
   };
 }
 
-/** Points every `uses:` of talos-chatops to the source. One that points there already keeps its comment. */
+/** Pins every `uses:` of talos-chatops to `action`. A pin that is already correct keeps its comment. */
 function pin(text: string, action: ActionSource): string {
   const pinned = `${action.owner}/talos-chatops@${action.commit}`;
   const uses = /(?<=uses: (?:&\S+ )?)["']?([\w-]+\/talos-chatops@[\w./-]+)["']?( +#.*)?(?=(.*))/g;
@@ -197,7 +197,11 @@ function pin(text: string, action: ActionSource): string {
   });
 }
 
-/** Renovate skips a commit without a comment that names its tag or branch: https://docs.renovatebot.com/modules/manager/github-actions/ */
+/**
+ * Formats a pin with its tag or branch in a comment, without which Renovate would skip the pin.
+ *
+ * See https://docs.renovatebot.com/modules/manager/github-actions/
+ */
 function formatPin({ owner, commit, follows }: ActionSource): string {
   return `${owner}/talos-chatops@${commit} # ${follows}`;
 }

@@ -10,21 +10,22 @@ import { versionVariable, workflowVersion } from "../../../shared/workflow-versi
 import { packageRoot } from "../find-action.ts";
 import { tailscaleSecrets } from "../runner.ts";
 
+/** The kind of a workflow, which is also the name of its template. */
 export type Purpose = "diff" | "commands" | "schedule" | "sync";
 
-/** What differs between repositories. A workflow gets only the jobs, permissions and secrets that these need. */
+/** The template inputs. A workflow only includes the jobs, permissions and secrets that these values require. */
 export interface WorkflowValues {
-  /** What follows `uses:`, with its comment. */
+  /** The value of `uses:`, including the version comment. */
   readonly action: string;
   readonly runner: string;
   /** Set if the runner joins a Tailscale network. */
   readonly tailscale?: { readonly pingAddress?: string };
-  /** The workflow for commands, with the permissions that it has today, which can be the owner's. */
+  /** The path and current permissions of the commands workflow. The user may have edited the permissions. */
   readonly commands: WorkflowCall;
   readonly branch: string;
   /** The files that can affect a node. */
   readonly paths: readonly string[];
-  /** The files that start the offline diff. */
+  /** The files whose changes trigger the offline diff. */
   readonly diffPaths: readonly string[];
   /** The name of the offline diff's workflow, which the live diff waits for. */
   readonly diffName: string;
@@ -33,12 +34,12 @@ export interface WorkflowValues {
   readonly hasEnvironments: boolean;
   readonly hasBot: boolean;
   readonly hasBackups: boolean;
-  /** The job then gets the snapshot key, so that you only have to add that secret on the day of a restore. */
+  /** Passes the snapshot key to the job, so that the user only has to add that secret when a restore is needed. */
   readonly canRestore: boolean;
   readonly usesOidc: boolean;
   /** The settings use 1Password's CLI. */
   readonly installsOp: boolean;
-  /** When to look for merges that had to wait. */
+  /** The schedule for syncing merges that were postponed. */
   readonly syncs: readonly ScheduleEntry[];
 }
 
@@ -47,7 +48,7 @@ export const opStep = "talos-1password";
 
 export const defaultDiffName = "Talos config diff";
 
-/** The templates tell these tasks by their minute. */
+/** The default schedule of each task. The templates identify a task by the minute of its cron expression. */
 export const taskCrons = { drift: "17 5 * * *", snapshot: "43 2 * * *" } as const;
 
 /** Renders one workflow as YAML. */
@@ -74,6 +75,7 @@ export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string
   });
 }
 
+/** Returns the commands workflow's path, and the permissions that the sync workflow must grant to call it. */
 function describeCall(values: WorkflowValues): WorkflowCall {
   const { path, permissions } = values.commands;
   const rendered = readWorkflow(path, renderWorkflow("commands", values));

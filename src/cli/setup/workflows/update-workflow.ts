@@ -1,8 +1,8 @@
 /**
- * Brings a workflow up to date without losing its owner's edits.
+ * Updates a workflow without losing the user's edits.
  *
- * `setup` adds what is missing, and leaves the rest alone. Only for another version, or when the bot comes or goes,
- * does it also write the wiring again: conditions, permissions, and what one job passes to the next.
+ * Normally, `setup` only adds what is missing. If the workflow version changes, or the bot is added or removed, `setup`
+ * also overwrites the "wiring": conditions, permissions, and the values that jobs pass to each other.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -26,19 +26,20 @@ import { formatWorkflow } from "./format-workflow.ts";
 import { opStep, taskCrons } from "./render-workflow.ts";
 
 export interface UpdatedWorkflow {
-  /** The existing text itself if it needs no change. */
+  /** The updated text, which is identical to the existing text if no change is needed. */
   readonly text: string;
-  /** The wiring that had another value, which may have been the owner's. */
+  /** The wiring values that were overwritten, which may have been the user's edits. */
   readonly replaced: readonly { readonly path: string; readonly was: string }[];
 }
 
+/** The state of one merge. If `rewires` is set, the wiring is overwritten. */
 interface Merge {
   readonly document: Document;
   readonly rewires: boolean;
   readonly replaced: UpdatedWorkflow["replaced"][number][];
 }
 
-/** The paths of the wiring. Of a job's steps, only the one with our action counts. */
+/** Patterns for the wiring's key paths. In a path, `steps` means only the step that uses our action. */
 const wiring = [
   /^(run-name|concurrency\.group)$/,
   /^on\.(issue_comment|workflow_run)\.types$/,
@@ -46,7 +47,7 @@ const wiring = [
   /^jobs\.[^.]+\.steps\.with\.(mode|phase|operation|plan-digest)$/,
 ];
 
-/** What follows only from the settings and the version. */
+/** The keys that are always overwritten, because they depend only on the settings and the version. */
 const derived = [
   `env.${versionVariable}`,
   "on.workflow_dispatch.inputs.mode",
@@ -56,15 +57,18 @@ const derived = [
   "jobs.sync.permissions",
 ];
 
-/** What `setup` writes only for some settings or versions, and so also removes. */
+/** The keys that only some settings or versions need. They are removed if the template no longer has them. */
 const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.(request-id|until))$/;
 const formerPermission = "jobs.operate.permissions.deployments";
 const optionalJobs = /^jobs\.(snapshot|plan|watch|wait|operate|close|report)$/;
 
-/** A trigger without these gets none: its owner wants everything, or uses `paths-ignore`, which excludes `paths`. */
+/**
+ * Matches trigger filters. A missing filter is never added, because the user either wants all events or uses
+ * `paths-ignore`, which can't be combined with `paths`.
+ */
 const filters = /^on\.\w+\.(paths|branches|workflows)$/;
 
-/** Merges a newly rendered workflow into the one in the repository. Comments and the order of keys stay. */
+/** Merges a newly rendered workflow into the existing workflow, preserving comments and key order. */
 export function updateWorkflow(existing: string, rendered: string): UpdatedWorkflow {
   const [document, template] = [parseDocument(existing), parseDocument(rendered)];
   const [{ contents: own }, { contents: desired }] = [document, template];
@@ -79,12 +83,13 @@ export function updateWorkflow(existing: string, rendered: string): UpdatedWorkf
   return { text: updated, replaced: merge.replaced };
 }
 
+/** Returns a key for the workflow's version and bot mode. A changed key means that the wiring is outdated. */
 function kindOf(workflow: YAMLMap): string {
   const hasBot = workflow.hasIn(["on", "workflow_dispatch", "inputs", "request-id"]);
   return `${workflow.getIn(["env", versionVariable])} ${hasBot}`;
 }
 
-/** The templates know only one label. If the owner uses a group or several labels, a new job needs those too. */
+/** Copies the user's runner group or label list to new jobs, because the templates only have a single label. */
 function inheritRunner(existing: Document, desired: Document): void {
   const runner = listNodeJobs(existing)[0]?.job.get("runs-on");
   if (!isCollection(runner)) return;
@@ -116,6 +121,7 @@ function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Me
   }
 }
 
+/** Checks whether a key that the template doesn't have was written by `setup` and should be removed. */
 function isOptional({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
   const path = prefix + String(key);
   if (optionalKeys.test(path) || path === formerPermission) return rewires;
@@ -139,11 +145,11 @@ function rewire(pair: Pair, desired: unknown, path: string, merge: Merge): void 
   if (merge.rewires && replace(pair, desired, merge)) merge.replaced.push({ path, was });
 }
 
-/** @returns whether the value was another one */
+/** Replaces a pair's value, and returns whether the value changed. */
 function replace(pair: Pair, desired: unknown, { document }: Merge): boolean {
   if (isDeepStrictEqual(resolve(pair.value, document), resolve(desired, document))) return false;
 
-  // Other places can refer to it.
+  // Keep the anchor, because aliases may refer to it.
   if (isNode(desired) && isNode(pair.value) && "anchor" in pair.value)
     Object.assign(desired, { anchor: pair.value.anchor });
   pair.value = desired;
@@ -162,14 +168,18 @@ function mergeList(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Mer
   else if (path.endsWith(".steps")) mergeSteps(existing, desired, path, merge);
 }
 
-/** New patterns go first, because an exclusion counts only after them. `**` is the placeholder of the example. */
+/**
+ * Adds missing filter patterns, and removes `**`, which is the example workflow's placeholder.
+ *
+ * New patterns go first, because an exclusion only affects the patterns before it.
+ */
 function mergePatterns(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
   const own = existing.filter((pattern) => String(pattern) !== "**");
   const known = new Set(own.map(String));
   return [...desired.filter((pattern) => !known.has(String(pattern))), ...own];
 }
 
-/** Keeps the owner's schedules. One of them replaces the default time of its task, but no time that the settings need. */
+/** Merges the schedules. A user's entry replaces its task's default time, but not times that the settings require. */
 function mergeSchedules(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
   const defaults: readonly string[] = [...Object.values(taskCrons), dailySync.cron];
   const isDefault = (entry: unknown) => defaults.includes(cronOf(entry)) && isMap(entry) && entry.items.length === 1;
@@ -203,7 +213,7 @@ function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Me
   }
 }
 
-/** A step keeps its pin and its inputs. It gains only those that an earlier `setup` may have left out. */
+/** Adds the inputs that an earlier `setup` may have omitted. The step keeps its pin and its existing inputs. */
 function addInputs(existing: YAMLMap, desired: YAMLMap): void {
   const inputs = existing.get("with");
   for (const name of ["args", "ping"]) {
