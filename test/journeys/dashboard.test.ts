@@ -128,6 +128,21 @@ describe.concurrent("a push to the default branch", () => {
     expect(verdictOf(dashboard)).toBe("✅");
   });
 
+  it("no longer asks for confirmation after a sync on a merged pull request", async () => {
+    const scene = await start(solo.replace("onMerge: sync", "onMerge: ask"));
+    const { world, repository } = scene;
+    await scene.bot.stop();
+    world.push(repository, "apps", unrelated);
+    const pull = world.openPullRequest({ base: repository, branch: "apps", author: "alice" });
+    world.mergePullRequest(pull, "alice");
+    await scene.push(...newSysctl);
+    const dashboard = scene.dashboard();
+    expect(dashboard.comments).toHaveLength(1);
+
+    await scene.sayWithoutBot(pull, "/talos sync");
+    expect([scene.nodesWith("vm.dirty_ratio"), dashboard.comments]).toEqual([1, []]);
+  });
+
   it("gets a plan and waits where a reviewer is needed", async () => {
     const scene = await start("    onMerge: sync\n");
     await recordNodes(scene);

@@ -1,5 +1,6 @@
 /** A command can finish the sync of a push or a merge. The outcome is then recorded just as in the sync workflow. */
 
+import { syncsAll } from "../../chatops/command-table.ts";
 import { concludeCommand, concludeSync } from "../../operations/on-merge/on-merge.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
@@ -12,7 +13,7 @@ import type { VerifiedOperation } from "./verify-operation.ts";
 /** Records the outcome of the sync. If recording fails, the next scheduled run records the outcome. */
 export async function concludeMerge(
   { progress, origin }: OperateOutcome,
-  { cluster, context }: VerifiedOperation,
+  { cluster, command, context }: VerifiedOperation,
   { connector, publisher, repository }: Job,
 ): Promise<void> {
   const sync = origin && origin.kind !== "command" ? origin : undefined;
@@ -22,14 +23,14 @@ export async function concludeMerge(
 
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);
-    const { settingsSha: sha } = await context.target();
+    const { settingsSha: sha, isMerged } = await context.target();
+    // A full sync on a merged pull request also settles a direct push that asked for confirmation on the dashboard.
+    if (mayHaveSynced && isMerged && syncsAll(command)) await removeMergeNotice(undefined, cluster, publisher);
+
     const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
     await withMergeContext(branch, connector, async (opened) => {
-      if (sync) return void (await concludeSync({ origin: sync, resumes: progress.id }, progress, opened));
-
-      // The push's notice may still ask for the confirmation that this command has made unnecessary.
-      const push = await concludeCommand(opened).catch(ignoreUserError);
-      if (push) await removeMergeNotice(push.pull?.number, cluster, publisher);
+      if (sync) await concludeSync({ origin: sync, resumes: progress.id }, progress, opened);
+      else await concludeCommand(opened).catch(ignoreUserError);
     });
   });
 }

@@ -167,14 +167,13 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   return end.state === "succeeded" && open !== undefined && !waitsForWorkers;
 }
 
-/** Marks the open push as succeeded if a command has left nothing to sync, and returns that push. */
-export async function concludeCommand(context: OnMergeContext) {
+/** Marks the open push as succeeded if a command has left nothing to sync. */
+export async function concludeCommand(context: OnMergeContext): Promise<void> {
   const { open: push } = await readPushes(context);
   const decision = push && (await decideNow(context));
-  if (!push || decision?.kind !== "notify" || decision.notice.kind !== "unchanged") return undefined;
-
-  await report(push, { kind: "succeeded" }, context);
-  return push;
+  if (push && decision?.kind === "notify" && decision.notice.kind === "unchanged") {
+    await report(push, { kind: "succeeded" }, context);
+  }
 }
 
 /** Chooses the notice for the end of a sync. Undefined if there is nothing to post. */
