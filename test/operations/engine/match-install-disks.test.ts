@@ -36,7 +36,6 @@ test.each([
   [selector("model: Samsung"), ""],
   [selector("model: Exo?"), ""],
   [selector("serial: 0123"), "nvme0n1"],
-  [selector('serial: 0123, model: "", type: ""'), "nvme0n1"],
   [selector("type: ssd"), "nvme0n1 sda"],
   [selector("type: hdd"), "sdb"],
   [selector("size: '>= 1TB'"), "nvme0n1 sdb"],

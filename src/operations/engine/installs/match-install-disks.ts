@@ -29,7 +29,7 @@ export function matchInstallDisks(config: MachineConfig, disks: readonly Machine
 }
 
 /**
- * Evaluates `machine.install.diskSelector` for one disk. Empty fields are ignored.
+ * Evaluates `machine.install.diskSelector` for one disk.
  * See `DiskMatchExpression` in Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_provider.go.
  */
 function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
@@ -46,9 +46,9 @@ function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
   const size = revealTextAt(selector, "size");
 
   for (const [key, value] of Object.entries({ model, serial, modalias, uuid, wwid, busPath })) {
-    if (!glob(revealTextAt(selector, key) || "*", value)) return false;
+    if (!glob(revealTextAt(selector, key) ?? "*", value)) return false;
   }
-  if (type && types[type] !== true) return false;
+  if (type !== undefined && types[type] !== true) return false;
   return size === undefined || matchesSize(size, disk.size);
 }
 
