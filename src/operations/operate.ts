@@ -74,7 +74,7 @@ function withId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
 /**
  * Acquires the lock, plans again, and executes the plan if it is still the approved one.
  *
- * Every outcome is returned, including a refusal.
+ * Every outcome is returned, including a refusal. Errors during planning and internal errors are thrown.
  * @param approval undefined if none is required
  */
 export async function operate(
@@ -86,6 +86,7 @@ export async function operate(
   // The digest covers the live configs, so an approved plan already accounts for every manual change.
   const spec = { ...given, isReviewed: approval !== undefined };
   let { lock, plan } = await lockAndPlan(spec, ports, options);
+  // The Kubernetes API may only be restarting, so wait and try again before a repair proceeds without the lock.
   if (lock.kind === "unreachable" && repairsApi(plan)) {
     await awaitLock(spec, plan.prepared.observation, ports, options);
     ({ lock, plan } = await lockAndPlan(spec, ports, options));

@@ -149,13 +149,7 @@ async function setUpDocker(day: FirstDay, phoneUrl: string): Promise<void> {
 
 async function setUpTailscale(day: FirstDay, phoneUrl: string): Promise<void> {
   const flags = /\| Tailscale \| `setup (.+?)`/.exec(step(2).text)?.[1] ?? "";
-  const output = await day.setup(flags, storeEnvironment, [
-    ...shownAnswers(),
-    phoneUrl,
-    "id",
-    "tskey-1",
-    "yes",
-  ]);
+  const output = await day.setup(flags, storeEnvironment, [...shownAnswers(), phoneUrl, "id", "tskey-1", "yes"]);
 
   expect(day.repository.environments.get("talos-chatops")?.secrets).toMatchObject({ TS_OAUTH_SECRET: "tskey-1" });
   expect(output).not.toMatch(/tskey-1|\/topic/);

@@ -53,13 +53,14 @@ describe("the final report", () => {
   });
 
   it.each([
-    { command: "sync", codes: [] },
-    { command: "reboot w1", codes: ["operation_unfinished"] },
-  ])("shows $codes after $command has taken over from a killed run", async ({ command, codes }) => {
-    const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+    { killed: "upgrade all", command: "sync", codes: [] },
+    { killed: "upgrade all", command: "sync w1", codes: ["operation_unfinished"] },
+    { killed: "reboot all", command: "sync", codes: ["operation_unfinished"] },
+  ])("shows $codes after $command has taken over from $killed", async ({ killed, command, codes }) => {
+    const { world, operate } = await operateScene(syncing({}, { talos: "v1.13.9" }));
     const process = world.process("killed");
     process.afterWrite = (what) => Object.assign(process, { dead: what === "cordon w1" });
-    await operate("reboot all", { process });
+    await operate(killed, { process });
 
     expect((await operate(command))?.progress).toMatchObject({
       state: "succeeded",

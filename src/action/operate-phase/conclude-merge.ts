@@ -24,13 +24,16 @@ export async function concludeMerge(
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);
     const { settingsSha: sha, isMerged } = await context.target();
-    // A full sync on a merged pull request also settles a direct push that asked for confirmation on the dashboard.
-    if (mayHaveSynced && isMerged && syncsAll(command)) await removeMergeNotice(undefined, cluster, publisher);
-
     const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
     await withMergeContext(branch, connector, async (opened) => {
       if (sync) await concludeSync({ origin: sync, resumes: progress.id }, progress, opened);
       else await concludeCommand(opened).catch(ignoreUserError);
     });
+
+    // A full sync on a merged pull request also settles the dashboard's notice, unless a newer push may have posted it.
+    const hasSyncedAll = mayHaveSynced && isMerged && syncsAll(command);
+    if (hasSyncedAll && (await history.readHead()) === progress.revision) {
+      await removeMergeNotice(undefined, cluster, publisher);
+    }
   });
 }

@@ -1,6 +1,6 @@
 /** Decides which findings of a plan are still true while its operation runs, and when it has ended. */
 
-import { syncsAll } from "../../chatops/command-table.ts";
+import { findCommandOfLine, syncsAll } from "../../chatops/command-table.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { type GateCode, gateTable } from "../../health/gate-codes/gate-table.ts";
@@ -11,6 +11,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { findUnhealthyNodes } from "../../health/repair.ts";
 import type { Execution, ExecutionResult } from "../execution/execution.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
+import type { OperationRecord } from "../state/operation-record.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
 /**
@@ -29,8 +30,14 @@ export function listShownAtStart(plan: OperationPlan): readonly GateFinding[] {
  *
  * A finding about the cluster's state is compared with the latest observation, and stays if that is inconclusive. A
  * recovery command, such as `restore`, has no observation, but its success verifies the cluster.
+ * @param replaced the unfinished operation that this one has taken over from, if any
  */
-export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionResult, execution: Execution) {
+export async function listShownAtEnd(
+  plan: OperationPlan,
+  { state }: ExecutionResult,
+  execution: Execution,
+  replaced: OperationRecord | undefined,
+) {
   const hasSucceeded = state === "succeeded";
   const hasResult = hasSucceeded || state === "failed";
   // A resumed operation only starts despite an error if that error no longer applies. See `blockingErrors`.
@@ -47,11 +54,19 @@ export async function listShownAtEnd(plan: OperationPlan, { state }: ExecutionRe
     ? await refreshChecks(withoutResolved(findings, plan.observation, latest), execution)
     : findings;
 
-  // A full sync also completes the operation that it took over, unless a node is still unhealthy.
-  const isComplete = hasSucceeded && syncsAll(plan.command) && latest && findUnhealthyNodes(latest).length === 0;
+  const isComplete = hasSucceeded && completesReplaced(plan, replaced, latest);
   return current
     .filter(({ code }) => !(isComplete && code === "operation_unfinished"))
     .map((finding) => (obstacleOf(finding) && !finding.consent ? { ...finding, hint: undefined } : finding));
+}
+
+/** Checks whether a successful plan has done all the work of an unfinished operation. A sync doesn't finish a `reboot`. */
+function completesReplaced(plan: OperationPlan, replaced?: OperationRecord, latest?: ClusterObservation): boolean {
+  if (!replaced || !latest || !syncsAll(plan.command)) return false;
+
+  const wasFromGit = ["sync", "apply", "upgrade"].includes(findCommandOfLine(replaced.command)?.name ?? "");
+  const areAllReachable = latest.nodes.every(({ reading }) => reading.kind === "read");
+  return wasFromGit && areAllReachable && findUnhealthyNodes(latest).length === 0;
 }
 
 const isAboutCheck = ({ code }: GateFinding) => code.startsWith("check_");

@@ -262,7 +262,7 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
   const { plan, progress } = context;
   const result = await executeAndRecord(context, execution).catch((error: unknown) => fail(error, execution));
   const ended = await close(result, execution.journal, context);
-  const findings = await listShownAtEnd(plan.prepared, result, execution);
+  const findings = await listShownAtEnd(plan.prepared, result, execution, context.found);
   const last = progress.end(execution.journal.current(), ended.reason, findings);
   if (ended.bug !== undefined) throw ended.bug;
 

@@ -55,7 +55,7 @@ export function findWorseChecks({ journal, state }: RolloutScope): readonly Fail
   return (state.checks ?? []).filter((failed) => isWorse(failed, journal.carryover.checkBaseline));
 }
 
-/** Checks whether a check is unreadable or has a new failure, and so blocks even a change that needs no reboot. */
+/** Checks whether a check that guards every change (see `guardsAll`) is unreadable or has a new failure. */
 export function isWorse(failed: CheckFailure, baseline: Carryover["checkBaseline"] | undefined): boolean {
   const isNew = (hash: string) => baseline?.kind === "recorded" && !baseline.failures.includes(hash);
   return guardsAll(failed.check) && (obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));

@@ -1,4 +1,4 @@
-/** A failing check blocks the next change. After the last change, nothing is left to block, so it is only reported. */
+/** After the last change, a check that evaluates to false has nothing left to block, so it is only reported. */
 
 import type { GateFinding } from "../../health/gate.ts";
 import { plural } from "../../shared/plain-text.ts";

@@ -24,7 +24,7 @@ export interface Rollout {
   readonly owned: ReadonlySet<string>;
   /** The workers that may be powered off on purpose. */
   readonly mayBeOff?: readonly string[];
-  /** No work follows this rollout, so a failing check at the end only causes a warning. */
+  /** No work follows, so a false check at the end only causes a warning, unless it has `onFailure: revert`. */
   readonly endsDespiteChecks?: boolean;
 }
 

@@ -137,8 +137,8 @@ function awaitRecovery(node: RolloutNode<PlannedTask>, scope: RolloutScope, now:
 /**
  * Checks whether the `when: before` Jobs must run before this node starts.
  *
- * A repair or revert skips the Jobs, because pods may be unable to run. But the Jobs may protect data, so a revert that
- * reboots still runs them if all checks pass.
+ * Work that passes `mayRemediate` skips the Jobs, because pods may be unable to run. But the Jobs may protect data, so
+ * they still run before a reboot that isn't a repair, if all checks pass.
  */
 function needsBeforeJobs(node: RolloutNode<PlannedTask>, scope: RolloutScope): boolean {
   const { state } = scope;

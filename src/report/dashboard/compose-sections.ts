@@ -67,7 +67,7 @@ function describeComparison({ plan: { nodes }, drift, differences }: GitComparis
 }
 
 const differenceEndings = {
-  behind: ". A sync will apply the pending changes.",
+  behind: ". The changes haven't been synced yet.",
   drifted: ", probably because of a manual change or a changed secret.",
   upgraded:
     " only in the config's installer image. This doesn't affect the running system, and the next sync will update it.",

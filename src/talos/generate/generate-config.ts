@@ -223,7 +223,7 @@ function etcdDocuments({ etcd }: SecretsBundle): readonly MapData[] {
 function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
   const { bundle, additionalSans: certExtraSANs = [] } = input;
   const conditions = ["/livez", "/readyz", "/healthz"].map((path) => ({ path }));
-  // Talos 1.14.1 declares the AES-CBC key as secretbox too.
+  // Talos 1.14 declares the AES-CBC key as secretbox too.
   // See Talos v1.14.0-rc.1, pkg/machinery/config/generate/kubernetes.go.
   const providers = Object.entries({ key2: bundle.secretbox, key1: bundle.aescbc }).flatMap(([name, secret]) =>
     secret ? [{ secretbox: { keys: [{ name, secret }] } }] : [],

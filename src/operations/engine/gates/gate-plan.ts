@@ -1,4 +1,4 @@
-/** The gates that need the command, the diff or the runner's node. All others are in `health/gates/`. */
+/** The gates that need the command or the runner's node. Gates that only need an observation are in `health/gates/`. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";

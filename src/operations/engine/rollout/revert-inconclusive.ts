@@ -86,7 +86,7 @@ async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | und
 
   // Only count attempts that ended before this change began, because one outage can fail a whole batch of workers.
   const isRepeat = execution.journal.current().carryover.inconclusiveAttempts.some(({ at }) => at <= changedAt);
-  return isRepeat ? "An earlier attempt failed in the same way" : undefined;
+  return isRepeat ? "An earlier attempt failed too" : undefined;
 }
 
 async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
