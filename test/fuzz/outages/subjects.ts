@@ -63,7 +63,10 @@ export async function runWithOutage(action: Action, job: Job, outage?: Outage) {
   const ending = {
     outcome: outputs.get("outcome"),
     hasFailed,
-    writes: cluster.log.filter((write) => !/^(save|acquire|release|pull )/.test(write)),
+    // After a slow pull or snapshot, the rollout decides again whether the node may start, and repeats its dry run.
+    writes: cluster.log
+      .filter((write) => !/^(save|acquire|release|pull )/.test(write))
+      .filter((write, index, all) => !(write.startsWith("dry-run ") && write === all[index - 1])),
     pulls: cluster.pulled.size,
     violations: cluster.violations,
     cordoned: cluster.nodes.filter(({ cordon }) => cordon).length,
