@@ -76,7 +76,7 @@ function screenComment(payload) {
   if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
   if (payload["action"] !== "created") return "only new comments are read";
   if (!issue["pull_request"] && !takesCommands(issue))
-    return "the comment is not on a pull request, or on one of our issues";
+    return "the comment is not on a pull request or a talos-chatops issue";
   if (app || isBot(user) || isBot(payload["sender"])) return "a bot or an app wrote the comment";
   return void 0;
 }

@@ -134,7 +134,7 @@ async function prepareNode(program) {
   const isSupported = major > 22 || major === 22 && minor >= 12 || major === 20 && minor >= 19;
   if (!isSupported) {
     console.error(`error: ${program} needs Node.js 20.19+, 22.12+ or 24+, and this is ${process.version}`);
-    console.error("hint: Install a newer one from https://nodejs.org, or with your version manager.");
+    console.error("hint: Install a newer version from https://nodejs.org, or with your version manager.");
     return false;
   }
   if (major < 24) (await Promise.resolve().then(() => (init_older_node(), older_node_exports))).supportOlderNode();

@@ -325,7 +325,7 @@ var init_proxy_error = __esm({
     };
     ProxyRefusedError = class extends ProxyError {
     };
-    proxyHint = "Check the proxy. If this address needs none, add it to no_proxy.";
+    proxyHint = "Check the proxy. To bypass it, add this address to no_proxy.";
   }
 });
 
@@ -2952,7 +2952,8 @@ function failureStatus(error) {
   return answerOf(error)?.status;
 }
 function isRefused(error) {
-  return error instanceof UserError && answerOf(error.cause) !== void 0 && !error.isOutage;
+  const cause = error instanceof UserError ? error.cause : error;
+  return answerOf(cause) !== void 0 && !isUnavailable(cause);
 }
 function isUnavailable(error) {
   const answer2 = answerOf(error);
@@ -10280,7 +10281,7 @@ var init_control_commands = __esm({
         flags: [],
         summary: "resume an interrupted operation",
         description: "Checks the state of each node and executes the rest of the approved plan.",
-        examples: [{ line: "continue", does: "the rest of the last operation" }]
+        examples: [{ line: "continue", does: "resume the last operation" }]
       },
       abort: {
         name: "abort",
@@ -10290,8 +10291,8 @@ var init_control_commands = __esm({
         sources,
         args: [],
         flags: [],
-        summary: "stop after the current nodes, or give up an operation",
-        description: "The current node or batch finishes, and commands that are already planned don't start. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
+        summary: "abort a running, paused or failed operation",
+        description: "A running operation stops after the current node or batch, and commands that are already planned don't start. Aborting a failed or paused operation doesn't uncordon its nodes. Use continue to resume later.",
         examples: [{ line: "abort", does: "stop after this node" }]
       }
     };
@@ -10310,9 +10311,9 @@ var init_control_commands = __esm({
         sources: ["comment"],
         args: [plan],
         flags: [],
-        summary: "approve another person's plan",
-        description: "Approves a plan that needs approval by comment. You need permission to run the command yourself. You can't approve your own request.",
-        examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "the plan with this id, and no other" }]
+        summary: "approve another user's plan",
+        description: "Approves a plan that requires approval by comment. You need permission to run the command yourself. You can't approve your own request.",
+        examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "approve the plan with this ID" }]
       },
       reject: {
         name: "reject",
@@ -10327,7 +10328,7 @@ var init_control_commands = __esm({
           { name: "reason", field: "reason", value: { kind: "text" }, description: "reason, shown to the requester" }
         ],
         summary: "reject a pending plan",
-        description: "Rejects a plan that needs approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
+        description: "Rejects a plan that requires approval by comment. You need permission to run the command yourself, but you can always reject your own request.",
         examples: [
           { line: 'reject 3f9a1c2e77b04d58a6e1c90b52d7f843 --reason "not before the backup"', does: "with a reason" }
         ]
@@ -10351,7 +10352,7 @@ var init_credential_commands = __esm({
         args: [],
         flags: [],
         summary: "add the cluster to your kubeconfig, as an admin",
-        description: "Keeps your other clusters and a backup. Uses a node's address while the cluster's endpoint doesn't answer.",
+        description: "Keeps your other clusters and backs up the existing file. Uses a node's address if the cluster endpoint is unreachable.",
         examples: [{ line: "kubeconfig", does: "merge into $KUBECONFIG or ~/.kube/config" }]
       },
       talosconfig: {
@@ -10368,10 +10369,15 @@ var init_credential_commands = __esm({
             value: { kind: "roles" },
             description: "os:reader, os:operator, os:etcd:backup or os:admin, separated by commas (default: os:reader)"
           },
-          { name: "hours", field: "hours", value: { kind: "hours" }, description: "how long it is valid (default: 12)" }
+          {
+            name: "hours",
+            field: "hours",
+            value: { kind: "hours" },
+            description: "certificate lifetime in hours (default: 12)"
+          }
         ],
         summary: "issue a talosconfig with limited roles and lifetime",
-        description: "A control plane node signs a new certificate. You need the role os:admin. Talos can't revoke it.",
+        description: "A control plane node signs a new certificate. Requires the os:admin role. Talos can't revoke the certificate once it is issued.",
         examples: [
           { line: "talosconfig --role os:reader --hours 12", does: "read-only access for today" },
           { line: "talosconfig --role os:reader,os:etcd:backup --hours 8760", does: "a year of scheduled snapshots" }
@@ -10409,13 +10415,13 @@ var init_maintenance_commands = __esm({
       name: "accept-downtime",
       field: "acceptDowntime",
       value: { kind: "switch", sets: true },
-      description: "proceed even if the Kubernetes API goes down with the only control plane node"
+      description: "accept Kubernetes API downtime while the only control plane node is down"
     };
     allow = {
       name: "allow",
       field: "allow",
       value: { kind: "risks" },
-      description: "accept the risks that the plan names, separated by commas"
+      description: "accept the risks listed in the plan, separated by commas"
     };
     withoutLock = {
       name: "without-lock",
@@ -10427,14 +10433,14 @@ var init_maintenance_commands = __esm({
       name: "exclude",
       field: "exclude",
       value: { kind: "workers" },
-      description: "leave these workers out, and don't wait for them: names or globs, separated by commas"
+      description: "skip these workers and don't wait for them: names or globs, separated by commas"
     };
     drainFlags = [
       {
         name: "no-drain",
         field: "noDrain",
         value: { kind: "switch", sets: true, optional: true },
-        description: "evict no pods: they stop with their node, regardless of disruption budgets"
+        description: "skip the drain: pods stop with their node, regardless of disruption budgets"
       },
       {
         name: "drain-exclude",
@@ -10516,7 +10522,7 @@ var init_maintenance_commands = __esm({
             name: "mode",
             field: "mode",
             value: { kind: "choice", choices: ["auto", "powercycle", "no-reboot", "staged", "try"], fallback: "auto" },
-            description: "auto drains and reboots nodes that need it; powercycle does the same without kexec; staged waits for the next reboot; try reverts by itself"
+            description: "auto drains and reboots nodes that need it; powercycle does the same without kexec; staged waits for the next reboot; try rolls back automatically"
           },
           {
             name: "for",
@@ -10536,7 +10542,7 @@ var init_maintenance_commands = __esm({
         description: "Changes one node or batch at a time. If a change needs a reboot, drains the node first and waits for it to return.",
         examples: [
           { line: "apply all", does: "every node that differs" },
-          { line: "apply talos-m01 --mode try --for 5m", does: "try a change that reverts unless it is confirmed" },
+          { line: "apply talos-m01 --mode try --for 5m", does: "try a change that is rolled back unless it is confirmed" },
           { line: "apply workers --dry-run", does: "show only the plan" }
         ]
       },
@@ -10549,7 +10555,7 @@ var init_maintenance_commands = __esm({
         args: [nodes],
         flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
         summary: "drain and reboot nodes",
-        description: "Reboots one node or batch at a time. The next waits until the previous one is healthy.",
+        description: "Reboots one node or batch at a time. Waits for each to become healthy before starting the next.",
         examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }]
       },
       upgrade: {
@@ -10639,7 +10645,7 @@ var init_maintenance_commands = __esm({
         args: [],
         flags: [dryRun],
         summary: "take a snapshot of etcd",
-        description: "Verifies the snapshot's length and hash, then encrypts and saves it as set in the settings.",
+        description: "Verifies the snapshot's length and hash, then encrypts and saves it to the configured destination.",
         examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }]
       },
       "etcd defrag": {
@@ -10672,7 +10678,7 @@ var init_maintenance_commands = __esm({
         ],
         flags: [confirmCluster, dryRun],
         summary: "build the cluster from machines in maintenance mode",
-        description: "Installs Talos, starts etcd and installs the core apps. Skips stages that are done. If it is interrupted, run it again.",
+        description: "Installs Talos, starts etcd and installs the core apps. Skips completed stages. If it is interrupted, run it again.",
         examples: [
           { line: "bootstrap --dry-run", does: "show the stages and the disks" },
           { line: "bootstrap --confirm main", does: "all stages" },
@@ -10690,7 +10696,7 @@ var init_maintenance_commands = __esm({
         args: [node],
         flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
         summary: "add a new or wiped machine to the cluster",
-        description: "Sends a machine in maintenance mode its config, and waits until it is Ready. With --confirm it is destructive, and also needs permission for replace.",
+        description: "Applies the config to a machine in maintenance mode and waits until the node is Ready. With --confirm, the command is destructive and also requires permission to run replace.",
         examples: [
           { line: "join talos-w02", does: "install on an empty disk" },
           { line: "join talos-w02 --confirm talos-w02", does: "overwrite a disk that has partitions" }
@@ -10707,7 +10713,7 @@ var init_maintenance_commands = __esm({
         args: [node],
         flags: [confirm, dryRun, allow],
         summary: "replace a dead node with a new machine",
-        description: "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be off.",
+        description: "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be powered off.",
         examples: [
           { line: "replace talos-m02 --confirm talos-m02", does: "after you booted the new machine from the ISO" }
         ]
@@ -10727,11 +10733,11 @@ var init_maintenance_commands = __esm({
             field: "snapshot",
             kind: "snapshot",
             required: true,
-            description: "a name from etcd snapshots, latest, or in the CLI a path"
+            description: "a name listed by etcd snapshots, latest, or a file path (CLI only)"
           }
         ],
         flags: [confirmCluster, dryRun],
-        summary: "restore etcd from a snapshot after it lost its quorum",
+        summary: "restore etcd from a snapshot after quorum loss",
         description: "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",
         examples: [
           { line: "restore latest --dry-run", does: "show what would be lost" },
@@ -10820,7 +10826,7 @@ var init_maintenance_commands = __esm({
           withoutLock
         ],
         summary: "power a node off",
-        description: "Drains the node first. You have to power it on again yourself.",
+        description: "Drains the node first. You have to power it back on manually.",
         examples: [{ line: "shutdown talos-w01 --confirm talos-w01", does: "power it off" }]
       }
     };
@@ -10856,7 +10862,7 @@ var init_read_commands = __esm({
         flags: [],
         summary: "list the commands, or describe one",
         description: "Without an argument, lists all commands.",
-        examples: [{ line: "help upgrade", does: "everything about one command" }]
+        examples: [{ line: "help upgrade", does: "details of one command" }]
       },
       whoami: {
         name: "whoami",
@@ -10906,10 +10912,10 @@ var init_read_commands = __esm({
         args: [someNodes],
         flags: [],
         summary: "list past operations",
-        description: "Shows when each operation ran, what it changed, who asked for it and approved it, and how it ended.",
+        description: "Shows when each operation ran, what it changed, who requested and approved it, and how it ended.",
         examples: [
-          { line: "history", does: "the newest operations" },
-          { line: "history talos-m02", does: "what was done to one node" }
+          { line: "history", does: "the most recent operations" },
+          { line: "history talos-m02", does: "the history of one node" }
         ]
       },
       diff: {
@@ -10949,7 +10955,7 @@ var init_read_commands = __esm({
         flags: [],
         summary: "show a node's schematic ID and installer image",
         description: "Computes the ID from the schematic template. Contacts the Image Factory only if needed.",
-        examples: [{ line: "schematic talos-m01", does: "id and image" }]
+        examples: [{ line: "schematic talos-m01", does: "ID and image" }]
       },
       "etcd status": {
         name: "etcd status",
@@ -10972,7 +10978,7 @@ var init_read_commands = __esm({
         args: [],
         flags: [],
         summary: "list the saved etcd snapshots",
-        description: "Reads the destination in the settings, so it also works while the cluster is down.",
+        description: "Reads directly from the configured destination, so it also works while the cluster is down.",
         examples: [{ line: "etcd snapshots", does: "all snapshots, newest first" }]
       },
       "download-image": {
@@ -11091,23 +11097,23 @@ var init_consents = __esm({
     "use strict";
     consentReasons = {
       keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
-      access: "A key of the cluster, or the control of a node, goes to another place or host.",
-      identity: "The cluster or a node gets another name, endpoint or role.",
-      network: "A network setting changes that the whole cluster depends on.",
-      "control-plane": "etcd or a control plane component can stop serving the cluster.",
+      access: "A cluster key is exposed in a new place, or another host gains control of a node.",
+      identity: "The name, endpoint or role of the cluster or a node changes.",
+      network: "A cluster-wide network setting changes.",
+      "control-plane": "etcd or a control plane component can become unavailable.",
       disks: "Data on a disk can be lost, or become unreadable.",
       boot: "The node keeps running, but its next boot can fail.",
-      hardware: "The image may not fit the node's platform, architecture, board or Secure Boot mode.",
-      downgrade: "Talos, Kubernetes or etcd gets an older version. It may not read the config or data of the newer one.",
-      extensions: "The new image lacks extensions that the node runs. Storage, network or GPU drivers can stop working.",
-      "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
-      "unhealthy-nodes": "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
-      "no-effect": "Talos may refuse or ignore a part of the config, the node may lose something that it could do, and it can fail at its next boot.",
+      hardware: "The image may not match the node's platform, architecture, board or Secure Boot mode.",
+      downgrade: "Talos, Kubernetes or etcd is downgraded. The older version may be unable to read the current config or data.",
+      extensions: "The new image is missing extensions that the node currently uses. Storage, network or GPU drivers can stop working.",
+      "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
+      "unhealthy-nodes": "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
+      "no-effect": "Talos may reject or ignore part of the config. The node may lose functionality, or fail at its next boot.",
       "failing-checks": "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
       "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
-      "lose-fallback": "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
-      "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, with all that they hold.",
-      "manifest-overwrite": "A bootstrap manifest replaces what another manager, such as Flux, Helm or kubectl, has set."
+      "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
+      "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
+      "manifest-overwrite": "A bootstrap manifest overwrites fields set by another manager, such as Flux, Helm or kubectl."
     };
   }
 });
@@ -11425,7 +11431,7 @@ var init_settings_schema = __esm({
       ),
       role: optional2(role, "The node's role (default: from {role} in its path, or machine.type)."),
       rebootMode: optional2(_enum(rebootModes), "Overrides operations.rebootMode for this node."),
-      fileName: optional2(name2, "What {node} stands for in paths (default: the node's name)."),
+      fileName: optional2(name2, "Value of {node} in paths (default: the node's name)."),
       schematic: optional2(path, "Overrides config.schematic for this node."),
       patches: optional2(patches, "Overrides config.patches for this node."),
       variables: optional2(texts, "Adds to or overrides config.variables for this node.")
@@ -11440,7 +11446,10 @@ var init_settings_schema = __esm({
       kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
       installImage: nonEmpty.check(described("Installer image, with its tag.")),
       installDisk: optional2(string2(), "Disk to install Talos on (default: /dev/sda)."),
-      additionalSans: optional2(array(nonEmpty), "More names for the certificates of Talos and the Kubernetes API.")
+      additionalSans: optional2(
+        array(nonEmpty),
+        "Additional subject alternative names for the Talos and Kubernetes API certificates."
+      )
     });
     config2 = strictObject({
       base: optional2(
@@ -11454,19 +11463,22 @@ var init_settings_schema = __esm({
         "Files of NAME=value lines, such as the file for op run. With talhelper, they replace talenv.yaml and talenv.sops.yaml."
       ),
       secretsBundle: optional2(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
-      generate: optional2(generate, "Options of talosctl gen config. Its result takes the place of base."),
+      generate: optional2(generate, "Options for talosctl gen config. The generated config is used instead of base."),
       patches: optional2(
         patches,
-        "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. An entry with inline has the patch as text."
+        "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. Use inline to write a patch directly in the settings."
       ),
-      plainPatches: optional2(boolean2(), "Read the patches as they are, and not as templates (default: false)."),
+      plainPatches: optional2(
+        boolean2(),
+        "Read patches as plain files instead of rendering them as templates (default: false)."
+      ),
       schematic: optional2(path, "Template of the image factory schematic."),
       roleNames: optional2(
         strictObject({
           controlplane: optional2(name2, "For control plane nodes (default: controlplane)."),
           worker: optional2(name2, "For workers (default: worker).")
         }),
-        "What {role} stands for in paths (default: controlplane and worker)."
+        "Value of {role} in paths (default: controlplane and worker)."
       ),
       variables: optional2(
         record(nonEmpty, nullable(string2())),
@@ -11474,11 +11486,11 @@ var init_settings_schema = __esm({
       ),
       definitions: optional2(
         record(nonEmpty, any()),
-        "Top-level names in templates, like minijinja-cli -D. Each string is a template that can use node."
+        "Top-level template variables, like minijinja-cli -D. Each string is a template that can use node."
       ),
       definitionFiles: optional2(
         array(path),
-        "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates."
+        "YAML, JSON, TOML or dotenv files whose top-level keys become template variables."
       ),
       todo: optional2(
         array(string2()),
@@ -11486,18 +11498,24 @@ var init_settings_schema = __esm({
       ),
       strict: optional2(
         boolean2(),
-        "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false)."
+        "Fail on undefined variables in templates (default: from .minijinja.toml, otherwise false)."
       )
     });
     versionSource = strictObject({
       file: matching2(/^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?\\]+$/, "must be a path below the repository's root").check(
         described("A YAML, JSON, TOML or Terraform file, or a file with lines such as NAME=value.")
       ),
-      key: nonEmpty.check(described("The value's name, or its path with dots, such as spec.talos.version."))
+      key: nonEmpty.check(described("The value's name, or its dotted path, such as spec.talos.version."))
     });
     versions = strictObject({
-      talos: optional2(versionSource, "Where Git has the Talos version (default: the nodes keep their version)."),
-      kubernetes: optional2(versionSource, "Where Git has the Kubernetes version (default: the cluster keeps its version).")
+      talos: optional2(
+        versionSource,
+        "Location of the Talos version in the repository (default: the nodes keep their version)."
+      ),
+      kubernetes: optional2(
+        versionSource,
+        "Location of the Kubernetes version in the repository (default: the cluster keeps its version)."
+      )
     });
     variable = matching2(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
     secrets = strictObject({
@@ -11527,13 +11545,13 @@ var init_settings_schema = __esm({
       commands: optional2(
         record(
           matching2(/^[a-z][a-z0-9+.-]*$/, "must be a scheme such as op or sops"),
-          array(string2()).check(_minLength(1, "must name a program"))
+          array(string2()).check(_minLength(1, "must specify a program"))
         ),
         "A command for each scheme. It reads references from stdin and prints their values."
       ),
       commandEnvironment: optional2(
         array(variable),
-        "Extra environment variables for these commands. They always get PATH, HOME and their own, such as OP_*."
+        "Extra environment variables for these commands. PATH, HOME and the program's own variables, such as OP_*, are always passed."
       )
     });
     durationRule = "must be a duration such as 90s or 10m";
@@ -11548,12 +11566,12 @@ var init_settings_schema = __esm({
             values: optional2(array(string2()), "Values for In and NotIn.")
           })
         ),
-        "Conditions that its labels must meet."
+        "Conditions that an object's labels must meet."
       )
     });
     guards = optional2(
       _enum(["all", "reboots"]),
-      "What the check holds back: every change, or only work that takes a node down and Kubernetes upgrades (default: all)."
+      "Which changes the check blocks: all of them, or only Kubernetes upgrades and changes that take a node down (default: all)."
     );
     checkSchema = strictObject({
       apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
@@ -11561,35 +11579,38 @@ var init_settings_schema = __esm({
       name: optional2(nonEmpty, "Name of one object (default: all objects of the kind)."),
       namespace: optional2(nonEmpty, "Namespace of the objects (default: all namespaces)."),
       labelSelector: optional2(selector, "Selects objects by label. Can't be used with name."),
-      expr: string2().check(described("CEL that must be true for every object. It can use object, self and status.")),
+      expr: string2().check(described("CEL expression that must be true for every object. It can use object, self and status.")),
       allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
       timeout: optional2(
         duration2,
-        "How long an operation waits for the check to pass, before the operation pauses or reverts (default: 10m)."
+        "How long an operation waits for the check to pass before pausing or rolling back (default: 10m)."
       ),
       onFailure: optional2(
         _enum(["wait", "revert"]),
-        "What happens if the check passed before a change, and keeps failing afterwards: the operation waits, or reverts the change (default: wait)."
+        "Whether to wait or roll back when the check passed before a change but keeps failing afterwards (default: wait)."
       ),
       guards,
       description: optional2(string2(), "The check's name in reports (default: kind and name).")
     });
     job = strictObject({
       file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
-      when: _enum(["check", "before", "after"]).check(described("Run it as a check, or before or after an operation that takes a node down.")),
+      when: _enum(["check", "before", "after"]).check(described("When the Job runs: as a check, or before or after an operation that takes a node down.")),
       timeout: optional2(duration2, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
       guards
     });
     approvals = strictObject({
-      change: optional2(_enum(["environment", "comment", "none"]), "For changes, such as upgrade (default: environment)."),
+      change: optional2(
+        _enum(["environment", "comment", "none"]),
+        "Approval method for changes, such as upgrade (default: environment)."
+      ),
       destroy: optional2(
         _enum(["environment", "comment", "cli"]),
-        "For destructive commands, such as reset (default: environment)."
+        "Approval method for destructive commands, such as reset (default: environment)."
       )
     });
     permission = strictObject({
       commands: optional2(
-        array(_enum(permissionNames)).check(_minLength(1, "must name a command")),
+        array(_enum(permissionNames)).check(_minLength(1, "must list at least one command")),
         "Names of commands, or read, change or destroy for all commands of that kind (default: all commands)."
       ),
       nodes: optional2(role, "The rule applies only to commands for nodes of this role (default: both roles)."),
@@ -11599,7 +11620,7 @@ var init_settings_schema = __esm({
       ),
       users: optional2(array(nonEmpty), "Allowed logins (default: anyone)."),
       teams: optional2(
-        array(matching2(/^[^/\s]+\/[^/\s]+$/, "must be organisation/team")),
+        array(matching2(/^[^/\s]+\/[^/\s]+$/, "must be organization/team")),
         "Allowed teams, as organization/team (default: anyone)."
       )
     });
@@ -11616,7 +11637,7 @@ var init_settings_schema = __esm({
     retention = strictObject({
       last: optional2(
         int().check(_gte(1, "must be at least 1")),
-        "Keep the first snapshot of each of this many days (at least two), plus the newest snapshot. Days without a snapshot don't count (default: 7)."
+        "Number of daily snapshots to keep (at least two). The first snapshot of each day is kept, plus the newest snapshot. Days without a snapshot don't count (default: 7)."
       ),
       days: optional2(int().check(_gte(1, "must be at least 1")), "Also keep every snapshot for this many days.")
     }).check(refine(({ last, days }) => (last ?? days) !== void 0, "must have last or days"));
@@ -11627,7 +11648,7 @@ var init_settings_schema = __esm({
       keep: optional2(retention, "Which snapshots to keep (default: all)."),
       recipients: optional2(
         array(matching2(/^age1[0-9a-z]+$/, "must be an age recipient, age1\u2026")),
-        "age recipients that snapshots are encrypted to. Needed for uploads and public repositories."
+        "age recipients that snapshots are encrypted to. Required for uploads and public repositories."
       ),
       beforeControlPlanes: optional2(
         boolean2(),
@@ -11660,7 +11681,7 @@ var init_settings_schema = __esm({
       lockNamespace: optional2(name2, "Namespace of the lock's Lease and of the test pods (default: talos-chatops)."),
       drain: optional2(
         boolean2(),
-        "Evict the pods before a node goes down. Turn it off for a single node (default: true)."
+        "Evict the pods before a node goes down. Disable this for a single-node cluster (default: true)."
       ),
       drainExclude: optional2(
         podSelectors,
@@ -11670,15 +11691,12 @@ var init_settings_schema = __esm({
         podSelectors,
         "Label selectors for pods that a drain deletes if a disruption budget still blocks them after drainTimeout."
       ),
-      exclude: optional2(workers, "Workers that operations leave alone, unless you name the worker in the command."),
-      mayBeOff: optional2(workers, "Workers that operations leave out while they are off. A later sync updates them."),
-      drainTimeout: optional2(
-        duration2,
-        "A drain stops waiting if no pod or volume has left the node for this long (default: 10m)."
-      ),
+      exclude: optional2(workers, "Workers that operations skip, unless the command selects them by name."),
+      mayBeOff: optional2(workers, "Workers that operations skip while they are offline. A later sync updates them."),
+      drainTimeout: optional2(duration2, "How long a drain waits without any pod or volume leaving the node (default: 10m)."),
       rebootTimeout: optional2(
         duration2,
-        "An operation stops waiting for a rebooting node that has made no progress for this long (default: 15m)."
+        "How long to wait for a rebooting node that is making no progress (default: 15m). Upgrades from Talos 1.12 or older also get `installTimeout`, because they install during this wait."
       ),
       restartTimeout: optional2(
         duration2,
@@ -11693,21 +11711,21 @@ var init_settings_schema = __esm({
         duration2,
         "How long a changed node has to stay healthy before the next node starts (default: 30s)."
       ),
-      autoRevert: optional2(boolean2(), "Revert the change on a node if the node fails after the change (default: true)."),
+      autoRevert: optional2(boolean2(), "Automatically roll back a node that fails after a change (default: true)."),
       testPod: optional2(
         union([matching2(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), literal(false)], testPodRule),
-        `The BusyBox image of the pod that tests a node before and after its change, or false for no such pod (default: ${defaultTestPodImage}).`
+        `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`
       ),
       maxUnavailable: optional2(
         workerLimit,
         "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1)."
       ),
-      topologyKey: optional2(labelKey, "The Node label that names a worker's zone. Only one zone changes at a time.")
+      topologyKey: optional2(labelKey, "The Node label that identifies a worker's zone. Only one zone changes at a time.")
     });
     time2 = matching2(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');
     window2 = strictObject({
       days: optional2(
-        array(_enum(weekdays)).check(_minLength(1, "must name a day")),
+        array(_enum(weekdays)).check(_minLength(1, "must list at least one day")),
         "Days on which the window opens, mon to sun (default: every day)."
       ),
       from: time2.check(described("Local time when the window opens, such as 02:00.")),
@@ -11752,23 +11770,23 @@ var init_settings_schema = __esm({
     alertMatchers = record(alertLabel, nonEmpty.check(refine(isGoPattern, "must be a regular expression, such as Ceph.*"))).check(
       refine(
         (labels) => !silencesEverything(labels),
-        "must name a label and match only some alerts, such as alertname: Ceph.*"
+        "must specify a label and match only some alerts, such as alertname: Ceph.*"
       )
     );
     notification = strictObject({
       type: _enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
       secret: optional2(
-        // No other secret can be sent to a service by mistake.
+        // Restricting the name prevents an unrelated secret from being sent to a service by mistake.
         matching2(/^TALOS_[A-Z0-9_]+_URL$/, "must be the name of a secret such as TALOS_NTFY_URL, and not the URL itself"),
         "Name of the secret or environment variable with the URL (default: TALOS_NTFY_URL for ntfy, and so on)."
       ),
       also: optional2(
         array(_enum(["started", "succeeded"])),
-        "Also send a message when an operation has started or succeeded (default: only when an operation needs you). Not for Alertmanager."
+        "Also send a notification when an operation starts or succeeds (default: only when action is required). Not supported for Alertmanager."
       ),
       service: optional2(
         matching2(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
-        "For an Alertmanager in the cluster: its namespace and Service. It then needs no secret."
+        "Namespace and Service of an in-cluster Alertmanager. Used instead of secret."
       ),
       silence: optional2(
         array(alertMatchers),
@@ -11779,7 +11797,10 @@ var init_settings_schema = __esm({
         ({ type, service, silence }) => type === "alertmanager" || (service ?? silence) === void 0,
         "can have service and silence only with the type alertmanager"
       ),
-      refine(({ type, also }) => type !== "alertmanager" || also === void 0, "can't have also for Alertmanager"),
+      refine(
+        ({ type, also }) => type !== "alertmanager" || also === void 0,
+        "can't use the setting also with Alertmanager"
+      ),
       refine(({ secret: secret3, service }) => !(secret3 && service), "must have only one of secret and service")
     );
     notifications = array(notification).check(
@@ -11798,7 +11819,10 @@ var init_settings_schema = __esm({
         matching2(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
         "Talos version for patching and validation (default: from the install image)."
       ),
-      versions: optional2(versions, "Where Git has the versions, if config names no configs (default: in the configs)."),
+      versions: optional2(
+        versions,
+        "Location of the Talos and Kubernetes versions, for clusters without machine configs (default: in the configs)."
+      ),
       config: optional2(nullable(config2), "The files that make up a node's config (default: each node keeps its config)."),
       nodes: optional2(
         record(nodeName, nullable(node2)),
@@ -11806,39 +11830,45 @@ var init_settings_schema = __esm({
       ),
       maintenanceAddresses: optional2(
         record(nodeName, matching2(/^[A-Za-z0-9.:[\]-]+$/, "must be a host name or an IP address, with an optional port")),
-        "Where each machine listens until it has a config, such as its DHCP address (default: the node's address)."
+        "Address of each machine in maintenance mode, such as its DHCP address (default: the node's address)."
       ),
       factory: optional2(url, "Image factory (default: https://factory.talos.dev)."),
-      secrets: optional2(secrets, "The stores that have your secrets."),
-      checks: optional2(array(checkSchema), "Your checks, which must pass before the next node changes."),
+      secrets: optional2(secrets, "Secret stores used to resolve secret references."),
+      checks: optional2(array(checkSchema), "Custom health checks that must pass before the next node is changed."),
       jobs: optional2(array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-      notifications: optional2(notifications, "Where to send a message when an operation needs you, besides GitHub."),
+      notifications: optional2(notifications, "Where to send notifications when action is required, in addition to GitHub."),
       approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
       onMerge: optional2(
         _enum(["plan", "ask", "sync"]),
-        "After a merge or push: change nothing (plan), ask for approval of a sync (ask), or treat it as the approval (sync) (default: plan)."
+        "What happens after a merge or push: plan changes nothing, ask requests approval for a sync, and sync treats the merge or push as approval and syncs automatically (default: plan)."
       ),
       after: optional2(
-        union([name2, array(name2).check(_minLength(1, "must name a cluster"))]),
-        "Clusters that must run a commit, and be healthy, before a merge syncs this cluster."
+        union([name2, array(name2).check(_minLength(1, "must list at least one cluster"))]),
+        "Clusters that must be running a commit and be healthy before it is automatically synced to this cluster."
       ),
       soak: optional2(
         duration2,
-        "How long the clusters listed in after must have run a commit before this cluster gets the commit (default: 0s)."
+        "How long the clusters listed in after must have run a commit before it is synced to this cluster (default: 0s)."
       ),
       permissions: optional2(
         array(permission),
         "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write)."
       ),
-      snapshots: optional2(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
+      snapshots: optional2(snapshots, "Where etcd snapshots are stored (default: a temporary folder, unencrypted)."),
       bootstrap: optional2(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
       operations: optional2(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
-      dashboard: optional2(boolean2(), "Keep an issue that shows the cluster, and takes commands (default: true)."),
+      dashboard: optional2(
+        boolean2(),
+        "Maintain a dashboard issue that shows the cluster's status and accepts commands (default: true)."
+      ),
       acceptDowntime: optional2(
         boolean2(),
         "Let sync take down the only control plane node without --accept-downtime (default: false)."
       ),
-      windows: optional2(array(window2), "When sync may reboot nodes and upgrade Kubernetes (default: at any time).")
+      windows: optional2(
+        array(window2),
+        "Maintenance windows in which sync may reboot nodes and upgrade Kubernetes (default: at any time)."
+      )
     });
     bot = strictObject({
       appId: int().check(
@@ -12009,7 +12039,7 @@ async function readEntries({ layout, file, schema: schema7, toEntries: toEntries
   const { documents, lineCounter } = parseWithMergeKeys(source);
   const invalid3 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
     code: "config_invalid",
-    hint: `Fix the file. See docs/guides/${layout}.md.`,
+    hint: `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
     location: { file, line: lineCounter.linePos(offset).line }
   });
   if (text3 === void 0)
@@ -16600,7 +16630,7 @@ function evaluate2(expression, object3, { paths: paths2, words }) {
   }
 }
 function describeFailure2(error) {
-  if (error instanceof RangeError) return "the object is nested too deep";
+  if (error instanceof RangeError) return "the object is nested too deeply";
   if (!(error instanceof EvaluationError) && !(error instanceof TypeError2)) throw error;
   return quotesNoValue.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
 }
@@ -39409,9 +39439,9 @@ async function findVariables(environment2, given) {
 async function findOnlyFile(environment2) {
   const paths2 = await listBotFiles(environment2);
   if (paths2.length <= 1) return paths2[0];
-  throw new UserError("setup has saved the bots of several repositories", {
+  throw new UserError("Found bot environment files for several repositories", {
     code: "input_invalid",
-    hint: `Pass one of their files as the argument: ${paths2.toSorted().join(", ")}`
+    hint: `Pass one of them as the argument: ${paths2.toSorted().join(", ")}`
   });
 }
 
@@ -39425,7 +39455,7 @@ var optionTable = [
   },
   {
     name: "PRIVATE_KEY",
-    about: "the App's private key: PEM (line breaks can be \\n) or base64 of it",
+    about: "the App's private key: PEM (line breaks can be \\n) or base64-encoded PEM",
     hint: "Generate a key on the App's settings page. Set PRIVATE_KEY to its content, or PRIVATE_KEY_PATH to its path."
   },
   {
@@ -39470,8 +39500,8 @@ function formatUsage() {
 
 Usage: talos-chatops-bot [<environment file> | --help | --version]
 
-It handles GitHub's events until it gets SIGTERM or SIGINT. Without a file and without APP_ID, it reads the file
-that talos-chatops setup --bot new wrote. Variables in the environment win over those in the file:
+It handles GitHub's events until it receives SIGTERM or SIGINT. Without a file and without APP_ID, it reads the file
+that talos-chatops setup --bot new wrote. Environment variables override those in the file:
 
 ${rows.join("\n")}
 
@@ -39559,7 +39589,7 @@ var schema = object({
   WEBHOOK_SECRET: optional(secret),
   WEBHOOK_SECRET_PREVIOUS: optional(secret),
   WEBHOOK_PATH: _default(matching(/^\/[\w./-]*$/, 'is not a path that begins with "/"'), webhookPath),
-  HOST: _default(matching(/^[\w.:%-]+$/, "is not an address to listen on"), "127.0.0.1"),
+  HOST: _default(matching(/^[\w.:%-]+$/, "is not a valid listen address"), "127.0.0.1"),
   PORT: _default(wholeNumber(0, 65535), 3e3),
   GHE_HOST: optional(matching(/^[A-Za-z0-9.-]+(:\d{1,5})?$/, "is not a host name")),
   GITHUB_API_URL: optional(text.check(refine(isAddress, { error: "is not a secure URL" }))),
@@ -39579,7 +39609,7 @@ function readPrivateKey(text3, path5, readFile3) {
   try {
     return parseKey(readFile3(path5), "PRIVATE_KEY_PATH");
   } catch {
-    return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "names a file that cannot be read"] };
+    return { kind: "problem", problem: ["PRIVATE_KEY_PATH", "points to a file that cannot be read"] };
   }
 }
 function parseKey(text3, name3) {
@@ -39597,7 +39627,7 @@ function findSecretProblem(secret3) {
   if (publicWords.test(secret3)) return "is a publicly known placeholder";
   const bytes = Buffer.byteLength(secret3);
   if (bytes < minBytes) return `is shorter than ${minBytes} bytes`;
-  if (new Set(secret3).size < minDistinctCharacters) return "can be guessed";
+  if (new Set(secret3).size < minDistinctCharacters) return "is too easy to guess";
   return void 0;
 }
 function isAddress(url3) {
@@ -40213,7 +40243,7 @@ var likely = [
   /machine-?config|control-?plane|schematic|(^|\/)(nodes?|workers?|patches)\//i,
   /just|taskfile|makefile|mise/i,
   /\.(tf|tofu|hcl)$|pulumi|ansible\/(playbooks?|inventory)|(group|host)_vars/i,
-  // Whatever is near the root.
+  // Any file in the root folder or one level below.
   /^[^/]+(\/[^/]+)?$/
 ];
 function isLikelyFile(path5) {
@@ -40502,7 +40532,7 @@ var groups2 = ["all", "controlplane", "workers"];
 function selectNodes(clusterName, nodes3, selectors) {
   const words = selectors.flatMap((selector2) => selector2.split(",")).filter((word3) => word3 !== "");
   if (words.length === 0) {
-    throw new UserError("Cannot select nodes: no node was named", {
+    throw new UserError("Cannot select nodes: no node was specified", {
       code: "input_invalid",
       hint: "Use node names, all, controlplane or workers."
     });
@@ -40577,7 +40607,7 @@ init_errors();
 function findWrongSelector(cluster3, nodes3, selector2) {
   try {
     const controlPlane2 = selectNodes(cluster3, nodes3, [selector2]).find(({ role: role2 }) => role2 === "controlplane");
-    return controlPlane2 && { message: `names a control plane node: ${controlPlane2.name}`, hint: "Name only workers." };
+    return controlPlane2 && { message: `includes a control plane node: ${controlPlane2.name}`, hint: "Specify only workers." };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { message: `matches no node: ${selector2}`, hint: error.hint };
@@ -40695,7 +40725,7 @@ init_errors();
 function configsMissing({ name: name3 }) {
   return new UserError(`This command needs the machine configs, but the settings of ${name3} have none`, {
     code: "configs_missing",
-    hint: "Use the tool that builds your configs. Or replace versions by config in the settings: see docs/guides/versions.md#add-configs."
+    hint: "Use the tool that builds your configs. Or replace versions with config in the settings: see docs/guides/layouts.md#add-configs."
   });
 }
 
@@ -40846,20 +40876,24 @@ function checkOrder(source, clusters) {
 function findWrongAfter(cluster3, clusters) {
   const { name: name3, after = [] } = cluster3;
   const others = clusters.filter((other) => other !== cluster3).map((other) => other.name);
-  if (after.includes(name3)) return { message: "names the cluster itself", hint: "Name the cluster that goes first." };
+  if (after.includes(name3))
+    return { message: "refers to the cluster itself", hint: "Specify the cluster that should be synced first." };
   const unknown2 = after.find((earlier) => !others.includes(earlier));
   if (unknown2 !== void 0) {
     const nearest = nearestName(unknown2, others);
-    const hint = nearest ? `Did you mean ${nearest}?` : "Name another cluster of this file.";
-    return { message: `names an unknown cluster: ${unknown2}`, hint };
+    const hint = nearest ? `Did you mean ${nearest}?` : "Specify another cluster from this file.";
+    return { message: `refers to an unknown cluster: ${unknown2}`, hint };
   }
   const cycle = findCycle([cluster3], clusters, /* @__PURE__ */ new Set());
   if (cycle)
-    return { message: `is a cycle: ${cycle.join(" after ")}`, hint: "Remove after from the one that goes first." };
+    return {
+      message: `is a cycle: ${cycle.join(" after ")}`,
+      hint: "Remove after from the cluster that should be synced first."
+    };
   const unsynced = [cluster3, ...clustersBefore(cluster3, clusters)].find(({ onMerge }) => onMerge === "plan");
   if (after.length === 0 || unsynced === void 0) return void 0;
   return {
-    message: `orders merges, but no merge syncs ${unsynced.name}`,
+    message: `requires automatic sync, which is disabled for ${unsynced.name}`,
     hint: `Set onMerge of ${unsynced.name} to sync or ask.`
   };
 }
@@ -40880,7 +40914,7 @@ function findWrongSoak(cluster3, clusters) {
   const expires = cluster3.onMerge === "sync" && !isBranchApproval(cluster3);
   if (!expires || totalSoakSeconds(cluster3, clusters) < approvalDays * 86400) return void 0;
   return {
-    message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
+    message: `would delay a sync until its approval expires, after ${approvalDays} days`,
     hint: "Shorten it. The soak times of a chain add up."
   };
 }
@@ -40972,7 +41006,7 @@ function unmetCondition(rule, person2) {
 function decideOpen(person2, rules) {
   const allowed = commandTable.filter(isRuled).flatMap((entry) => [void 0, ...bothRoles].map((role2) => decideFor(entry, person2, rules, role2))).find(({ kind }) => kind === "allowed");
   if (allowed === void 0) {
-    return { kind: "denied", rule: void 0, reason: "No permission rule allows you any command" };
+    return { kind: "denied", rule: void 0, reason: "No permission rule allows you to run any command" };
   }
   return { ...allowed, reason: `Anyone who can run another command can run this one. ${allowed.reason}` };
 }
@@ -41025,7 +41059,8 @@ async function readSettings(files, options2 = {}) {
   for (const [name3, cluster3] of Object.entries(raw.clusters)) {
     clusters.push(await completeCluster(source, name3, cluster3, files, options2));
   }
-  if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
+  if (clusters.length === 0)
+    throw settingsError(source, { path: ["clusters"], message: "must list at least one cluster" });
   checkOrder(source, clusters);
   if (raw.bot === void 0) return { path: path5, clusters: withNeighbors(clusters) };
   return { path: path5, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
@@ -41039,7 +41074,7 @@ function parse4(path5, text3) {
   try {
     document = parseDocument(text3, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
   } catch (error) {
-    if (error instanceof RangeError) throw unreadable(path5, "its values are nested too deep");
+    if (error instanceof RangeError) throw unreadable(path5, "its values are nested too deeply");
     throw error;
   }
   const [problem] = document.errors;
@@ -41069,7 +41104,7 @@ function toData(source) {
     return source.document.toJS({ maxAliasCount: maxAliases });
   } catch (error) {
     if (error instanceof ReferenceError) throw unreadable(source.path, firstLine(error.message));
-    if (error instanceof RangeError) throw unreadable(source.path, "its values are nested too deep");
+    if (error instanceof RangeError) throw unreadable(source.path, "its values are nested too deeply");
     throw error;
   }
 }
@@ -41092,7 +41127,7 @@ async function completeCluster(source, name3, raw, files, options2) {
   const { nodesFrom = files } = options2;
   const nodes3 = raw.nodes === void 0 ? await findNodes(source, name3, config5, nodesFrom, options2) : listNodes(raw.nodes, source);
   if (raw.nodes !== void 0 && nodes3.length === 0) {
-    throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "names no node" });
+    throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "must list at least one node" });
   }
   if (config5.versions) checkListedNodes(source, name3, nodes3);
   if (raw.nodes !== void 0) checkOptionalWorkers(source, name3, raw.operations, nodes3);
@@ -41154,7 +41189,7 @@ function toSources(source, name3, cluster3) {
   const raw = cluster3.config ?? {};
   const { patches: patches2 = [], topf: topf2, talhelper: talhelper2, generate: generate2, base: base2 = topf2 ?? talhelper2 ?? generate2?.secretsBundle } = raw;
   if (base2 !== void 0 && cluster3.versions !== void 0) {
-    const hint = "The configs already name the versions. Remove versions, or remove config.";
+    const hint = "The configs already contain the versions. Remove versions, or remove config.";
     const message = "can't be used together with configs";
     throw settingsError(source, { path: ["clusters", name3, "versions"], message, hint, atKey: true });
   }
@@ -41210,8 +41245,8 @@ async function findNodes(source, cluster3, config5, files, options2) {
   if (patterns.length === 0 && !layoutOf(config5).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster3],
-      message: "names no nodes",
-      hint: config5.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or give a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
+      message: "has no nodes",
+      hint: config5.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or use a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
       atKey: true
     });
   }
@@ -41245,7 +41280,7 @@ async function toChecks(source, cluster3, raw = []) {
     if (check2.guards === "reboots" && check2.onFailure === "revert") {
       throw settingsError(source, {
         path: [...path5, "guards"],
-        message: "can't be reboots together with onFailure: revert, because such a check doesn't judge a change",
+        message: "can't be reboots together with onFailure: revert, because such a check isn't used to verify a change",
         hint: "Remove one of the two settings."
       });
     }
@@ -41253,7 +41288,7 @@ async function toChecks(source, cluster3, raw = []) {
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
       const place = describePosition(line, column);
-      const hint = "Write CEL that uses object, self or status, such as status.ceph.health in ['HEALTH_OK']";
+      const hint = "Write a CEL expression that uses object, self or status, such as status.ceph.health in ['HEALTH_OK']";
       throw settingsError(source, {
         path: [...path5, "expr"],
         message: `isn't a valid expression: ${reason}${place}`,
@@ -46938,7 +46973,7 @@ function unknownFlag(typed2, span, known2) {
   const names3 = known2.map(({ name: name3 }) => name3);
   const nearest = nearestName(typed2, names3);
   const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names3.join(", --")}.` };
-  return new ParseError("flag_unknown", "This command has no such flag", span, advice);
+  return new ParseError("flag_unknown", "Unknown flag for this command", span, advice);
 }
 var writeFlags = {
   dryRun: false,
@@ -47120,7 +47155,7 @@ function unknownCommand(first, second) {
   if (terminal !== void 0) return new ParseError("command_unknown", terminal.message, first, terminal);
   const nearest = guessCommand(first.text, commandTable);
   const advice = nearest ? { nearest } : { hint: "Run `help` to list the commands." };
-  return new ParseError("command_unknown", "There is no such command", first, advice);
+  return new ParseError("command_unknown", "Unknown command", first, advice);
 }
 function readFields(spec, words, nameSpan) {
   const { flags, args, commits } = sortWords(spec, words);
@@ -47137,7 +47172,8 @@ function readFields(spec, words, nameSpan) {
 }
 function readCommit({ name: name3, usesCommit }, [word3, second]) {
   if (word3 === void 0) return {};
-  if (!usesCommit) throw new ParseError("argument_surplus", `${name3} takes no commit`, word3, { hint: "Remove it." });
+  if (!usesCommit)
+    throw new ParseError("argument_surplus", `${name3} doesn't accept a commit`, word3, { hint: "Remove it." });
   if (second !== void 0) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word3.text)) return { commit: word3.text.slice(1).toLowerCase() };
   if (/^@plan-[0-9a-f]{12}$/.test(word3.text)) return { planId: word3.text.slice("@plan-".length) };
@@ -47210,11 +47246,13 @@ function readTopic(words, span) {
   const found = findCommand(typed2.replace(/^\/talos /, ""));
   if (found !== void 0) return found.name;
   const nearest = guessCommand(typed2, commandTable);
-  throw new ParseError("command_unknown", "There is no such command", span, { nearest });
+  throw new ParseError("command_unknown", "Unknown command", span, { nearest });
 }
 function missing(name3, { kind, description }, span) {
   const what = kind === "nodes" ? "nodes" : `a ${kind}`;
-  return new ParseError("argument_missing", `${name3} needs ${what}`, span, { hint: `Name ${what}: ${description}.` });
+  return new ParseError("argument_missing", `${name3} needs ${what}`, span, {
+    hint: `Specify ${what}: ${description}.`
+  });
 }
 function surplus(message, word3) {
   return new ParseError("argument_surplus", message, word3, { hint: "Put text with spaces in quotes." });
@@ -47238,7 +47276,7 @@ function labelNames(specs) {
   return specs.flatMap(namesOf).map(labelName);
 }
 function suggestCommand(typed2, name3, rest) {
-  const problem = { code: "command_unknown", message: "There is no such command", ...spanOf(name3) };
+  const problem = { code: "command_unknown", message: "Unknown command", ...spanOf(name3) };
   const hint = adviseOnRecipe([typed2, rest.map(({ text: text3 }) => text3).join("/")].filter(Boolean));
   if (hint !== void 0) return { kind: "problem", problem: { ...problem, hint } };
   const terminal = adviseOnTerminal(typed2);
@@ -47351,10 +47389,10 @@ function decodeEntities(text3) {
 var SubtreeCache = class {
   entries = /* @__PURE__ */ new WeakMap();
   /**
-   * Returns the latest result for this subtree if it had the same inputs, and otherwise computes it.
+   * Returns the cached result if the inputs are unchanged, and otherwise computes it. Scalars are never cached.
    *
-   * @param inputs everything else that the result depends on, compared by `===`. A JSON patch can put a subtree in
-   * another place, so its place may be one of them.
+   * @param inputs everything else that the result depends on, compared with `===`. Include the subtree's path if it
+   * matters, because a JSON patch can move a subtree.
    */
   get(subtree, inputs, compute) {
     if (subtree.kind === "scalar") return compute();
@@ -49171,9 +49209,9 @@ init_parse_documents();
 // src/talos/tree/yaml-problem.ts
 var texts2 = {
   ALIAS_PROPS: "an alias cannot have an anchor or tag",
-  BAD_ALIAS: "an alias is broken",
+  BAD_ALIAS: "an alias is invalid",
   BAD_COLLECTION_TYPE: "a tag does not fit its value",
-  BAD_DIRECTIVE: "a % directive is broken",
+  BAD_DIRECTIVE: "a % directive is invalid",
   BAD_DQ_ESCAPE: "a double-quoted string has an invalid escape",
   BAD_INDENT: "the indentation is wrong, or a bracket is not closed",
   BAD_PROP_ORDER: "an anchor or tag is in the wrong place",
@@ -49181,7 +49219,7 @@ var texts2 = {
   BLOCK_AS_IMPLICIT_KEY: "a value contains a second colon: quote it, or indent what follows",
   BLOCK_IN_FLOW: "a block is inside brackets",
   DUPLICATE_KEY: "a key occurs twice in one map",
-  IMPOSSIBLE: "the YAML is broken",
+  IMPOSSIBLE: "the YAML is malformed",
   KEY_OVER_1024_CHARS: "a key is longer than 1024 characters",
   MISSING_CHAR: "a character is missing: a quote, a comma, a colon or a space",
   MULTILINE_IMPLICIT_KEY: "a key runs over several lines, perhaps a missing colon or quote",
@@ -49189,7 +49227,7 @@ var texts2 = {
   MULTIPLE_DOCS: "the documents are not separated by ---",
   MULTIPLE_TAGS: "a value has two tags",
   NON_STRING_KEY: "a key must be a plain value",
-  RESOURCE_EXHAUSTION: "it is too large, or values are nested too deep",
+  RESOURCE_EXHAUSTION: "it is too large, or values are nested too deeply",
   TAB_AS_INDENT: "a tab is used as indentation: use spaces",
   TAG_RESOLVE_FAILED: "a tag does not fit its value",
   UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes"
@@ -49603,7 +49641,7 @@ function scalarText2({ value, text: text3 }) {
 var ConfigSourceIndex = class {
   /** Text that readers of a report can see anyway. */
   visibleTexts = /* @__PURE__ */ new Set();
-  /** The part of it that no pull request chose. */
+  /** The subset of `visibleTexts` that doesn't come from a pull request. */
   trustedTexts = /* @__PURE__ */ new Set();
   kinds = /* @__PURE__ */ new Set();
   trustedValues = /* @__PURE__ */ new Set();
@@ -49642,7 +49680,7 @@ var ConfigSourceIndex = class {
     this.onVisible?.(text3);
     if (source === "trusted") this.trustedTexts.add(text3);
   }
-  /** Messages join keys into paths, which can spell a guess that no single key has. */
+  /** Marks every full path as visible. Messages join keys into paths, which can spell a guess that no single key has. */
   addPaths(node3, path5, source) {
     const text3 = formatPath(path5);
     this.addedPaths.get(node3, `${source} ${text3}`, () => {
@@ -49878,10 +49916,10 @@ function squeeze(text3) {
 var prefix = 4;
 var ValueIndex = class {
   byPrefix = /* @__PURE__ */ new Map();
-  /** One bit for the hash of each prefix, so that most positions cost no look-up. */
+  /** A flag for the hash of each known prefix, so that most text positions need no map lookup. */
   hashes = new Uint8Array(1 << 16);
   forms = /* @__PURE__ */ new Set();
-  /** `form` must be squeezed. If two values share a form, the first keeps it. */
+  /** Adds a form of the secret `value`. Pass `form` through `squeeze` first. A duplicate form is ignored. */
   add(form, value) {
     if (form.length < prefix || this.forms.has(form)) return;
     this.forms.add(form);
@@ -49892,9 +49930,9 @@ var ValueIndex = class {
     this.hashes[hashAt(form, 0)] = 1;
   }
   /**
-   * Finds the forms in a text. Matches may overlap: a value that ends inside a secret must not uncover its rest.
+   * Finds the forms in a text. Matches may overlap, so a match that ends inside a secret doesn't expose the rest.
    *
-   * @param counts whether to look for a form.
+   * @param counts selects the forms to search for
    */
   find(text3, counts = () => true) {
     if (this.forms.size === 0 || text3.length < prefix) return [];
@@ -50005,12 +50043,12 @@ var KnownSecrets = class {
   sources;
   /** The `valueKey` of each live value in the place of a reference. */
   liveValues = /* @__PURE__ */ new Set();
-  /** The subtrees whose secrets were learned, and those that were searched for image digests. */
+  /** The subtrees that were already scanned for secrets (`learnedTrees`) and for image digests (`searchedTrees`). */
   learnedTrees = new SubtreeCache();
   searchedTrees = new SubtreeCache();
   /** Live values that Git lacks are hidden even in ordinary fields. */
   hidesUnknown;
-  /** A program may have put secrets into the files, so what looks like one is hidden in every place. */
+  /** A program may have rendered secrets into the files, so anything that looks secret is hidden in every place. */
   mayBeRendered = false;
   index = new ValueIndex();
   proposed = new ValueIndex();
@@ -50056,7 +50094,7 @@ var KnownSecrets = class {
     this.kinds.set(value, kind);
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
   }
-  /** Records a secret whose value a pull request can choose. It can only hide a whole value that Git doesn't have. */
+  /** Records a secret that a pull request controls. It is only used to hide whole live values that aren't in Git. */
   addProposed(value) {
     if (!isDistinctive(value) || !this.isNew(value, "proposed")) return;
     for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
@@ -50064,7 +50102,9 @@ var KnownSecrets = class {
   hasProposed(text3) {
     return this.proposed.find(text3).length > 0;
   }
-  /** Redacts text that may hold a secret everywhere, unless it is ordinary. */
+  /**
+   * Records text that may contain a secret. Its secret-looking parts are redacted, and so is all of it unless ordinary.
+   */
   addSuspect(value) {
     for (const part of shapesIn(value)) this.addSecret(part, "secret");
     if (value.length >= 8 && !isOrdinary(value)) this.addForms(this.index, value, value);
@@ -50086,11 +50126,11 @@ var KnownSecrets = class {
   isWhole(value, key) {
     return this.kinds.has(value) || this.short.has(`${key}=${value}`);
   }
-  /** Knows no value, and finds only what looks like a secret. */
+  /** Redacts only by appearance, without using the learned values. */
   byShape = {
     replace: (text3, context, more = []) => replaceRanges(text3, [...this.findShapes(text3, context), ...more])
   };
-  /** For text that only a node has. A secret in it stays hidden, even if a pull request has guessed it. */
+  /** Redacts text that comes from a node. Secrets stay hidden even if a pull request has guessed them. */
   forLive = {
     replace: (text3, context, more = []) => this.byShape.replace(text3, context, [...this.find(text3, this.sources.trustedTexts), ...more])
   };
@@ -50117,7 +50157,7 @@ var KnownSecrets = class {
     this.formsInGit.clear();
     this.redactedTexts.clear();
   }
-  /** `part` is what may occur in a text, `value` the secret that it belongs to. */
+  /** Indexes all encodings of `part`, which is a piece (or all) of the secret `value`. */
   addForms(index, part, value) {
     this.clearCaches();
     for (const form of /* @__PURE__ */ new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
@@ -51025,7 +51065,7 @@ var symptoms = {
   "The runner died": ["runner_lost", "interrupted", "next_run_missing"],
   "Nothing happens after my comment": ["request_expired", "request_unknown", "workflow_outdated"],
   "The API is down": ["kubernetes_unreachable", "kubernetes_failed", "unreachable", "timeout"],
-  "A change was reverted": ["canary_failed", "canary_not_reverted"],
+  "A change was rolled back": ["canary_failed", "canary_not_reverted"],
   "The cluster is locked": ["lock_held"],
   "The certificate has expired": ["credential_invalid"],
   "My command was refused": [
@@ -51237,6 +51277,12 @@ function shellLine(words) {
 init_errors();
 init_plain_text();
 
+// src/report/operation/command-status.ts
+var planMarker = "<!-- plan -->";
+var collapsed = { open: `<details><summary>Plan</summary>
+
+${planMarker}`, close: "\n\n</details>" };
+
 // src/report/text/terminal.ts
 var import_node_util3 = __toESM(require_node_util(), 1);
 init_plain_text();
@@ -51315,19 +51361,24 @@ function helpText2(topic) {
   const entry = topic === void 0 ? void 0 : findCommand(topic);
   return entry === void 0 ? listText() : entryText(entry);
 }
+var everydayCommands = ["status", "diff", "sync", "upgrade", "apply", "continue", "abort"];
 function listText() {
-  const lists = Object.entries(titles).map(([risk, title]) => {
-    const entries2 = commandTable.filter((entry) => entry.risk === risk && entry.sources.includes("comment"));
-    const lines = entries2.map((entry) => `- ${codeSpan(`/talos ${usageOf(entry)}`)}: ${entry.summary}`);
-    return `**${title}**
-
-${lines.join("\n")}
-`;
-  });
-  const nodes3 = "Select nodes by name, glob (`talos-m*`), `all`, `controlplane`, `workers` or `<cluster>/<node>`.";
-  const labels = "With the bot, you can also use labels: `talos/<command>`, `talos/<command>/<node>`, `talos/<command>/<cluster>/<node>`.";
-  return `${lists.join("\n")}
-${nodes3} ${labels} \`/talos help <command>\` describes one command.`;
+  const commands = commandTable.filter(({ sources: sources2 }) => sources2.includes("comment"));
+  const everyday = everydayCommands.flatMap((name3) => findCommand(name3) ?? []);
+  const list4 = (entries2) => bulletList(entries2.map((entry) => `${codeSpan(`/talos ${usageOf({ ...entry, flags: [] })}`)}: ${entry.summary}`));
+  const others = Object.entries(titles).flatMap(([risk, title]) => [
+    `**${title}**`,
+    list4(commands.filter((entry) => entry.risk === risk && !everyday.includes(entry)))
+  ]);
+  return [
+    "**Everyday commands**",
+    list4(everyday),
+    "Select nodes by name, glob (`talos-m*`), `all`, `controlplane`, `workers` or `<cluster>/<node>`. To see a command's flags and examples, comment `/talos help <command>`.",
+    "<details><summary>More commands</summary>",
+    ...others,
+    "With the bot, you can also use labels: `talos/<command>`, `talos/<command>/<node>`, `talos/<command>/<cluster>/<node>`.",
+    "</details>"
+  ].join("\n\n");
 }
 function entryText(entry) {
   const { aliases: aliases2, args, description, examples } = entry;
@@ -51350,7 +51401,7 @@ function entryText(entry) {
 // src/report/answers/permission-text.ts
 init_plain_text();
 var risks2 = { change: "changes", destroy: "destructive commands" };
-var branchNote = "Permissions apply only to commands. Anyone who can write to the default branch controls the nodes, bots included.";
+var branchNote = "Permissions apply only to commands. Any user or bot that can push to the default branch controls the nodes.";
 function rightsText(answer2) {
   const commands = commandsText(answer2);
   return answer2.isBranchApproval ? `${commands}
@@ -51483,6 +51534,219 @@ function explainProblem(line, problem, redactor) {
 
 // src/report/operation/describe-consequences.ts
 init_command_table();
+
+// node_modules/p-map/index.js
+function pMap(iterable, mapper, options2) {
+  return mapConcurrently(iterable, mapper, options2, false);
+}
+async function mapConcurrently(iterable, mapper, {
+  concurrency = Number.POSITIVE_INFINITY,
+  stopOnError = true,
+  signal
+} = {}, isSettled) {
+  return new Promise((resolve_, reject_) => {
+    validateOptions(iterable, mapper, concurrency);
+    const result = [];
+    const errors = [];
+    let skippedCount = 0;
+    let isResolved = false;
+    let isIterableDone = false;
+    const pendingIndexes = /* @__PURE__ */ new Set();
+    let doneIndex = Number.POSITIVE_INFINITY;
+    let currentIndex = 0;
+    const iterator2 = getIterator(iterable);
+    const signalListener = () => {
+      reject(signal.reason);
+    };
+    const cleanup = () => {
+      signal?.removeEventListener("abort", signalListener);
+    };
+    const resolve2 = (value) => {
+      resolve_(value);
+      cleanup();
+    };
+    const reject = (reason) => {
+      if (isResolved) {
+        return;
+      }
+      isResolved = true;
+      reject_(reason);
+      cleanup();
+      if (!isIterableDone) {
+        closeIterator(iterator2);
+      }
+    };
+    if (signal) {
+      if (signal.aborted) {
+        reject(signal.reason);
+        return;
+      }
+      signal.addEventListener("abort", signalListener, { once: true });
+    }
+    const pull = createPuller(iterator2);
+    const settleIfFinished = () => {
+      if (isResolved || doneIndex === Number.POSITIVE_INFINITY) {
+        return;
+      }
+      for (const index of pendingIndexes) {
+        if (index < doneIndex) {
+          return;
+        }
+      }
+      if (!stopOnError) {
+        const collectedErrors = [];
+        for (let index = 0; index < Math.min(doneIndex, errors.length); index++) {
+          if (index in errors) {
+            collectedErrors.push(errors[index]);
+          }
+        }
+        if (collectedErrors.length > 0) {
+          reject(new AggregateError(collectedErrors));
+          return;
+        }
+      }
+      isResolved = true;
+      if (!isIterableDone) {
+        closeIterator(iterator2);
+      }
+      const lastIndex = Math.min(doneIndex, result.length);
+      if (lastIndex === result.length && skippedCount === 0) {
+        resolve2(result);
+        return;
+      }
+      resolve2(result.slice(0, lastIndex).filter((value) => value !== pMapSkip));
+    };
+    const next = async () => {
+      if (isResolved || currentIndex >= doneIndex) {
+        return;
+      }
+      const index = currentIndex++;
+      pendingIndexes.add(index);
+      let nextItem;
+      try {
+        nextItem = await pull();
+      } catch (error) {
+        pendingIndexes.delete(index);
+        if (index < doneIndex) {
+          throw error;
+        }
+        settleIfFinished();
+        return;
+      }
+      if (nextItem.done) {
+        pendingIndexes.delete(index);
+        doneIndex = Math.min(doneIndex, index);
+        isIterableDone = true;
+        settleIfFinished();
+        return;
+      }
+      const runner = (async () => {
+        try {
+          const element = await nextItem.value;
+          if (isResolved || index >= doneIndex) {
+            return;
+          }
+          const value = await mapper(element, index);
+          if (index >= doneIndex) {
+            return;
+          }
+          if (value === pMapStop) {
+            doneIndex = index;
+            return;
+          }
+          if (value === pMapSkip) {
+            skippedCount++;
+          }
+          result[index] = isSettled && value !== pMapSkip ? { status: "fulfilled", value } : value;
+        } catch (error) {
+          if (index >= doneIndex) {
+            return;
+          }
+          if (isSettled) {
+            result[index] = { status: "rejected", reason: error };
+          } else if (stopOnError) {
+            reject(error);
+            return;
+          } else {
+            errors[index] = error;
+          }
+        } finally {
+          pendingIndexes.delete(index);
+          settleIfFinished();
+        }
+        try {
+          await next();
+        } catch (error) {
+          reject(error);
+        }
+      })();
+      runner.then(() => new Promise(() => {
+      })).then(resolve_);
+    };
+    (async () => {
+      for (let index = 0; index < concurrency; index++) {
+        try {
+          await next();
+        } catch (error) {
+          reject(error);
+          break;
+        }
+        if (isResolved || currentIndex >= doneIndex) {
+          break;
+        }
+      }
+    })();
+  });
+}
+var pMapSkip = /* @__PURE__ */ Symbol("skip");
+var pMapStop = /* @__PURE__ */ Symbol("stop");
+function validateOptions(iterable, mapper, concurrency) {
+  if (iterable?.[Symbol.iterator] === void 0 && iterable?.[Symbol.asyncIterator] === void 0) {
+    throw new TypeError(`Expected \`input\` to be either an \`Iterable\` or \`AsyncIterable\`, got (${typeof iterable})`);
+  }
+  if (typeof mapper !== "function") {
+    throw new TypeError("Mapper function is required");
+  }
+  if (!isLimit(concurrency, 1)) {
+    throw new TypeError(`Expected \`concurrency\` to be an integer from 1 and up or \`Infinity\`, got \`${concurrency}\` (${typeof concurrency})`);
+  }
+}
+function isLimit(value, minimum) {
+  return Number.isSafeInteger(value) && value >= minimum || value === Number.POSITIVE_INFINITY;
+}
+function getIterator(iterable) {
+  return iterable[Symbol.asyncIterator] === void 0 ? iterable[Symbol.iterator]() : iterable[Symbol.asyncIterator]();
+}
+async function closeIterator(iterator2) {
+  try {
+    await iterator2.return?.();
+  } catch {
+  }
+}
+function createPuller(iterator2) {
+  let isSourceDone = false;
+  const markDone = (item) => {
+    if (item?.done) {
+      isSourceDone = true;
+    }
+  };
+  return () => {
+    if (isSourceDone) {
+      return { done: true };
+    }
+    const result = iterator2.next();
+    markDone(result);
+    if (typeof result?.then !== "function") {
+      return result;
+    }
+    const promise = Promise.resolve(result);
+    promise.then(markDone, () => {
+    });
+    return promise;
+  };
+}
+
+// src/report/operation/describe-consequences.ts
 init_plain_text();
 function describeDestruction(command2) {
   const name3 = nameToConfirm(command2, "the cluster");
@@ -51512,7 +51776,7 @@ function wiped({ partitions, reboot }, name3) {
     ...partitions.includes("EPHEMERAL") ? ["Wiping EPHEMERAL deletes the pods' local data: host paths, local volumes and container images."] : [],
     ...partitions.includes("STATE") ? [`Wiping STATE deletes the machine config: ${name3} comes back in maintenance mode, without a role.`] : [],
     ...partitions.includes("STATE") && reboot ? [
-      `${name3} then asks DHCP for an address. If it gets another one, it needs maintenanceAddresses in the settings.`
+      `${name3} will then request an address from DHCP. If the address changes, add it to maintenanceAddresses in the settings.`
     ] : [],
     ...reboot ? [] : [`${name3} halts afterwards.`]
   ];
@@ -51540,7 +51804,7 @@ function createRateLimit() {
 function tooManyCommands() {
   return new UserError(`Command not run: you sent more than ${limit.commands} commands in ${limit.minutes} minutes`, {
     code: "too_many_requests",
-    hint: `Wait ${limit.minutes} minutes. Until then, your commands on this pull request get no reply.`
+    hint: `Wait ${limit.minutes} minutes. Until then, your commands on this pull request are ignored.`
   });
 }
 
@@ -51616,7 +51880,7 @@ function connectPeople(github, { teams = github } = {}) {
 async function readRole(github, person2, options2) {
   const { rest, repo } = await openApi(github, options2);
   const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person2.login });
-  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
+  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the user's permission"))?.data;
   if (data?.user?.id !== person2.id) return "none";
   return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
 }
@@ -51767,9 +52031,6 @@ ${text3}`);
 async function removeStickyComment(github, target, options2) {
   for (const posted of await listOwnComments(github, target, options2)) await remove(github, posted, options2);
 }
-function isRejected(error) {
-  return failureStatus(error) !== void 0 && !isUnavailable(error);
-}
 async function createOnce(github, target, body, options2) {
   const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
   const create = async (common) => {
@@ -51779,7 +52040,7 @@ async function createOnce(github, target, body, options2) {
     return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
   };
   const call = create(repoWithoutRetry).catch(async (error) => {
-    if (isRejected(error)) throw error;
+    if (isRefused(error)) throw error;
     const current = await listOwnComments(github, target, options2);
     return current.find((posted) => sameText(posted.body, body)) ?? create(repo);
   });
@@ -51796,7 +52057,7 @@ async function update(github, { number: number2, id: id2 }, body, options2) {
   const { rest, repo, repoWithoutRetry, onceFound } = await openApi(github, options2);
   const comment = { comment_id: id2, body };
   const edit = () => rest.issues.updateComment({ ...repoWithoutRetry, ...comment }).catch((error) => {
-    if (isRejected(error)) throw error;
+    if (isRefused(error)) throw error;
     once2(unconfirmedEdits, github, () => /* @__PURE__ */ new Set()).add(id2);
     return rest.issues.updateComment({ ...repo, ...comment });
   });
@@ -51895,7 +52156,7 @@ async function listJobs(github, runId, options2) {
   const jobs = await awaitApi(call.catch(ignoreStatus(404)), "read the run's jobs", "actions: read");
   return (jobs ?? []).filter(({ run_attempt: attempt = 1 }) => attempt === 1).toSorted((a, b) => a.id - b.id).map((job2) => ({
     id: job2.id,
-    // In a workflow that another one calls, GitHub names the job `plan` as `sync / plan`.
+    // In a reusable workflow, GitHub prefixes the calling job's name: `plan` becomes `sync / plan`.
     name: job2.name.replace(/^[\w-]+ \/ /, ""),
     createdAt: job2.created_at,
     startedAt: job2.started_at,
@@ -51961,7 +52222,7 @@ function renderRunnerNotice(labels, runUrl) {
   const named = `${labels.length === 1 ? "label" : "labels"} ${labels.map(codeSpan).join(", ")}`;
   return [
     "> [!WARNING]",
-    `> No runner with the ${named} took ${safeLink("this job", runUrl)} within two minutes. It starts when one is free.`,
+    `> No runner with the ${named} picked up ${safeLink("this job", runUrl)} within two minutes. The job will start as soon as a runner is available.`,
     "",
     "Open *Settings \u2192 Actions \u2192 Runners*:",
     "",
@@ -52271,217 +52532,6 @@ async function workOnDelivery(delivery, work) {
 }
 function causesOf(error) {
   return error instanceof AggregateError && error.errors.length > 0 ? error.errors : [error];
-}
-
-// node_modules/p-map/index.js
-function pMap(iterable, mapper, options2) {
-  return mapConcurrently(iterable, mapper, options2, false);
-}
-async function mapConcurrently(iterable, mapper, {
-  concurrency = Number.POSITIVE_INFINITY,
-  stopOnError = true,
-  signal
-} = {}, isSettled) {
-  return new Promise((resolve_, reject_) => {
-    validateOptions(iterable, mapper, concurrency);
-    const result = [];
-    const errors = [];
-    let skippedCount = 0;
-    let isResolved = false;
-    let isIterableDone = false;
-    const pendingIndexes = /* @__PURE__ */ new Set();
-    let doneIndex = Number.POSITIVE_INFINITY;
-    let currentIndex = 0;
-    const iterator2 = getIterator(iterable);
-    const signalListener = () => {
-      reject(signal.reason);
-    };
-    const cleanup = () => {
-      signal?.removeEventListener("abort", signalListener);
-    };
-    const resolve2 = (value) => {
-      resolve_(value);
-      cleanup();
-    };
-    const reject = (reason) => {
-      if (isResolved) {
-        return;
-      }
-      isResolved = true;
-      reject_(reason);
-      cleanup();
-      if (!isIterableDone) {
-        closeIterator(iterator2);
-      }
-    };
-    if (signal) {
-      if (signal.aborted) {
-        reject(signal.reason);
-        return;
-      }
-      signal.addEventListener("abort", signalListener, { once: true });
-    }
-    const pull = createPuller(iterator2);
-    const settleIfFinished = () => {
-      if (isResolved || doneIndex === Number.POSITIVE_INFINITY) {
-        return;
-      }
-      for (const index of pendingIndexes) {
-        if (index < doneIndex) {
-          return;
-        }
-      }
-      if (!stopOnError) {
-        const collectedErrors = [];
-        for (let index = 0; index < Math.min(doneIndex, errors.length); index++) {
-          if (index in errors) {
-            collectedErrors.push(errors[index]);
-          }
-        }
-        if (collectedErrors.length > 0) {
-          reject(new AggregateError(collectedErrors));
-          return;
-        }
-      }
-      isResolved = true;
-      if (!isIterableDone) {
-        closeIterator(iterator2);
-      }
-      const lastIndex = Math.min(doneIndex, result.length);
-      if (lastIndex === result.length && skippedCount === 0) {
-        resolve2(result);
-        return;
-      }
-      resolve2(result.slice(0, lastIndex).filter((value) => value !== pMapSkip));
-    };
-    const next = async () => {
-      if (isResolved || currentIndex >= doneIndex) {
-        return;
-      }
-      const index = currentIndex++;
-      pendingIndexes.add(index);
-      let nextItem;
-      try {
-        nextItem = await pull();
-      } catch (error) {
-        pendingIndexes.delete(index);
-        if (index < doneIndex) {
-          throw error;
-        }
-        settleIfFinished();
-        return;
-      }
-      if (nextItem.done) {
-        pendingIndexes.delete(index);
-        doneIndex = Math.min(doneIndex, index);
-        isIterableDone = true;
-        settleIfFinished();
-        return;
-      }
-      const runner = (async () => {
-        try {
-          const element = await nextItem.value;
-          if (isResolved || index >= doneIndex) {
-            return;
-          }
-          const value = await mapper(element, index);
-          if (index >= doneIndex) {
-            return;
-          }
-          if (value === pMapStop) {
-            doneIndex = index;
-            return;
-          }
-          if (value === pMapSkip) {
-            skippedCount++;
-          }
-          result[index] = isSettled && value !== pMapSkip ? { status: "fulfilled", value } : value;
-        } catch (error) {
-          if (index >= doneIndex) {
-            return;
-          }
-          if (isSettled) {
-            result[index] = { status: "rejected", reason: error };
-          } else if (stopOnError) {
-            reject(error);
-            return;
-          } else {
-            errors[index] = error;
-          }
-        } finally {
-          pendingIndexes.delete(index);
-          settleIfFinished();
-        }
-        try {
-          await next();
-        } catch (error) {
-          reject(error);
-        }
-      })();
-      runner.then(() => new Promise(() => {
-      })).then(resolve_);
-    };
-    (async () => {
-      for (let index = 0; index < concurrency; index++) {
-        try {
-          await next();
-        } catch (error) {
-          reject(error);
-          break;
-        }
-        if (isResolved || currentIndex >= doneIndex) {
-          break;
-        }
-      }
-    })();
-  });
-}
-var pMapSkip = /* @__PURE__ */ Symbol("skip");
-var pMapStop = /* @__PURE__ */ Symbol("stop");
-function validateOptions(iterable, mapper, concurrency) {
-  if (iterable?.[Symbol.iterator] === void 0 && iterable?.[Symbol.asyncIterator] === void 0) {
-    throw new TypeError(`Expected \`input\` to be either an \`Iterable\` or \`AsyncIterable\`, got (${typeof iterable})`);
-  }
-  if (typeof mapper !== "function") {
-    throw new TypeError("Mapper function is required");
-  }
-  if (!isLimit(concurrency, 1)) {
-    throw new TypeError(`Expected \`concurrency\` to be an integer from 1 and up or \`Infinity\`, got \`${concurrency}\` (${typeof concurrency})`);
-  }
-}
-function isLimit(value, minimum) {
-  return Number.isSafeInteger(value) && value >= minimum || value === Number.POSITIVE_INFINITY;
-}
-function getIterator(iterable) {
-  return iterable[Symbol.asyncIterator] === void 0 ? iterable[Symbol.iterator]() : iterable[Symbol.asyncIterator]();
-}
-async function closeIterator(iterator2) {
-  try {
-    await iterator2.return?.();
-  } catch {
-  }
-}
-function createPuller(iterator2) {
-  let isSourceDone = false;
-  const markDone = (item) => {
-    if (item?.done) {
-      isSourceDone = true;
-    }
-  };
-  return () => {
-    if (isSourceDone) {
-      return { done: true };
-    }
-    const result = iterator2.next();
-    markDone(result);
-    if (typeof result?.then !== "function") {
-      return result;
-    }
-    const promise = Promise.resolve(result);
-    promise.then(markDone, () => {
-    });
-    return promise;
-  };
 }
 
 // src/adapters/github/issue-feeds.ts
@@ -56074,7 +56124,7 @@ var maxRetries = 2;
 function createThrottle({ log, secondMs }) {
   const pause = (kind) => (seconds2, options2, _octokit, retryCount) => {
     const wait2 = seconds2 <= maxPauseSeconds && retryCount < maxRetries;
-    log.warn("GitHub's rate limit is reached", { kind, seconds: seconds2, waited: wait2, ...routeOf(options2) });
+    log.warn("GitHub rate limit reached", { kind, seconds: seconds2, waited: wait2, ...routeOf(options2) });
     return wait2;
   };
   return {
@@ -56615,7 +56665,7 @@ function formsOf(secret3) {
 
 // src/bot/main.ts
 var exit = { ok: 0, failed: 1, misused: 2 };
-var unknownArgument = "error: There is no such command or option\nhint: Run talos-chatops-bot --help.\n";
+var unknownArgument = "error: Unknown command or option\nhint: Run talos-chatops-bot --help.\n";
 async function main() {
   await useProxy(process.env);
   const [argument, ...rest] = process.argv.slice(2);
