@@ -1,7 +1,8 @@
 import { ownerPlaceholder } from "../src/shared/publisher.ts";
 
+/** `github.com/apps/talos-chatops-acme` is the page of a user's GitHub App, and not a repository. */
 const repositoryOwner =
-  /(?<=github(?:usercontent)?\.com[/:]|github:|uses: |--repo |repo (?:clone|fork) )[\w-]+(?=\/talos-chatops\b)/g;
+  /(?<=github(?:usercontent)?\.com[/:]|github:|uses: |--repo |repo (?:clone|fork) )(?!apps\/)[\w-]+(?=\/talos-chatops\b)/g;
 const imageOwner = /(?<=ghcr\.io\/)[\w-]+(?=\/(?:charts\/)?talos-chatops\b)/g;
 const placeholder =
   /\bOWNER(?=\/)|(?:<[\w -]+>|\b(?:your|YOUR|my)[\w-]*)(?=\/talos-chatops\b)|\b(?:CHANGE|REPLACE)_?ME\b|@0{40}/g;

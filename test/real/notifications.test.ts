@@ -73,7 +73,10 @@ describe("Notifier.send() to ntfy", () => {
     expect(await problemsOf(notifierAt(`:${token}`, "long").send(notice))).toEqual([]);
 
     const published = await read("long");
-    expect(published).toMatchObject({ title: `❌ ${notice.title}`, message: `${notice.text}\n\n${notice.hint}` });
+    expect(published).toMatchObject({
+      title: `❌ ${notice.title}`,
+      message: `${notice.text}\n\n${notice.hint}`.replaceAll("`", '"'),
+    });
     expect(published).not.toHaveProperty("content_type");
   });
 

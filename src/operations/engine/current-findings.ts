@@ -65,8 +65,14 @@ function completesReplaced(plan: OperationPlan, replaced?: OperationRecord, late
   if (!replaced || !latest || !syncsAll(plan.command)) return false;
 
   const wasFromGit = ["sync", "apply", "upgrade"].includes(findCommandOfLine(replaced.command)?.name ?? "");
-  const areAllReachable = latest.nodes.every(({ reading }) => reading.kind === "read");
-  return wasFromGit && areAllReachable && findUnhealthyNodes(latest).length === 0;
+  return wasFromGit && areAllHealthy(latest);
+}
+
+/** Checks that every node is healthy. `findUnhealthyNodes` alone ignores the unreachable nodes. */
+function areAllHealthy(observation: ClusterObservation): boolean {
+  return (
+    observation.nodes.every(({ reading }) => reading.kind === "read") && findUnhealthyNodes(observation).length === 0
+  );
 }
 
 const isAboutCheck = ({ code }: GateFinding) => code.startsWith("check_");
@@ -78,7 +84,7 @@ function withoutResolved(
   latest: ClusterObservation | undefined,
 ) {
   const [before, now] = [listProblems(first), latest && listProblems(latest)];
-  const hasUnhealthyNode = latest !== undefined && findUnhealthyNodes(latest).length > 0;
+  const hasUnhealthyNode = latest !== undefined && !areAllHealthy(latest);
 
   return findings.filter((finding) => {
     if (before.has(keyOf(finding))) return now?.has(keyOf(finding));

@@ -44,19 +44,21 @@ export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: 
   const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
   if (reason && aftermath.recovered?.length)
     messages.push(`Now reachable again: ${shortList(aftermath.recovered, 4)}.`);
-  const hint = [adviseResuming(ending), problems[0]?.hint].filter(Boolean).join(" ");
   const summary = [...messages, needsPerson({ event }) ? undefined : describeChange(aftermath)]
     .filter(Boolean)
     .join(" ");
   const state = [describeCluster(ending, event, aftermath), countNodes(ending)].filter(Boolean).join(" ");
   const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
+  const hints = [adviseResuming(ending), problems[0]?.hint].map((hint = "") =>
+    shortenHint(completeHint(hint, subject, reader)),
+  );
   return {
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
     title: titleOf(ending, status, aftermath),
     text: [summary || describeRequest(ending), state].filter(Boolean).join("\n\n"),
-    hint: shortenHint(completeHint(hint, subject, reader)),
+    hint: hints.filter(Boolean).join(" ") || undefined,
     code: problems[0]?.code,
     operation: "id" in ending ? ending.id : undefined,
     url,

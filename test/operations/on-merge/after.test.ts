@@ -229,7 +229,7 @@ describe("a cluster with `after`", () => {
     });
     await fleet.merge({ lab: { sysctl: 2 }, production: { sysctl: 2 } });
     await fleet.run();
-    expectHeld(fleet, "is waiting too: staging waits for lab");
+    expectHeld(fleet, "is waiting too: staging is waiting for lab");
 
     await fleet.syncByHand("lab");
     await fleet.run();
@@ -240,7 +240,7 @@ describe("a cluster with `after`", () => {
     const fleet = await fleetScene({ staging: {}, lab: { onMerge: "ask" }, production: { after: ["staging", "lab"] } });
     await fleet.merge({ ...both({ sysctl: 2 }), lab: { sysctl: 2 } });
     await fleet.run();
-    expectHeld(fleet, "waits for lab");
+    expectHeld(fleet, "is waiting for lab");
   });
 
   it("doesn't resume in its window if staging has broken since", async () => {
