@@ -13,7 +13,8 @@ export interface Owner {
 const maxFailures = 4;
 
 /** Advice that keeps the change, or whose condition a bad change never meets. */
-const otherCase = /^(To (proceed(?!.*--accept-downtime)|keep)|If (?!a commit|a change|the change)|Otherwise)| when /;
+const otherCase =
+  /^(To (proceed(?!, run `[^`]*--accept-downtime`)|keep)|If (?!a commit|a change|the change)|Otherwise)| when /;
 
 /** Follows the first advice of a failure, and of each failure that this leads to, until its commands succeed. */
 export async function followHints(first: OperationProgress, owner: Owner): Promise<void> {
