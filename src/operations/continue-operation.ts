@@ -29,7 +29,7 @@ import type {
 } from "./engine/planning/operation-spec.ts";
 import { prepareWithRetries } from "./engine/prepare.ts";
 import { awaitSettled } from "./engine/resume.ts";
-import { releaseUnused } from "./execution/journal.ts";
+import { releaseOnError } from "./execution/journal.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
 import type { Reason } from "./state/operation.ts";
 import {
@@ -137,10 +137,7 @@ export async function continueOperation(
 ): Promise<OperationResult> {
   const found = await findRecord(request, ports, options.signal);
   const held = await ports.write.lock.acquire(ports.holder, { signal: options.signal });
-  const { context, refusal } = await reopen(found, held, request, ports, options).catch(async (error: unknown) => {
-    await releaseUnused(held);
-    throw error;
-  });
+  const { context, refusal } = await releaseOnError(held, () => reopen(found, held, request, ports, options));
 
   if (isFromSnapshot(found, context.plan)) {
     await held.release({});

@@ -21,7 +21,7 @@ import type {
 import { repairsApi } from "./engine/planning/plan-repair.ts";
 import { prepare, prepareWithRetries } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
-import { releaseUnused } from "./execution/journal.ts";
+import { releaseOnError } from "./execution/journal.ts";
 import { withWorkaround } from "./plan-workaround.ts";
 import { objectTitle } from "./state/object-change.ts";
 import { compactTime } from "./steps/take-snapshot.ts";
@@ -96,11 +96,9 @@ export async function operate(
   const id = operationId(spec.command.name, startedAt, ports.holder.identity);
   const hasQueued = lock.kind === "held" && lock.hasQueued;
   const held = lock.kind === "held" ? lock.held : undefined;
-  const open = async () => openOperation({ id, spec, plan, ports, options, startedAt, hasQueued });
-  const context = await open().catch(async (error: unknown) => {
-    await releaseUnused(held);
-    throw error;
-  });
+  const context = await releaseOnError(held, () =>
+    openOperation({ id, spec, plan, ports, options, startedAt, hasQueued }),
+  );
   if ((lock.kind === "refused" && !passesPersonLock(plan)) || (lock.kind === "unreachable" && !repairsApi(plan))) {
     return refuse(context, reasonOf(lock.error, options.signal));
   }
@@ -119,14 +117,11 @@ async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: Op
   const lock = await acquireLock(spec, definition.traits, ports, options);
   if (lock.kind !== "held") return { lock, plan: await prepareWithRetries(definition, spec, ports, options) };
 
-  try {
+  return releaseOnError(lock.held, async () => {
     await reportEarlierAbort(ports, options);
     const found = { kind: "free", record: lock.held.previous } as const;
     return { lock, plan: await prepareWithRetries(definition, spec, ports, { signal: options.signal, lock: found }) };
-  } catch (error) {
-    await releaseUnused(lock.held);
-    throw error;
-  }
+  });
 }
 
 /**

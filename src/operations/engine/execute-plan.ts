@@ -14,7 +14,7 @@ import {
   type NextWork,
   reasonOf,
 } from "../execution/execution.ts";
-import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
+import { type Journal, openJournal, releaseOnError, releaseUnused } from "../execution/journal.ts";
 import { Observer } from "../execution/observer.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
@@ -127,10 +127,7 @@ export async function executePlan(
     return refuse(context, refusal);
   }
 
-  const execution = await start(context, held).catch(async (error: unknown) => {
-    await releaseUnused(held);
-    throw error;
-  });
+  const execution = await releaseOnError(held, () => start(context, held));
   return executeAndClose({ ...context, found: held?.previous }, execution);
 }
 

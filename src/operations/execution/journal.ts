@@ -297,6 +297,16 @@ export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
   await held?.release(held.previous === undefined ? {} : { keep: held.previous });
 }
 
+/** Runs a step that precedes the execution. If the step throws, releases the lock like `releaseUnused` and rethrows. */
+export async function releaseOnError<T>(held: HeldLock | undefined, run: () => T | Promise<T>): Promise<T> {
+  try {
+    return await run();
+  } catch (error) {
+    await releaseUnused(held);
+    throw error;
+  }
+}
+
 function whoAborted(held: HeldLock | undefined): string | undefined {
   if (held === undefined || !held.abortRequested.aborted) return undefined;
   const by: unknown = held.abortRequested.reason;

@@ -7,7 +7,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import { kubernetesSilent } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { ElectedComponent } from "../../health/probes.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreKubernetesError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { evaluateLeaderTest, findLeaders, newLeaderTest, noteLease } from "../rules/leader-election.ts";
 import type { Baseline } from "../state/operation-record.ts";
@@ -50,7 +50,7 @@ function watchLeader(node: Node, component: ElectedComponent, execution: Executi
 
   return (facts) =>
     advance(facts).catch((error: unknown) => {
-      if (!(error instanceof UserError) || !error.code.startsWith("kubernetes_")) throw error;
+      ignoreKubernetesError(error);
       return [{ ...kubernetesSilent, seconds: cluster.operations.restartSeconds }];
     });
 }
