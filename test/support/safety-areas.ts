@@ -20,14 +20,21 @@ const areas: Readonly<Record<string, SafetyArea>> = {
     tests: ["test/operations/**/*.test.ts"],
   },
   approvals: {
-    guards: ["src/{action,bot}/**/*{approval,verify,decide}*.ts"],
     sources: [
-      "src/chatops/{authorize-command,decide-permission}.ts",
-      "src/operations/{on-merge/verify-merge,rules/last-applied,rules/failed-changes,state/approval}.ts",
+      "src/action/admit-author.ts",
+      "src/action/command/{*approval*,verify-*,command-context,refuse-outdated,request-event}.ts",
+      "src/action/{operate-phase/verify-operation,plan-phase/admit-request,plan-phase/decide-plan}.ts",
+      "src/adapters/github/{environment,people,read-request,request-runs,reviews}.ts",
+      "src/chatops/{authorize-command,decide-permission,require-own-comment}.ts",
     ],
-    tests: [
-      "test/{action/command,action/operate-phase,action/plan-phase,bot,chatops,operations/on-merge}/**/*.test.ts",
+    tests: ["test/{action/command,action/operate-phase,action/plan-phase,adapters/github,chatops}/**/*.test.ts"],
+  },
+  merges: {
+    sources: [
+      "src/operations/on-merge/{find-approver,signatures,verify-merge}.ts",
+      "src/operations/{rules/failed-changes,rules/last-applied,state/approval}.ts",
     ],
+    tests: ["test/operations/on-merge/*.test.ts", "test/action/command/earlier-approval.test.ts"],
   },
   redaction: {
     sources: ["src/diff/redaction/**/*.ts"],

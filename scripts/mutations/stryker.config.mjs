@@ -1,7 +1,7 @@
-// `npm run test:mutations`. CONTRIBUTING.md explains how to narrow a run.
+// `npm run test:mutations`. Paths are relative to the repository. CONTRIBUTING.md explains how to narrow a run.
 import { globSync } from "node:fs";
-import { findGuards } from "./scripts/find-guards.ts";
-import { chooseSafetyArea } from "./test/support/safety-areas.ts";
+import { findGuards } from "./find-guards.ts";
+import { chooseSafetyArea } from "../../test/support/safety-areas.ts";
 
 const { sources, guards } = chooseSafetyArea();
 
@@ -10,7 +10,7 @@ export default {
   testRunner: "vitest",
   // Node loads our sources without Vite, so Vite doesn't know which tests import a file.
   vitest: { related: false, pool: "forks" },
-  // Only conditions are mutated: each becomes true or false.
+  // Only decisions are mutated: conditions, comparisons, booleans, filters, and calls such as `refuseFork(target)`.
   mutator: {
     excludedMutations: [
       "ArithmeticOperator",
@@ -18,11 +18,7 @@ export default {
       "ArrowFunction",
       "AssignmentOperator",
       "BlockStatement",
-      "CallExpression",
-      "BooleanLiteral",
-      "EqualityOperator",
       "LogicalOperator",
-      "MethodExpression",
       "ObjectLiteral",
       "OptionalChaining",
       "Regex",
