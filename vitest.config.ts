@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { programVariables } from "./test/real/support/programs.ts";
 import { findSampledFiles, journeyFiles, journeySample, longestFiles } from "./test/support/journey-files.ts";
 import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
+import { SummaryReporter } from "./test/support/summary-reporter.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
 process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
@@ -61,7 +62,14 @@ function suiteOf(mode: string): TestUserConfig {
   if (mode === "fast") {
     // One more worker fills the few waits. Each further one would only load and optimise the same code again.
     const maxWorkers = availableParallelism() + 1;
-    return { exclude: [...journeyFiles, realFiles], env: { ...env, FAST_RUN: "1" }, maxWorkers, execArgv };
+    return {
+      exclude: [...journeyFiles, realFiles],
+      env: { ...env, FAST_RUN: "1" },
+      maxWorkers,
+      execArgv,
+      reporters: [new SummaryReporter()],
+      silent: "passed-only",
+    };
   }
   if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()], execArgv };
   if (mode === "sample") return { include: journeySample, execArgv };
